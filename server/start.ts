@@ -8,13 +8,13 @@ import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { reachableAddresses } from './infra/reachable-addresses.ts'
 import { createApp } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
-import { ClassRegistry, ROOM } from './ownership/class-registry.ts'
+import { ClassRegistry, CLASS_ROOM_NAME } from './ownership/class-registry.ts'
 import { logger } from './infra/logger.ts'
 import { guardUpgrades } from './socket/upgrade-guard.ts'
 import { createForwarder } from './http/forward-to-owner.ts'
 import { Lease } from './ownership/lease.ts'
 import { stripBasePath, parseTrustedProxies } from './infra/proxies.ts'
-import { quietLogger } from './socket/library-log.ts'
+import { createColyseusLogger } from './socket/library-log.ts'
 import { openPostgresStore } from './store/postgres.ts'
 import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
@@ -98,10 +98,10 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   )
   const peerForwarder = lease === null ? null : createForwarder(classes, store, trust)
   const server = defineServer({
-    rooms: { [ROOM]: defineRoom(ClassRoom) },
+    rooms: { [CLASS_ROOM_NAME]: defineRoom(ClassRoom) },
     greet: false,
     gracefullyShutdown: false,
-    logger: quietLogger(
+    logger: createColyseusLogger(
       sentence => logger.warn({}, sentence),
       () => performance.now(),
     ),

@@ -31,7 +31,7 @@ function allowTranslation({ type, props }: VNode<Props>): void {
  * translation for plain text blocks (HTML, "the translate attribute"). Any other block may set `translate` itself, with
  * a `key` that changes with its text.
  */
-export function guardTranslation(root: HTMLElement): void {
+export function restrictBrowserTranslation(root: HTMLElement): void {
   root.setAttribute('translate', 'no')
   const previousHook = options.vnode?.bind(options)
   options.vnode = node => {

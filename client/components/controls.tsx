@@ -43,7 +43,7 @@ export function Button(props: ButtonProps) {
   )
 }
 
-export interface ActionButtonProps {
+export interface ShortcutButtonProps {
   /** Keyboard shortcut: 1 to 9 or a letter. Null for none. */
   shortcut: number | string | null
   label: string
@@ -69,7 +69,7 @@ export function ShortcutButton({
   reason = null,
   inRow = false,
   onPress,
-}: ActionButtonProps) {
+}: ShortcutButtonProps) {
   const isDisabled = state === 'refused'
   return (
     <button
@@ -94,7 +94,7 @@ export function ShortcutButton({
   )
 }
 
-export interface SegmentedProps<T extends string | number> {
+export interface SegmentedControlProps<T extends string | number> {
   label: string
   options: readonly { value: T; label: string }[]
   value: T
@@ -102,7 +102,12 @@ export interface SegmentedProps<T extends string | number> {
 }
 
 /** A segmented control: a radio group that supports the arrow keys. */
-export function Segmented<T extends string | number>({ label, options, value, onChange }: SegmentedProps<T>) {
+export function SegmentedControl<T extends string | number>({
+  label,
+  options,
+  value,
+  onChange,
+}: SegmentedControlProps<T>) {
   const move = (event: KeyboardEvent) => {
     const step =
       event.key === 'ArrowRight' || event.key === 'ArrowDown'

@@ -10,7 +10,7 @@ import { texts } from '../texts/instructor-view.ts'
 const SINGLE_NODE_SELECTORS: readonly string[] = ['leader', 'any', 'any-other']
 const EXPLICIT_NODES = 'these'
 
-export interface FormFieldProps {
+export interface FaultParameterFieldProps {
   field: FaultField
   value: FormValue
   nodes: readonly string[]
@@ -22,7 +22,14 @@ export interface FormFieldProps {
 }
 
 /** Renders the form control for one fault parameter. */
-export function FormField({ field, value, nodes, resolved, isLeaderless, onChange }: FormFieldProps) {
+export function FaultParameterField({
+  field,
+  value,
+  nodes,
+  resolved,
+  isLeaderless,
+  onChange,
+}: FaultParameterFieldProps) {
   switch (field.type) {
     case 'nodes':
       return (

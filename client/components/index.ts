@@ -5,7 +5,7 @@ export type { IconName } from './icon.tsx'
 export { Logo, Wordmark } from './stage/brand.tsx'
 export { MiniTopology, NodeGlyph, PacketGlyph } from './stage/glyphs.tsx'
 export type { NodeGlyphProps } from './stage/glyphs.tsx'
-export { Button, ShortcutButton, Segmented, Slider } from './controls.tsx'
+export { Button, ShortcutButton, SegmentedControl, Slider } from './controls.tsx'
 export { ViolationItem, InboxCard, Notice, RequestTicket } from './inbox-cards.tsx'
 export {
   ClockDigits,
@@ -17,15 +17,15 @@ export {
   StatePanel,
   TopBar,
 } from './panels.tsx'
-export { CodeBoxes, formatClassCode } from './class/code-boxes.tsx'
-export { CopyLink } from './class/copy-link.tsx'
+export { ClassCodeInput, formatClassCode } from './class/code-boxes.tsx'
+export { CopyableLink } from './class/copy-link.tsx'
 export { QrCode } from './class/qr-code.tsx'
 export { Timeline } from './timeline/timeline.tsx'
 export type { TimelineBand } from './timeline/timeline-band.tsx'
 export { FilePicker } from './file-picker.tsx'
 export { PartitionGlyph } from './stage/partition-glyph.tsx'
 export { Dialog } from './dialog.tsx'
-export { Tally } from './tally.tsx'
-export { Verdict } from './verdict.tsx'
+export { TallyChart } from './tally.tsx'
+export { ObjectiveVerdict } from './verdict.tsx'
 export { FogPanel } from './stage/fog-panel.tsx'
 export { Stage } from './stage/stage.tsx'

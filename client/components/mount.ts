@@ -1,6 +1,6 @@
 import { render } from 'preact'
 import type { ComponentChildren } from 'preact'
-import { guardTranslation } from './browser-translation.ts'
+import { restrictBrowserTranslation } from './browser-translation.ts'
 import { reloadForMissingFile } from '../link/page/updates.ts'
 
 let root: HTMLElement | null = null
@@ -10,7 +10,7 @@ function initRoot(): HTMLElement | null {
   const element = document.getElementById('app')
   if (element === null) return null
   addEventListener('vite:preloadError', reloadForMissingFile)
-  guardTranslation(element)
+  restrictBrowserTranslation(element)
   element.replaceChildren()
   return element
 }

@@ -1,10 +1,10 @@
-export interface TallyProps {
+export interface TallyChartProps {
   label: string
   options: readonly { label: string; count: number; note: string | null; own: boolean }[]
 }
 
 /** A bar chart of the answers to a question, with counts. The viewer's own choice is highlighted. */
-export function Tally({ label, options }: TallyProps) {
+export function TallyChart({ label, options }: TallyChartProps) {
   const total = Math.max(
     1,
     options.reduce((sum, option) => sum + option.count, 0),

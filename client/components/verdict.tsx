@@ -3,7 +3,7 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '../texts/common.ts'
 import { Icon } from './icon.tsx'
 
-export interface VerdictProps {
+export interface ObjectiveVerdictProps {
   objective: Metric['objective']
   value: number | null
   /** Shows the verdict as text beside the icon. Otherwise only screen readers get the text. */
@@ -13,7 +13,7 @@ export interface VerdictProps {
 }
 
 /** Shows whether a metric meets its objective. Renders nothing if there is no objective or no value yet. */
-export function Verdict({ objective, value, showText = false, missedOnly = false }: VerdictProps) {
+export function ObjectiveVerdict({ objective, value, showText = false, missedOnly = false }: ObjectiveVerdictProps) {
   const met = meetsObjective({ objective }, value)
   const label = met === true ? texts.met : texts.missed
   if (met === null || (met && missedOnly)) return null

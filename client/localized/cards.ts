@@ -5,7 +5,7 @@ import { cardRegistry } from '#shared/lesson/cards/registry.ts'
 import { language } from '../texts/language.ts'
 
 /** The text of all concept cards in the page's language. Student pages load this module with `import()`. */
-export const deck: Deck =
+export const cardTexts: Deck =
   language === 'en'
     ? (await import('#shared/lesson/cards/deck/en.ts')).english
     : (await import('#shared/lesson/cards/deck/es.ts')).spanish
@@ -18,7 +18,7 @@ export interface LocalizedCard extends CardText {
 }
 
 export const getCard = (id: CardId): LocalizedCard => ({
-  ...deck[id],
+  ...cardTexts[id],
   id,
   title: cardRegistry[id][language].title,
   minutes: cardRegistry[id].minutes,

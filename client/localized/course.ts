@@ -1,4 +1,4 @@
-import type { MissionName, CourseEntry } from '#shared/missions/meta.ts'
+import type { MissionHeading, CourseEntry } from '#shared/missions/meta.ts'
 import { courseEntries } from '#shared/missions/registry.ts'
 import { language } from '../texts/language.ts'
 
@@ -8,4 +8,4 @@ export { courseEntries }
 export const findCourseEntry = (id: string): CourseEntry | undefined => courseEntries.find(entry => entry.id === id)
 
 /** Returns a course entry's name and question in the page's language. */
-export const getCourseEntryText = (entry: CourseEntry): MissionName => entry[language]
+export const getCourseEntryText = (entry: CourseEntry): MissionHeading => entry[language]

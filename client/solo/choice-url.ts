@@ -3,7 +3,7 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 const SEED_MAX = 999_999
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)
@@ -20,7 +20,7 @@ export function parseSoloChoice(search: string, missions: { readonly [id: string
   const minutes = Number(params.get('minutes'))
   const role = Object.keys(mission?.lesson.roles ?? {}).find(candidate => candidate === params.get('role'))
   const position = params.get('position') ?? ''
-  const startPosition = findPosition(mission, position)
+  const startPosition = findStartPosition(mission, position)
   const level = LEVELS.find(candidate => candidate === params.get('level'))
   const parseFlag = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
     params.has(name) ? { [name]: params.get(name) === 'yes' } : {}

@@ -21,7 +21,7 @@ export const serializeRound = ({ choice, partialRecording, link: { sim } }: Solo
  */
 export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
-  const [untilMs = NaN, before] = time.split(' ').map(Number)
+  const [untilMs = NaN, previousScore] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseReplayable(lines.join('\n')) : null
   if (recording === null) return null
   const { seed, settings } = recording.header
@@ -32,7 +32,7 @@ export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' |
       level: settings.level,
       nodes: settings.nodes,
       position: settings.position,
-      previousScore: Number.isInteger(before) ? before : undefined,
+      previousScore: Number.isInteger(previousScore) ? previousScore : undefined,
     },
     { inputs: inputsOf(recording), untilMs },
   )

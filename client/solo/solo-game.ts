@@ -4,12 +4,12 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { createHeader } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { qualitySummaryAt, watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { qualitySummaryForSeat, watchDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { setUpSoloRound } from '#shared/recording/solo-round.ts'
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { foldScore, newScore, publicScoreOf } from '#shared/analysis/score.ts'
+import { foldScore, createScoreState, publicScoreOf } from '#shared/analysis/score.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
@@ -25,7 +25,7 @@ import type { HiddenMisconception, PracticeRound } from './hidden-misconception.
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { chooseHiddenMisconception } from './hidden-misconception.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 /**
  * The options that the player chose for a practice round. `chaos` enables the fault plan, and `hidden` gives one bot a
@@ -61,7 +61,7 @@ export interface SoloGame extends Readonly<LocalGame> {
 
 /** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
 function chooseSeat({ mission, hidden, again, position, nodes }: SoloChoice): number {
-  const preferredNode = findPosition(mission, position)?.seats[0]
+  const preferredNode = findStartPosition(mission, position)?.seats[0]
   return (
     again?.seat ??
     (hidden
@@ -112,8 +112,8 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
       ? round.settings
       : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.misconception } }
   const botLogs = watchBotLogs(mission, seat)
-  const qualityWatcher = watchQuality(mission, () => local.link.sim)
-  const score = newScore(ids)
+  const qualityWatcher = watchDecisionQuality(mission, () => local.link.sim)
+  const score = createScoreState(ids)
   const earned = watchEarned(mission, { seed, settings })
   const coverage = watchCoverage(mission, { seed, settings })
   const violations: FactOf<'violated'>[] = []
@@ -146,7 +146,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
     isOver,
     violations,
     score: () => publicScoreOf(score, earned.result(local.link.sim.world.nowMs), coverage.isSafetyExercised()),
-    quality: () => qualitySummaryAt(qualityWatcher, seat),
+    quality: () => qualitySummaryForSeat(qualityWatcher, seat),
     partialRecording: () => ({
       header: createHeader(mission, seed, settings, 'Practice', 1),
       entries: local.link.inputs.map(input => ({ t: 'input', input })),

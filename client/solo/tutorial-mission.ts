@@ -8,7 +8,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.ts'
 import { texts } from '../texts/solo.ts'
 
-export interface Hello {
+export interface TutorialProtocol {
   disk: object
   memory: { of: { [peer: NodeId]: PeerState } }
   message: { kind: 'hello' | 'reply' }
@@ -28,27 +28,27 @@ interface PeerState {
   helloSentAtMs: ClockMs | null
   greeted: boolean
 }
-export type HelloSelf = AnySelf<Hello>
+export type TutorialSelf = AnySelf<TutorialProtocol>
 
 /** Time without a reply after which a peer may be suspected. */
 export const SUSPECT_AFTER_MS = 8_000
 
 const t = texts.tutorial.mission
-const getPeerState = (self: HelloSelf, id: NodeId): PeerState =>
+const getPeerState = (self: TutorialSelf, id: NodeId): PeerState =>
   self.memory.of[id] ?? { belief: 'alive', lastHeardAtMs: null, helloSentAtMs: null, greeted: false }
 /** Returns a peer that is believed alive although its reply is overdue, or null. */
-const findOverduePeer = (self: HelloSelf): NodeId | null =>
+const findOverduePeer = (self: TutorialSelf): NodeId | null =>
   self.peers.find(id => {
     const { helloSentAtMs, belief } = getPeerState(self, id)
     return helloSentAtMs !== null && belief === 'alive' && self.clockMs - helloSentAtMs >= SUSPECT_AFTER_MS
   }) ?? null
 /** Returns the first peer that has not been greeted, or null. */
-const nextPeerToGreet = (self: HelloSelf): NodeId | null =>
+const nextPeerToGreet = (self: TutorialSelf): NodeId | null =>
   self.peers.find(id => !getPeerState(self, id).greeted) ?? null
-const senderOf = (self: HelloSelf, messageId: number): NodeId =>
+const senderOf = (self: TutorialSelf, messageId: number): NodeId =>
   self.inbox[findInboxIndex(self.inbox, messageId)]?.from ?? ''
 
-function peerView(self: HelloSelf, id: NodeId): PeerView {
+function peerView(self: TutorialSelf, id: NodeId): PeerView {
   const { belief, lastHeardAtMs } = getPeerState(self, id)
   return {
     belief: belief === 'suspected' ? 'suspected' : lastHeardAtMs === null ? 'silent' : 'alive',
@@ -60,13 +60,13 @@ function peerView(self: HelloSelf, id: NodeId): PeerView {
   }
 }
 
-function describeNextStep(self: HelloSelf): string | null {
+function describeNextStep(self: TutorialSelf): string | null {
   const overduePeer = findOverduePeer(self)
   const ungreeted = self.peers.filter(id => !getPeerState(self, id).greeted)
   return overduePeer !== null ? t.owes(overduePeer) : ungreeted.length > 0 ? t.notGreeted(ungreeted.join(' ')) : null
 }
 
-function view(self: HelloSelf): StudentView {
+function view(self: TutorialSelf): StudentView {
   const awaitedPeer = self.peers.find(
     id => getPeerState(self, id).helloSentAtMs !== null && getPeerState(self, id).belief === 'alive',
   )
@@ -117,7 +117,7 @@ function view(self: HelloSelf): StudentView {
   }
 }
 
-export const tutorialMission: Mission<Hello> = {
+export const tutorialMission: Mission<TutorialProtocol> = {
   id: 'tutorial',
   version: 1,
   title: t.title,

@@ -1,6 +1,6 @@
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { SUSPECT_AFTER_MS } from './tutorial-mission.ts'
-import type { HelloSelf } from './tutorial-mission.ts'
+import type { TutorialSelf } from './tutorial-mission.ts'
 
 /** The tutorial's steps, in order. */
 export const TUTORIAL_STEPS = [
@@ -38,7 +38,7 @@ export type TutorialCue = { do: 'pause'; node: NodeId } | { do: 'wake' } | { do:
  */
 export function advanceTutorial(
   current: TutorialProgress,
-  self: HelloSelf,
+  self: TutorialSelf,
 ): { progress: TutorialProgress; cue: TutorialCue } {
   const peerState = (id: NodeId | null) => (id === null ? undefined : self.memory.of[id])
   const unchanged = { progress: current, cue: null }

@@ -97,7 +97,7 @@ const FRAMED_BREAKPOINTS_PX = { height: 540, width: 680, unlabeled: 350 }
  * Computes the geometry of a stage with a drawing: the peers' radius, the y of both rows of nodes, and the area between
  * them.
  */
-export function computeFrame(width: number, height: number) {
+export function computeDrawingFrame(width: number, height: number) {
   const isSmall = height < FRAMED_BREAKPOINTS_PX.height || width < FRAMED_BREAKPOINTS_PX.width
   const r = isSmall ? 17 : 25
   const isUnlabeled = height < FRAMED_BREAKPOINTS_PX.unlabeled
@@ -123,7 +123,7 @@ function layOutAroundDrawing(
   width: number,
   height: number,
 ): Record<string, NodePosition> {
-  const { r, upperY, lowerY } = computeFrame(width, height)
+  const { r, upperY, lowerY } = computeDrawingFrame(width, height)
   const far = Math.min(width * 0.385, 480)
   const positionOf = ({ side, isAbove }: PeerPosition): NodePosition => ({
     x: width / 2 + side * far,

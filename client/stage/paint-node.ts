@@ -5,7 +5,7 @@ import type { Palette } from './palette.ts'
 export const NODE_EXTENT_RADII = 2
 
 /** Tests whether a node gets a dotted outline: it was never heard from, or its student is idle. */
-export const isDotted = ({ state }: Pick<StageNode, 'state'>): boolean => state === 'silent' || state === 'idle'
+export const hasDottedOutline = ({ state }: Pick<StageNode, 'state'>): boolean => state === 'silent' || state === 'idle'
 
 /** Paints a node centred on the origin. Timer rings are animated, so they are drawn separately. */
 export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number, palette: Palette): void {
@@ -13,7 +13,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     ? palette['accent-ink']
     : node.state === 'crashed'
       ? palette.fault
-      : node.state === 'suspected' || isDotted(node)
+      : node.state === 'suspected' || hasDottedOutline(node)
         ? palette['ink-3']
         : palette.ink
   const fillColour = node.own ? palette.accent : colour
@@ -46,8 +46,8 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     outline()
     context.lineWidth = stroke
     context.strokeStyle = fillColour
-    context.lineCap = isDotted(node) ? 'round' : 'butt'
-    context.setLineDash(isDotted(node) ? [1, 6] : node.state === 'suspected' ? [11, 5] : [])
+    context.lineCap = hasDottedOutline(node) ? 'round' : 'butt'
+    context.setLineDash(hasDottedOutline(node) ? [1, 6] : node.state === 'suspected' ? [11, 5] : [])
     context.stroke()
     context.setLineDash([])
   }

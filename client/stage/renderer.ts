@@ -1,5 +1,5 @@
 import Phaser from 'phaser'
-import { createLayers, drawMoving, drawStatic, clearTextTextures } from './layers/stage-layers.ts'
+import { createLayers, drawMovingLayers, drawStaticLayers, clearTextTextures } from './layers/stage-layers.ts'
 import type { StageLayers } from './layers/stage-layers.ts'
 import { layOutScene } from './layers/scene-layout.ts'
 import { colourNumber, readPalette } from './palette.ts'
@@ -37,8 +37,8 @@ export function startRenderer(
     if (!layers) return
     const scene = options.scene()
     layout = layOutScene(scene, size)
-    const hasChanged = drawStatic(layers, scene, layout) || scene.viewport === 'student'
-    const isMoving = drawMoving(layers, scene, layout) > 0 && !scene.frozen
+    const hasChanged = drawStaticLayers(layers, scene, layout) || scene.viewport === 'student'
+    const isMoving = drawMovingLayers(layers, scene, layout) > 0 && !scene.frozen
     const isBenchmarking = renderer === 'webgl' && performance.now() - benchmark.fromMs < BENCHMARK_MS
     if (isMoving || isBenchmarking || pointer.isDrawingPartition()) game.loop.wake()
     else {
@@ -65,9 +65,9 @@ export function startRenderer(
     options,
     () => layout.positions,
     line => {
-      const handLine = layers?.dragLine.clear()
+      const dragLine = layers?.dragLine.clear()
       if (line)
-        handLine?.lineStyle(3, colourNumber(palette.fault), 1).lineBetween(line[0].x, line[0].y, line[1].x, line[1].y)
+        dragLine?.lineStyle(3, colourNumber(palette.fault), 1).lineBetween(line[0].x, line[0].y, line[1].x, line[1].y)
     },
   )
   const game = new Phaser.Game({
@@ -90,7 +90,7 @@ export function startRenderer(
         poll()
       },
       update() {
-        if (layers) drawMoving(layers, options.scene(), layout)
+        if (layers) drawMovingLayers(layers, options.scene(), layout)
         benchmark.frames += 1
       },
     },

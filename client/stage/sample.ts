@@ -40,7 +40,7 @@ const globalNodes = [
 ]
 
 /** The student's view: outgoing packets fade, and incoming ones appear only for the last fifth of their path. */
-export function studentScene(): StageScene {
+export function sampleStudentScene(): StageScene {
   const nowMs = performance.now() % loopMs
   return {
     viewport: 'student',
@@ -75,7 +75,7 @@ export function studentScene(): StageScene {
 }
 
 /** The global view: packets at their true speed, and a partition. */
-export function globalScene(): StageScene {
+export function sampleGlobalScene(): StageScene {
   const nowMs = performance.now() % loopMs
   return {
     viewport: 'above',

@@ -1,8 +1,8 @@
-import { english, formatServerReason, isServerReason } from '#shared/wire/error-text.ts'
+import { englishServerText, formatServerReason, isServerReason } from '#shared/wire/error-text.ts'
 import { texts } from './errors.ts'
 import { language } from './language.ts'
 
-const text = language === 'en' ? english : (await import('#shared/wire/error-text-es.ts')).spanish
+const text = language === 'en' ? englishServerText : (await import('#shared/wire/error-text-es.ts')).spanish
 
 /**
  * Formats an error or notice from the server in the page's language. Code that the join page or the game page loads

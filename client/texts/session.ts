@@ -1,4 +1,4 @@
-import type { Cue, SessionFaults, StepKind, WhenLate } from '#shared/classroom/session/plan.ts'
+import type { Cue, SessionFaults, StepKind, LateCuePolicy } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import type { ScriptId } from '#shared/lesson/sessions/presets.ts'
 import { language } from './language.ts'
@@ -184,7 +184,7 @@ export const english = {
     sheet: 'Sheet',
     part: 'Part',
     late: { keep: 'keep', skip: 'leave out', short: 'make shorter' } satisfies {
-      [How in WhenLate | 'keep']: string
+      [How in LateCuePolicy | 'keep']: string
     },
     up: (what: string): string => `Move up: ${what}`,
     down: (what: string): string => `Move down: ${what}`,

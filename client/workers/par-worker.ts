@@ -17,7 +17,7 @@ export interface ParResponse {
 // Import lazily: the missions load with top-level await, and messages that arrive before this listener exists are lost.
 addEventListener('message', ({ data: { id, text } }: MessageEvent<ParRequest>) => {
   void import('#shared/report/par.ts')
-    .then(({ parOfText }) => parOfText(text))
+    .then(({ parOfRecordingText }) => parOfRecordingText(text))
     .catch((error: unknown) => {
       console.error(error)
       return null

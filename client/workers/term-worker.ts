@@ -23,9 +23,9 @@ export interface TermResponse {
 async function handleRequest({ want, text, storedFacts }: TermRequest): Promise<TermResponse> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
-  const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
+  const { computeClusterPar, computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
   return want === 'par'
-    ? { metrics: null, par: clusterPar(text) }
+    ? { metrics: null, par: computeClusterPar(text) }
     : { metrics: computeRoundMetrics(text, storedFacts), par: null }
 }
 

@@ -11,7 +11,7 @@ import { hashSecret, deriveKeys, newSeed } from '../infra/secrets.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { Round } from '../round/round.ts'
-import { headersOf } from '../round/recordings.ts'
+import { recordingHeadersOf } from '../round/recordings.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -333,7 +333,7 @@ export class ClassSession implements CommandContext {
   createRound(playing: RoundRecord): Round {
     const round = this.#rounds.create(
       playing,
-      headersOf(playing).map(header => ({ header, entries: [] })),
+      recordingHeadersOf(playing).map(header => ({ header, entries: [] })),
     )
     this.#rounds.activate(round)
     this.roundLoader.markLoaded()

@@ -12,7 +12,7 @@ import type { Rejection } from '#shared/wire/rejection.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 import type { ClassContext } from './context.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
-import { findBet, QUIET_MS } from '#shared/seat/bet.ts'
+import { findBet, QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
 /** Number of bets that each seat has placed since this server loaded the cluster. */
@@ -37,7 +37,8 @@ export async function placeBet(
   if (place === null || round === null || cluster === undefined || cluster.ended) return { code: 'no-round' }
   const counts = betCounts.get(cluster) ?? []
   const count = counts[place.seat] ?? 0
-  if (findBet(cluster.mission, bet) === null || count * QUIET_MS > cluster.nowMs) return { code: 'question-closed' }
+  if (findBet(cluster.mission, bet) === null || count * QUIET_BEFORE_BET_MS > cluster.nowMs)
+    return { code: 'question-closed' }
   counts[place.seat] = count + 1
   betCounts.set(cluster, counts)
   await round.submit([cluster], atMs => ({ kind: 'bet', atMs, seat: place.seat, ...bet }), { author, seq })

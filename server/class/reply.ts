@@ -2,7 +2,7 @@ import { DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { isServerReason } from '#shared/wire/error-text.ts'
-import { NotStored } from '../round/class-log.ts'
+import { NotStoredError } from '../round/class-log.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 
@@ -29,7 +29,7 @@ export async function replyWith(
   try {
     reason = await work()
   } catch (error) {
-    if (!(error instanceof NotStored)) {
+    if (!(error instanceof NotStoredError)) {
       inputsCounter.inc({ outcome: 'failed' })
       page.send('nack', {
         seq,

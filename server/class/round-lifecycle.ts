@@ -9,7 +9,7 @@ import type { Replayer } from '../round/cluster/cluster.ts'
 import { createRecordings, cacheFacts } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
-import type { RoundPorts } from '../round/round.ts'
+import type { RoundDependencies } from '../round/round.ts'
 import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClusterLog } from '../round/round-log.ts'
 import { initialPlanOf } from './commands/plan-commands.ts'
@@ -49,7 +49,7 @@ export class RoundLifecycle {
 
   /** Creates a round, either new or replayed from `logged`. It is paused and not yet visible to any page. */
   create(playing: RoundRecord, logged: readonly ClusterLog[], replayer?: Replayer): Round {
-    const ports: RoundPorts = {
+    const ports: RoundDependencies = {
       log: this.#class.log,
       now: () => this.#now(),
       pageAt: (cluster, seat) => {

@@ -1,7 +1,7 @@
-import { qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
+import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import type { EarnedWatch } from '#shared/analysis/earned.ts'
-import { foldScore, newScore, publicScoreOf, isServed } from '#shared/analysis/score.ts'
+import type { EarnedWatcher } from '#shared/analysis/earned.ts'
+import { foldScore, createScoreState, publicScoreOf, isServed } from '#shared/analysis/score.ts'
 import type { ScoreState } from '#shared/analysis/score.ts'
 import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
@@ -39,7 +39,7 @@ type RecentRequest = { request: RequestId; replied: number | null; outcome: Outc
 class ClusterResults {
   readonly #cluster: Cluster
   readonly #score: ScoreState
-  readonly #earned: EarnedWatch
+  readonly #earned: EarnedWatcher
   readonly #coverage: CoverageWatcher
   readonly #recentRequests: RecentRequest[] = []
   readonly #broken: (ProjectorCluster['violations'][number] & { severity: Severity })[] = []
@@ -47,7 +47,7 @@ class ClusterResults {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    this.#score = newScore(cluster.header.nodes)
+    this.#score = createScoreState(cluster.header.nodes)
     this.#earned = watchEarned(cluster.mission, cluster.header)
     this.#coverage = watchCoverage(cluster.mission, cluster.header)
   }
@@ -92,7 +92,7 @@ class ClusterResults {
 
   /** Returns the decision quality of a seat, or null if no student ever played it. */
   quality(seat: number): QualitySummary | null {
-    return qualitySummaryAt(this.#cluster.quality, seat)
+    return qualitySummaryForSeat(this.#cluster.quality, seat)
   }
 
   /**

@@ -13,8 +13,8 @@ const BUILT_IN_PLANS = ['default', 'none', 'random'] as const
  * Reads a fault plan from a file. Throws `UsageError`, with the path of the offending field, if the plan is invalid or
  * does not fit `target` (the mission, cluster size and start position it is meant for).
  */
-export function readPlanFile(file: string, use: PlanTarget = {}): FaultPlan {
-  const result = parsePlan(readText(file), use)
+export function readPlanFile(file: string, target: PlanTarget = {}): FaultPlan {
+  const result = parsePlan(readText(file), target)
   if (!result.ok) throw new UsageError(`${file}: ${formatPlanError(result.error)}`)
   return result.plan
 }
@@ -23,8 +23,8 @@ export function readPlanFile(file: string, use: PlanTarget = {}): FaultPlan {
  * Parses `--chaos`: the name of a built-in fault plan, or a file that ends in `.json`. Throws `UsageError` for anything
  * else.
  */
-export function parseChaosOption(text: string, use: PlanTarget): HeadlessOptions['chaos'] {
-  if (/\.json$/i.test(text)) return readPlanFile(text, use)
+export function parseChaosOption(text: string, target: PlanTarget): HeadlessOptions['chaos'] {
+  if (/\.json$/i.test(text)) return readPlanFile(text, target)
   const named = BUILT_IN_PLANS.find(name => name === text)
   if (named === undefined)
     throw new UsageError(

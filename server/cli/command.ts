@@ -41,7 +41,7 @@ const commands: { readonly [name: string]: (args: readonly string[]) => Promise<
 }
 
 /** A command's stdout (chunks that may be generated lazily), stderr and exit status. */
-export interface Outcome {
+export interface CommandLineOutput {
   out: Iterable<string>
   err: string
   status: Status
@@ -68,7 +68,7 @@ const sanitize = (text: string): string =>
  * Runs a command line. A `UsageError` becomes exit status 2. Returns null if the command keeps running, as `serve`
  * does.
  */
-export async function runCommandLine(args: readonly string[]): Promise<Outcome | null> {
+export async function runCommandLine(args: readonly string[]): Promise<CommandLineOutput | null> {
   try {
     const result = await run(args)
     if (result === null) return null

@@ -103,7 +103,7 @@ export function writeText(file: string, text: string): void {
 }
 
 /** Like `writeText`, but writes in chunks, for output that is too large for one string. */
-export function writeParts(file: string, parts: Iterable<string>): void {
+export function writeChunks(file: string, parts: Iterable<string>): void {
   try {
     const fd = openSync(resolveUserPath(file), 'w')
     try {

@@ -31,7 +31,7 @@ export function formatInteger(value: number): string {
 }
 
 /** Formats a fraction as a percentage with one decimal. Rounds down, so that 100% always means all. */
-export function percent(part: number, total: number): string {
+export function formatShareAsPercent(part: number, total: number): string {
   return total === 0 ? '-' : `${formatPercent(part / total, 1, 'down')}%`
 }
 

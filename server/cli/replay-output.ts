@@ -1,6 +1,6 @@
 import { describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
-import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
+import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
@@ -15,7 +15,7 @@ export function versionLines(replayed: ReplayResult): string[] {
   if (replayed.version === 'same') return []
   const { header } = replayed.recording
   const { recorded, current } = versionsOf(header)
-  const formatVersions = ({ simulation, mission }: Versions['current']): string =>
+  const formatVersions = ({ simulation, mission }: RecordedAndCurrentVersions['current']): string =>
     `simulation ${simulation} and ${header.missionId} ${mission}`
   return [
     `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(current)}.${isVerified(replayed) ? '' : ' It may replay to different facts.'}`,

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { recordRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -11,7 +11,7 @@ import { parseChaosOption } from './chaos.ts'
 import { formatCount, formatInteger } from './print.ts'
 import { quoteForShell } from './shell.ts'
 import { parseChoice, parseOptions, UsageError, parseInteger } from './usage.ts'
-import { findPosition, validatePosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition, validateStartPosition } from '#shared/sim/model/view/position.ts'
 
 /** Maximum length of a round, in simulated minutes. */
 export const MINUTES_MAX = 60
@@ -121,9 +121,9 @@ export function parseSimRequest(args: readonly string[]): SimRequest | null {
   const { position } = values
   const nodes =
     values.nodes === undefined
-      ? (findPosition(mission, position)?.nodes ?? mission.setup.nodes.defaultCount)
+      ? (findStartPosition(mission, position)?.nodes ?? mission.setup.nodes.defaultCount)
       : parseInteger('nodes', values.nodes, mission.setup.nodes.min, mission.setup.nodes.max)
-  const positionError = validatePosition(mission, position, nodes)
+  const positionError = validateStartPosition(mission, position, nodes)
   if (positionError !== null) throw new UsageError(positionError)
   const known = ['good', ...Object.keys(mission.protocol.misconceptions)]
   const named = parseChoice('rules', values.rules, [...known, 'all'])
@@ -185,23 +185,23 @@ function parseSeeds(text: string, seedText: string | undefined): { seed: number;
  * Returns the options for running the first seed of a rule set. With `--rules all`, a misconception gets the start
  * position that it needs.
  */
-export function planForRules({ mission, plan, rules: all }: SimRequest, rules: string): HeadlessOptions {
+export function headlessOptionsForRules({ mission, plan, rules: all }: SimRequest, rules: string): HeadlessOptions {
   return all.length > 1 ? withStartPosition(mission, { ...plan, rules }) : { ...plan, rules }
 }
 
 /** Returns the shell command that reproduces one round. */
-export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
+export function reproductionCommand(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
-  const plan = planForRules(request, rules)
+  const plan = headlessOptionsForRules(request, rules)
   return `npm run -s netsplit -- sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */
-export function titleOf({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
+export function summarizeSimRequest({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
   return `${mission.title} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
 }
 
 /** Runs one round and returns its encoded recording. */
-export function recordingText(mission: Mission, plan: HeadlessOptions): string {
-  return encodeRecording(recordRound(mission, plan))
+export function runAndEncodeRecording(mission: Mission, plan: HeadlessOptions): string {
+  return encodeRecording(recordHeadlessRound(mission, plan))
 }

@@ -2,7 +2,7 @@ import { matchMaker } from '@colyseus/core'
 import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { parseJoin, parseCreateClass } from '#shared/wire/parse.ts'
+import { parseJoinOptions, parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses } from '../infra/reachable-addresses.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { Forwarder } from './forward-to-owner.ts'
@@ -10,7 +10,7 @@ import { readSingleKey } from './bearer-keys.ts'
 import { roundRoutes } from './class-rounds.ts'
 import { surveyRoutes } from './class-survey.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
-import { WindowCounter } from '../infra/rate-limits.ts'
+import { FixedWindowLimiter } from '../infra/rate-limits.ts'
 import { logger } from '../infra/logger.ts'
 import { healthRoutes } from './health.ts'
 import { closeStalledConnections } from './stalled-responses.ts'
@@ -67,11 +67,11 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
-  const failures = new WindowCounter(undefined, undefined, network => {
+  const failures = new FixedWindowLimiter(undefined, undefined, network => {
     logger.warn({ network }, 'Rate limiting a network after too many wrong codes or keys.')
   })
   const knownNetworks = new KnownNetworks()
-  const openings = new WindowCounter(CLASSES_CREATED_MAX, CREATION_WINDOW_MS)
+  const classCreations = new FixedWindowLimiter(CLASSES_CREATED_MAX, CREATION_WINDOW_MS)
   router.disable('x-powered-by')
   router.use(closeStalledConnections())
   router.use(proxyWarnings(trust))
@@ -94,14 +94,14 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
 
   router.post('/api/classes', json, async (request, response) => {
     const network = networkOf(request.ip)
-    if (openings.isLimitReached(network, performance.now()))
+    if (classCreations.isLimitReached(network, performance.now()))
       return sendError(response, 429, { code: 'too-many-classes' })
     if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
     const parsed = parseCreateClass(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
     const result = await classes.open(parsed.value.title, network)
     if (!result.ok) return sendError(response, result.status, result.reason)
-    openings.record(network, performance.now())
+    classCreations.record(network, performance.now())
     knownNetworks.add(result.opened.code, network)
     logger.info({ class: result.opened.code }, 'A class was opened.')
     response.status(201).setHeader('Cache-Control', 'no-store').json(result.opened)
@@ -154,7 +154,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   // The `/preflight` page tests connectivity by joining as a student does. Its Colyseus seat reservation is stateless,
   // so any server can accept the WebSocket connection that follows.
   router.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
-    const options = parseJoin(request.body)
+    const options = parseJoinOptions(request.body)
     if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
     else sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
   })
@@ -163,7 +163,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   router.post('/matchmake/:method/:code', json, async (request, response) => {
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
-    const options = parseJoin(request.body)
+    const options = parseJoinOptions(request.body)
     const session = code === null ? null : classes.find(code)
     const admission = session === null || !options.ok ? null : session.checkAdmission(options.value)
     // Valid credentials bypass the network's limit on failed attempts. So does a newcomer on a network that the class

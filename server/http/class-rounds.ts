@@ -1,5 +1,5 @@
 import type { Express } from 'express'
-import type { Header } from '#shared/recording/format.ts'
+import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
@@ -93,7 +93,7 @@ function roundsFor(
   for (const item of recordings) {
     if (requester.role === 'anyone' || (requester.role === 'student' && !hadSeat(item, requester.id))) continue
     // The cast is safe because only this program writes the store. Before version 7, the mission was `scenario`.
-    const header = item.header as Pick<Header, 'cluster'> & ({ missionId: string } | { scenario: string })
+    const header = item.header as Pick<RecordingHeader, 'cluster'> & ({ missionId: string } | { scenario: string })
     const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     rounds.set(item.round, {

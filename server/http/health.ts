@@ -6,7 +6,7 @@ import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { matchesHash, hashSecret } from '../infra/secrets.ts'
 import { networkOf } from '../infra/networks.ts'
-import { WindowCounter } from '../infra/rate-limits.ts'
+import { FixedWindowLimiter } from '../infra/rate-limits.ts'
 import { logger } from '../infra/logger.ts'
 import { metricsRegistry } from '../infra/metrics.ts'
 import { readSingleKey } from './bearer-keys.ts'
@@ -56,7 +56,7 @@ export function healthRoutes(
 
   const gauges = createGauges(classes)
   const renderMetrics = cachedBriefly(async () => `${await gauges.metrics()}\n${await metricsRegistry.metrics()}`)
-  const failures = new WindowCounter()
+  const failures = new FixedWindowLimiter()
   const tokenHash = hashSecret(metricsToken)
   router.get('/metrics', async (request, response) => {
     const network = networkOf(request.ip)

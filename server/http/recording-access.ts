@@ -5,13 +5,13 @@ import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { networkOf } from '../infra/networks.ts'
-import type { WindowCounter } from '../infra/rate-limits.ts'
+import type { FixedWindowLimiter } from '../infra/rate-limits.ts'
 import type { RecordingReader } from './recording-reader.ts'
 import { sendError, TOO_MANY_ATTEMPTS } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
 import { readBearerKeys, identifyRequester } from './bearer-keys.ts'
 import type { Requester } from './bearer-keys.ts'
-import type { ClassRow, NewRecording, Share, Store } from '../store/types.ts'
+import type { ClassRow, NewRecording, ShareLink, Store } from '../store/types.ts'
 
 /** Dependencies of the routes for recordings and other stored data of a class. */
 export interface RouteDependencies {
@@ -19,7 +19,7 @@ export interface RouteDependencies {
   store: Store
   reader: RecordingReader
   /** Failed attempts to guess a code or key, by network. Shared by all class routes. */
-  failures: WindowCounter
+  failures: FixedWindowLimiter
   /** The JSON body parser. */
   json: ReturnType<typeof json>
   /** The wall clock, in ms since 1970. */
@@ -31,7 +31,7 @@ const ID_LENGTH_MAX = 60
 /** A recording and the share link through which it was requested. `share` is null if its own id was used. */
 export interface RecordingLookup {
   stored: NewRecording
-  share: Share | null
+  share: ShareLink | null
   /** Whether the class's personal data has been erased. */
   isErased: boolean
 }

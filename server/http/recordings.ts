@@ -1,18 +1,18 @@
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
 import type { Express, Response } from 'express'
-import type { Header } from '#shared/recording/format.ts'
+import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { Requester } from './bearer-keys.ts'
-import type { NewRecording, Share } from '../store/types.ts'
+import type { NewRecording, ShareLink } from '../store/types.ts'
 import { authenticate, findRecording } from './recording-access.ts'
 import type { RecordingLookup, RouteDependencies } from './recording-access.ts'
 import { isClassMember } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
-import { Downloads } from './downloads/downloads.ts'
+import { RecordingDownloads } from './downloads/downloads.ts'
 
 /** A recording with the seats that a student played at some point. */
 type PlayedRecording = NewRecording & { readonly playedSeats: ReadonlySet<number> }
@@ -27,7 +27,7 @@ interface RecordingContext {
 }
 
 // The cast is safe because only this program writes the store.
-const headerOf = ({ header }: NewRecording): Header => header as Header
+const headerOf = ({ header }: NewRecording): RecordingHeader => header as RecordingHeader
 
 /**
  * Returns the metadata of a recording that the requester may see. An instructor sees all names, and a student only
@@ -56,7 +56,7 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
  * Returns the metadata for a share link, which is the same for every requester. It omits the class code and replaces
  * the recording's id with the link's.
  */
-export function metadataForShare(share: Share, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
+export function metadataForShare(share: ShareLink, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],
@@ -86,7 +86,7 @@ function seatsOf(
  */
 export function recordingRoutes(router: Express, ports: RouteDependencies): void {
   const { store } = ports
-  const downloads = new Downloads(store)
+  const downloads = new RecordingDownloads(store)
 
   router.get('/api/recordings/:id', async (request, response) => {
     const lookup = await findRecording(ports, request.params.id, response)

@@ -3,16 +3,16 @@ import { parseRetention } from '#shared/wire/parse.ts'
 import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/retention.ts'
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { logger } from '../infra/logger.ts'
-import { eraseClass, eraseNames } from '../ownership/erase.ts'
+import { eraseClass, erasePersonalData } from '../ownership/erase.ts'
 import { authenticate, sendUnauthorized } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
 import {
-  BIN_MS,
-  homeworkEndMs,
+  RESTORABLE_PERIOD_MS,
+  homeworkRetentionEndMs,
   EXTENDED_RETENTION_DAYS,
   workRetentionDays,
-  linksEndMs,
+  lastShareExpiryMs,
 } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import { recordOf } from '../class/record-store.ts'
@@ -64,9 +64,10 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     const parsed = parseRetention(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
     // The default retention must still cover the class's share links and the submission period of its homework.
-    const endsMs = [await linksEndMs(store, row.classId), homeworkEndMs(recordOf(row), wallMs())].filter(
-      ms => ms !== null,
-    )
+    const endsMs = [
+      await lastShareExpiryMs(store, row.classId),
+      homeworkRetentionEndMs(recordOf(row), wallMs()),
+    ].filter(ms => ms !== null)
     const untilMs = {
       usual: endsMs.length === 0 ? null : Math.max(...endsMs),
       year: wallMs() + EXTENDED_RETENTION_DAYS * DAY_MS,
@@ -77,7 +78,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
   })
 
   for (const [path, erase] of [
-    ['/api/classes/:code/names', eraseNames],
+    ['/api/classes/:code/names', erasePersonalData],
     ['/api/classes/:code', eraseClass],
   ] as const) {
     router.delete(path, async (request: Request<{ code: string }>, response: Response) => {
@@ -102,7 +103,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     // passed.
     const isDefault =
       untilMs === null ||
-      untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)
+      untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkRetentionEndMs(recordOf(row), wallMs()) ?? 0)
     const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0
     const retentionDays = hasWork ? workRetentionDays(classes.retentionDays) : classes.retentionDays
     const defaultExpiryMs = (retention?.usedAtMs ?? wallMs()) + retentionDays * DAY_MS
@@ -111,7 +112,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
       hasRecord: recordOf(row) !== null,
       open: row.open,
       retention: isDefault ? 'usual' : untilMs === FOREVER_MS ? 'always' : 'year',
-      restorableUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + BIN_MS : null,
+      restorableUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + RESTORABLE_PERIOD_MS : null,
       clockAnomaly: classes.clock.doubt,
       deletedAtMs: untilMs === FOREVER_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
     } satisfies ClassRetention)

@@ -1,5 +1,5 @@
 import type { Express, Request, Response } from 'express'
-import { parseShare } from '#shared/wire/parse.ts'
+import { parseShareRequest } from '#shared/wire/parse.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
@@ -9,9 +9,9 @@ import type { RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
 import { extendRetention } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
-import type { NewRecording, Share } from '../store/types.ts'
+import type { NewRecording, ShareLink } from '../store/types.ts'
 
-const toShareResponse = ({ shareId, names, untilMs }: Share): RecordingShare => ({ id: shareId, names, untilMs })
+const toShareResponse = ({ shareId, names, untilMs }: ShareLink): RecordingShare => ({ id: shareId, names, untilMs })
 
 /**
  * Registers the routes with which an instructor creates, lists and revokes share links to a recording. A link cannot be
@@ -19,7 +19,7 @@ const toShareResponse = ({ shareId, names, untilMs }: Share): RecordingShare => 
  */
 export function shareRoutes(router: Express, ports: RouteDependencies): void {
   const { store, json, wallMs } = ports
-  const activeShares = async ({ recordingId }: NewRecording): Promise<Share[]> =>
+  const activeShares = async ({ recordingId }: NewRecording): Promise<ShareLink[]> =>
     (await store.listShares(recordingId)).filter(({ untilMs }) => untilMs > wallMs())
 
   router.get('/api/recordings/:id/shares', async (request, response) => {
@@ -33,7 +33,7 @@ export function shareRoutes(router: Express, ports: RouteDependencies): void {
   router.post('/api/recordings/:id/shares', json, async (request, response) => {
     const stored = await requireInstructorRecording(ports, request, response)
     if (stored === null) return
-    const parsed = parseShare(request.body)
+    const parsed = parseShareRequest(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
     if ((await activeShares(stored)).length >= SHARES_MAX)
       return sendError(response, 409, { code: 'too-many-links', max: SHARES_MAX })

@@ -14,7 +14,7 @@ interface WindowCount {
 }
 
 /** A fixed-window rate limiter by address, for events such as failed guesses or created classes. */
-export class WindowCounter {
+export class FixedWindowLimiter {
   readonly #max: number
   readonly #windowMs: number
   readonly #onLimitReached: (address: string) => void

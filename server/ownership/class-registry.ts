@@ -1,5 +1,5 @@
 import { matchMaker } from '@colyseus/core'
-import { hasHomework, newClass } from '#shared/classroom/class-record.ts'
+import { hasHomework, createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
@@ -17,12 +17,12 @@ import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
 import { DAY_MS, WallClock } from './wall-clock.ts'
 import { deleteExpiredClasses, deleteExpiredShares, DEFAULT_RETENTION_DAYS, workRetentionDays } from './retention.ts'
-import type { SharedOptions, Timing } from './restore.ts'
+import type { SharedOptions, ClassTimingOptions } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 
 /** The name of the only Colyseus room type. */
-export const ROOM = 'class'
+export const CLASS_ROOM_NAME = 'class'
 /** Maximum number of classes in memory. Further open classes are dormant: they stay on disk until requested. */
 const CLASSES_MAX = 200
 /** How long a request for a class counts as recent. By then the browser has connected or given up. */
@@ -45,7 +45,7 @@ interface LoadedClass {
   requestedAtMs: number
 }
 
-export type OpenResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
+export type CreateClassResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
 
 /**
  * The registry of the classes that this server owns, by class code. It creates and restores classes, evicts them from
@@ -75,7 +75,7 @@ export class ClassRegistry {
 
   constructor(
     store: Store,
-    timing: Timing,
+    timing: ClassTimingOptions,
     lease: Lease | null = null,
     retentionDays = DEFAULT_RETENTION_DAYS,
     clock = new WallClock(store),
@@ -209,7 +209,7 @@ export class ClassRegistry {
   }
 
   async #serve(session: ClassSession, createdAtMs: number, network: string): Promise<void> {
-    await matchMaker.createRoom(ROOM, { session })
+    await matchMaker.createRoom(CLASS_ROOM_NAME, { session })
     session.network = network
     this.#open.set(session.id, { session, createdAtMs, requestedAtMs: performance.now() })
     this.#loading.delete(session.id)
@@ -290,14 +290,14 @@ export class ClassRegistry {
   /**
    * Creates a class and its room for a request from `network`. The secret is returned once; only its hash is stored.
    */
-  async open(rawTitle: string, network: string): Promise<OpenResult> {
+  async open(rawTitle: string, network: string): Promise<CreateClassResult> {
     const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
     if (!title.ok) return { ok: false, status: 400, reason: title.reason }
     if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: SERVER_FULL }
     const secret = newSecret()
     const instructorSecretHash = hashSecret(secret)
     const { coInstructor, projector } = deriveKeys(secret)
-    const record = newClass(title.name, {
+    const record = createClassRecord(title.name, {
       coInstructorHash: hashSecret(coInstructor),
       projectorHash: hashSecret(projector),
     })

@@ -1,7 +1,7 @@
 // The irreversible operations that an instructor can perform on an open or closed class. Each resolves to null on
 // success, or to a message that explains why it was refused.
 
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -37,7 +37,10 @@ export async function eraseClass({ classes, store }: Dependencies, classId: stri
  * Erases all personal data from a class: its class record (names, titles, questions), all work and grades, and free
  * text in its recordings. An open class is closed, because a later join would add a name again.
  */
-export async function eraseNames({ classes, store }: Dependencies, classId: string): Promise<ServerError | null> {
+export async function erasePersonalData(
+  { classes, store }: Dependencies,
+  classId: string,
+): Promise<ServerError | null> {
   const session = classes.find(classId)
   if (session?.record.phase === 'round') return ROUND_IN_PROGRESS
   if (session !== null) {
@@ -68,7 +71,7 @@ async function stripTypedText(store: Store, classId: string): Promise<RecordRewr
   for await (const records of readInBatches(part => store.read(classId, part))) {
     for (const { seq, body } of records) {
       // The cast is safe because this program wrote the record.
-      const entry = body as Entry
+      const entry = body as RecordingEntry
       const stripped = strip(entry)
       if (stripped !== entry) changed.push({ seq, body: stripped })
     }

@@ -13,7 +13,7 @@ import type { Store } from '../store/types.ts'
  * Clocks and randomness for a class. `newSeed` supplies the seeds of new rounds (default: random). `wallMs` is the wall
  * clock for retention (default: the system clock).
  */
-export interface Timing {
+export interface ClassTimingOptions {
   now(): number
   gracePeriodMs: number
   newSeed?: () => Seed
@@ -21,7 +21,7 @@ export interface Timing {
 }
 
 /** The dependencies that all classes on a server share. */
-export type SharedOptions = Timing & Pick<ClassSessionOptions, 'memory' | 'disk'>
+export type SharedOptions = ClassTimingOptions & Pick<ClassSessionOptions, 'memory' | 'disk'>
 
 /**
  * Acquires a class and restores its roster and phase. The log and the round are loaded only when someone joins, so a

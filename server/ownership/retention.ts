@@ -34,7 +34,7 @@ export const workRetentionDays = (retentionDays: number): number =>
 const OPEN_CLASS_EXTRA_MS = 3 * DAY_MS
 /** Days for which an expired class can be restored from the bin. */
 const BIN_DAYS = 7
-export const BIN_MS = BIN_DAYS * DAY_MS
+export const RESTORABLE_PERIOD_MS = BIN_DAYS * DAY_MS
 /** Assumed upper bound on the clock skew between servers that share a database. */
 const CLOCK_SKEW_MS_MAX = 3_600_000
 /** How long an expired share link is retained, so that it is reported as expired instead of unknown. */
@@ -52,7 +52,7 @@ export async function deleteExpiredClasses(store: Store, retentionDays: number, 
   const isClockDistrusted = clock.doubt !== null
   if (!isClockDistrusted) await binOldClasses(store, retentionDays, nowMs, clock.sureMs)
   // The week is measured against the confirmed date, so that a clock that is briefly ahead cannot shorten it.
-  const binned = { nowMs, binnedBeforeMs: isClockDistrusted ? 0 : clock.sureMs - BIN_MS }
+  const binned = { nowMs, binnedBeforeMs: isClockDistrusted ? 0 : clock.sureMs - RESTORABLE_PERIOD_MS }
   for (let taken = await store.takeBinned(binned); taken !== null; taken = await store.takeBinned(binned)) {
     // Stop if another caller took the deletion over. Otherwise two servers could take it from each other forever.
     if (!(await deleteInSteps(store, taken.classId, taken.ownerEpoch, nowMs))) return
@@ -111,7 +111,7 @@ async function deleteInSteps(store: Store, classId: string, ownerEpoch: number, 
 }
 
 /** Returns the latest expiry of the share links to a class's recordings, in Unix ms, or null if there are none. */
-export async function linksEndMs(store: Store, classId: string): Promise<number | null> {
+export async function lastShareExpiryMs(store: Store, classId: string): Promise<number | null> {
   const links = await Promise.all(
     (await store.listRecordings(classId)).map(({ recordingId }) => store.listShares(recordingId)),
   )
@@ -123,7 +123,7 @@ export async function linksEndMs(store: Store, classId: string): Promise<number 
  * most a year from now. Returns null if there is no homework. Without this, a class could expire unused before students
  * start on the last day.
  */
-export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number | null {
+export function homeworkRetentionEndMs(record: ClassRecord | null, nowMs: number): number | null {
   const dueDatesMs = record?.exercises?.map(({ dueAtMs }) => dueAtMs) ?? []
   return dueDatesMs.length === 0
     ? null

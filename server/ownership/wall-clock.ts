@@ -60,7 +60,7 @@ export function updateClockHistory(before: ClockHistory | null, nowMs: number): 
 }
 
 /** A distrusted clock reading, and the time when a server last ran, in Unix ms. */
-export interface ClockDoubt {
+export interface DistrustedClockReading {
   readonly clockMs: number
   readonly lastRunMs: number
 }
@@ -68,7 +68,7 @@ export interface ClockDoubt {
 const formatDate = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
 
 /** Formats the warning for the operator. */
-export const formatClockWarning = ({ clockMs, lastRunMs }: ClockDoubt): string =>
+export const formatClockWarning = ({ clockMs, lastRunMs }: DistrustedClockReading): string =>
   `The system clock says ${formatDate(clockMs)}, but Netsplit last ran on ${formatDate(lastRunMs)}: nothing is deleted by date until the clock is corrected, or has been consistent on ${DAYS_UNTIL_TRUSTED} days.`
 
 /** The wall clock for the retention of classes and share links, with a check of whether its date can be trusted. */
@@ -94,7 +94,7 @@ export class WallClock {
   }
 
   /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `check`. */
-  get doubt(): ClockDoubt | null {
+  get doubt(): DistrustedClockReading | null {
     const readingMs = this.#wallMs()
     const now = this.#history === null ? null : updateClockHistory(this.#history, readingMs)
     return now === null || now.doubtedDays === 0 ? null : { clockMs: readingMs, lastRunMs: now.ranMs }

@@ -3,7 +3,7 @@ import type { NewRecord, Store, StoredRecord } from '../store/types.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
 /** An append that stored nothing. The message is meant for the user, and the error is not fatal to the class. */
-export class NotStored extends Error {
+export class NotStoredError extends Error {
   override name = 'NotStored'
   readonly reason: ServerError
   constructor(reason: ServerError) {
@@ -26,7 +26,7 @@ export interface LogEvents {
 interface PendingAppend {
   readonly records: readonly NewRecord[]
   resolve(): void
-  reject(error: NotStored): void
+  reject(error: NotStoredError): void
 }
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
@@ -89,10 +89,10 @@ export class ClassLog {
    * stored.
    */
   append(records: readonly NewRecord[]): Promise<void> {
-    if (this.#closed) return Promise.reject(new NotStored({ code: 'class-moved' }))
-    if (this.#pending.length >= PENDING_MAX) return Promise.reject(new NotStored({ code: 'storage-overloaded' }))
+    if (this.#closed) return Promise.reject(new NotStoredError({ code: 'class-moved' }))
+    if (this.#pending.length >= PENDING_MAX) return Promise.reject(new NotStoredError({ code: 'storage-overloaded' }))
     const refusal = this.#events.admit?.(records) ?? null
-    if (refusal !== null) return Promise.reject(new NotStored(refusal))
+    if (refusal !== null) return Promise.reject(new NotStoredError(refusal))
     const done = new Promise<void>((resolve, reject) => {
       this.#pending.push({ records, resolve, reject })
     })
@@ -139,7 +139,7 @@ export class ClassLog {
       if (refusal === null) {
         this.#lastSeq += records.length
         for (const append of group) append.resolve()
-      } else for (const append of group) append.reject(new NotStored(refusal))
+      } else for (const append of group) append.reject(new NotStoredError(refusal))
     }
     this.#writing = null
   }

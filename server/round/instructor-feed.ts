@@ -1,10 +1,10 @@
 import { FactPacker } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
-import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
@@ -20,7 +20,7 @@ const FACTS_PER_MESSAGE = 400
 const SNAPSHOT_INTERVAL_MS = 5_000
 
 /** The round's number, mission and help level. */
-type RoundInfo = Omit<ToClient['instructorView'], 'clusters'>
+type RoundInfo = Omit<MessagesToClient['instructorView'], 'clusters'>
 
 /** An instructor's page, and what it has been sent so far for each cluster. */
 interface Subscription {
@@ -161,7 +161,7 @@ export class InstructorFeed {
   }
 }
 
-function badgeOf(cluster: Cluster, seat: number): Badge {
+function badgeOf(cluster: Cluster, seat: number): NodeBadge {
   const node = cluster.sim.world.nodes[seat]
   if (node === undefined) throw new RangeError(`cluster ${cluster.index} has no seat ${seat}`)
   return cluster.mission.view.badge(node.self, node.self)

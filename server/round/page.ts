@@ -1,4 +1,4 @@
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
 /**
@@ -11,7 +11,7 @@ export interface Page {
    * For a student, the id that the browser tab generated when it loaded, if known. It stays the same across reconnects.
    */
   readonly load?: string | undefined
-  send<K extends keyof ToClient>(type: K, body: ToClient[K]): void
+  send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void
   /** Closes the connection. */
   close(code: number, reason: ServerError): void
 }

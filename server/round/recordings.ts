@@ -4,7 +4,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { packFacts } from '#shared/recording/compact-facts.ts'
-import type { Header } from '#shared/recording/format.ts'
+import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
@@ -23,7 +23,7 @@ export interface OwnedClass {
 }
 
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
-export function headersOf(playing: RoundRecord): Header[] {
+export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
   const { missionId: id, level, clusterSize, chosen, position } = playing.setup
   const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
@@ -53,7 +53,7 @@ export async function createRecordings(
   if (playing === null) return
   try {
     const existingIds = new Set((await store.listRecordings(id)).map(recording => recording.recordingId))
-    for (const [cluster, header] of headersOf(playing).entries()) {
+    for (const [cluster, header] of recordingHeadersOf(playing).entries()) {
       const { recordingId } = playing.clusters[cluster] as RoundRecord['clusters'][number]
       if (existingIds.has(recordingId)) continue
       await store.createRecording({ recordingId, classId: id, round: playing.round, cluster, header }, ownerEpoch)

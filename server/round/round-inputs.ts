@@ -1,6 +1,6 @@
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { NotStored } from './class-log.ts'
+import { NotStoredError } from './class-log.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { ClusterPump } from './cluster-pump.ts'
 import { ignoreNotStored } from './round-log.ts'
@@ -38,7 +38,7 @@ export class RoundInputs {
         const input = createInput(cluster.nextTimestamp(wallMs), cluster)
         return { cluster, input, slot: cluster.enqueue(input) }
       })
-    if (prepared.length === 0) throw new NotStored({ code: 'round-over' })
+    if (prepared.length === 0) throw new NotStoredError({ code: 'round-over' })
     let durable = false
     try {
       await this.#log.append(

@@ -1,18 +1,18 @@
-import type { Entry, Header } from '#shared/recording/format.ts'
-import { NotStored } from './class-log.ts'
+import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
+import { NotStoredError } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 
 /** The header and the log entries of one cluster. */
 export interface ClusterLog {
-  header: Header
-  entries: readonly Entry[]
+  header: RecordingHeader
+  entries: readonly RecordingEntry[]
 }
 /** The idempotency key of a request: its author and sequence number. Null for inputs that are never resent. */
 export type IdempotencyKey = { author: string; seq: number } | null
 /** A log entry for the cluster with the given index, or for all clusters if `cluster` is null. */
 export interface ClusterEntry {
   readonly cluster: number | null
-  readonly entry: Entry
+  readonly entry: RecordingEntry
 }
 
 /** Appends the entries of one round to the log of its class. */
@@ -40,11 +40,11 @@ export class RoundLog {
   }
 
   /** Appends an entry that can be recomputed, without waiting for it. A failed write is ignored. */
-  appendBestEffort(cluster: number, entry: Entry): void {
+  appendBestEffort(cluster: number, entry: RecordingEntry): void {
     this.append([{ cluster, entry }]).catch(ignoreNotStored)
   }
 }
 
 export function ignoreNotStored(error: unknown): void {
-  if (!(error instanceof NotStored)) throw error
+  if (!(error instanceof NotStoredError)) throw error
 }

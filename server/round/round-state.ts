@@ -14,10 +14,10 @@ export type RoundState =
   /** Discarded. The round neither advances nor sends updates. */
   | { readonly is: 'disposed' }
 
-export const paused = (): RoundState => ({ is: 'still', why: null })
+export const createPausedState = (): RoundState => ({ is: 'still', why: null })
 
 /** Resumes a round. Throws unless it is paused. */
-export function running(pausedState: RoundState): RoundState {
+export function resume(pausedState: RoundState): RoundState {
   assert(pausedState.is === 'still', `a round that is ${pausedState.is} cannot begin to run`)
   return { is: 'running' }
 }
@@ -28,11 +28,11 @@ export function pauseWithReason(state: RoundState, why: ServerReason | null): Ro
   return { is: state.is === 'broken' ? 'broken' : 'still', why }
 }
 
-export function broken(state: RoundState): RoundState {
+export function markBroken(state: RoundState): RoundState {
   return state.is === 'disposed' ? state : { is: 'broken', why: null }
 }
 
 /** Changes the reason in place, so that the state keeps its identity and does not count as a new pause. */
-export function explain(state: RoundState, why: ServerReason | null): void {
+export function setPauseReason(state: RoundState, why: ServerReason | null): void {
   if (state.is === 'still' || state.is === 'broken') state.why = why
 }

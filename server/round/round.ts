@@ -2,11 +2,11 @@ import type { PlayedBy, SeatReason, SimMs } from '#shared/sim/model/types.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
-import { NotStored } from './class-log.ts'
+import { NotStoredError } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
 import type { Replayer } from './cluster/cluster.ts'
-import type { InitialPlan } from './cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed } from './instructor-feed.ts'
 import type { Page } from './page.ts'
@@ -18,7 +18,7 @@ import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
 import { onTick } from './shared-tick.ts'
-import { Watermarks } from './watermarks.ts'
+import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 
@@ -26,7 +26,7 @@ import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 const TIME_UPDATE_INTERVAL_MS = 500
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
-export interface RoundPorts {
+export interface RoundDependencies {
   log: ClassLog
   /** Returns the monotonic wall time in ms. */
   now(): number
@@ -50,13 +50,13 @@ export class Round {
   readonly number: number
   /** Sends each student the updates of their own node. */
   readonly seatPages: SeatPages
-  readonly #ports: RoundPorts
+  readonly #ports: RoundDependencies
   readonly #log: RoundLog
   readonly #instructorFeed: InstructorFeed
   readonly #pump: ClusterPump
   readonly #inputs: RoundInputs
-  readonly #watermarks: Watermarks
-  #state: RoundState = state.paused()
+  readonly #watermarks: WatermarkWriter
+  #state: RoundState = state.createPausedState()
   /** The clusters whose `closed` entry has been written or is being written. */
   readonly #closing = new Set<Cluster>()
   #closed = 0
@@ -69,7 +69,13 @@ export class Round {
   #speed: number
 
   /** Restores a round from its log, in the paused state. For a new round, the entries are empty. */
-  constructor(logged: readonly ClusterLog[], speed: number, plan: InitialPlan, ports: RoundPorts, replayer?: Replayer) {
+  constructor(
+    logged: readonly ClusterLog[],
+    speed: number,
+    plan: InitialFaultPlan,
+    ports: RoundDependencies,
+    replayer?: Replayer,
+  ) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
     const { round, missionId: mission, settings } = logged[0].header
@@ -111,7 +117,7 @@ export class Round {
       failed: (cluster, error) => this.#fail(cluster, error),
     })
     this.#inputs = new RoundInputs(this.#log, this.#pump)
-    this.#watermarks = new Watermarks(
+    this.#watermarks = new WatermarkWriter(
       this.clusters,
       watermarks =>
         this.#log.append(watermarks.map(({ cluster, toMs }) => ({ cluster, entry: { t: 'watermark', toMs } }))),
@@ -218,11 +224,11 @@ export class Round {
 
   async run(requestId: IdempotencyKey): Promise<void> {
     const pausedState = this.#state
-    if (pausedState.is === 'broken') throw new NotStored({ code: 'cluster-failed' })
+    if (pausedState.is === 'broken') throw new NotStoredError({ code: 'cluster-failed' })
     await this.submit(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), requestId)
     // A pause that was requested during the write is newer and takes precedence.
     if (pausedState !== this.#state || pausedState.is !== 'still') return
-    this.#state = state.running(pausedState)
+    this.#state = state.resume(pausedState)
     for (const cluster of this.clusters) cluster.pace.run(this.#ports.now())
     this.#reschedule()
   }
@@ -245,7 +251,7 @@ export class Round {
 
   /** Replaces the reason why the round is stopped. */
   explain(pauseReason: ServerReason): void {
-    state.explain(this.#state, pauseReason)
+    state.setPauseReason(this.#state, pauseReason)
   }
 
   async changeSpeed(speed: number, requestId: IdempotencyKey): Promise<void> {
@@ -261,7 +267,7 @@ export class Round {
    */
   async step(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
     const nextMs = clusters.flatMap(cluster => cluster.stepMs() ?? [])
-    if (nextMs.length === 0) throw new NotStored({ code: 'round-over' })
+    if (nextMs.length === 0) throw new NotStoredError({ code: 'round-over' })
     const firstMs = Math.min(...nextMs)
     const wallMs = this.#ports.now()
     const steps = this.clusters
@@ -348,7 +354,7 @@ export class Round {
 
   #fail(cluster: Cluster, error: unknown): void {
     if (this.#state.is === 'broken') return
-    this.#state = state.broken(this.#state)
+    this.#state = state.markBroken(this.#state)
     this.freeze(null)
     this.#ports.failed(cluster.header.cluster, error)
   }

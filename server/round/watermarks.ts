@@ -21,7 +21,7 @@ export interface Watermark {
  * Writes watermarks ahead of time, so that scheduled deliveries need not wait for the disk. Each cluster has at most
  * one watermark in flight. Otherwise a long disk stall would queue watermarks far ahead of the simulation.
  */
-export class Watermarks {
+export class WatermarkWriter {
   readonly #clusters: readonly Cluster[]
   readonly #append: (watermarks: readonly Watermark[]) => Promise<void>
   readonly #settled: (cluster: Cluster) => void

@@ -3,9 +3,9 @@ import type { Client } from '@colyseus/core'
 import type { WebSocket as Socket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
-import { parseJoin, parseMessage, extractSeq } from '#shared/wire/parse.ts'
+import { parseJoinOptions, parseMessage, extractSeq } from '#shared/wire/parse.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { encodeReason } from '#shared/wire/errors.ts'
 import type { ClassSession } from '../class/class-session.ts'
@@ -14,7 +14,7 @@ import type { DisconnectReason } from './disconnects.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
 import type { Identity } from '../class/attendance/admission.ts'
 import { checkPermission } from '../class/attendance/permissions.ts'
-import { isPageFrame, decodeMessage } from './upgrade-guard.ts'
+import { isValidClientFrame, decodeMessage } from './upgrade-guard.ts'
 import { writeLobby } from '../class/lobby.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
@@ -63,7 +63,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       // Ignore frames that arrive while the connection is closing.
       if (socketOf(client).readyState !== WebSocket.OPEN) return
       // The join acknowledgement must be the first frame, and must not be repeated.
-      const isValid = isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
+      const isValid =
+        isValidClientFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
       if (isValid && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
       const message = isValid ? decodeMessage(bytes) : null
       if (message === null) this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
@@ -92,7 +93,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   override async onJoin(client: Client, options: unknown): Promise<void> {
     const session = this.#session
-    const join = parseJoin(options)
+    const join = parseJoinOptions(options)
     if (!join.ok) throw new JoinError(JOIN_ERROR_CODES.malformed, encodeReason(join.reason))
     if (session === null) throw new JoinError(JOIN_ERROR_CODES.noClass, encodeReason({ code: 'class-not-found' }))
     const page = createPage(
@@ -185,7 +186,7 @@ function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => voi
   return {
     network: networkOfSocket(socketOf(client)),
     load,
-    send<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
+    send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
       if (socketOf(client).bufferedAmount > unreadBytesMax) onTooSlow()
       else client.send(type, body)
     },

@@ -14,7 +14,7 @@ export interface ColyseusLogger {
  * Returns a logger for Colyseus that forwards only warnings and errors to `write`, rate-limited and truncated to one
  * line each. `now` returns the wall time in ms.
  */
-export function quietLogger(write: (sentence: string) => void, now: () => number): ColyseusLogger {
+export function createColyseusLogger(write: (sentence: string) => void, now: () => number): ColyseusLogger {
   let fromMs = -Infinity
   let lines = 0
   const log = (...parts: unknown[]): void => {

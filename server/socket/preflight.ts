@@ -16,7 +16,7 @@ import type { ProxyTrust } from '../infra/proxies.ts'
 import { getMessageBytes, Protocol } from '@colyseus/core'
 import { Encoder, Reflection } from '@colyseus/schema'
 import { Lobby } from '#shared/wire/lobby.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 
 /** Maximum lifetime of a test join's connection. */
 const TEST_JOIN_MS_MAX = 10_000
@@ -25,7 +25,9 @@ const lobby = new Encoder(new Lobby())
 /** The frames are copied, because both libraries reuse their encoding buffer. */
 const JOIN_FRAME = Buffer.from(getMessageBytes[Protocol.JOIN_ROOM]('trial', 'schema', Reflection.encode(lobby)))
 const STATE_FRAME = Buffer.from([Protocol.ROOM_STATE, ...lobby.encodeAll()])
-const MESSAGE_FRAME = Buffer.from(getMessageBytes.raw(Protocol.ROOM_DATA, 'pong', { n: 0 } satisfies ToClient['pong']))
+const MESSAGE_FRAME = Buffer.from(
+  getMessageBytes.raw(Protocol.ROOM_DATA, 'pong', { n: 0 } satisfies MessagesToClient['pong']),
+)
 
 /**
  * Imitates a room join for the `/preflight` page. Sends the join frame and, after the browser acknowledges it, an empty

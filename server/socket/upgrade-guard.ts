@@ -55,7 +55,7 @@ export function guardUpgrades(
  * Returns whether `bytes` is a frame that the browser code could send: a join acknowledgement, a leave, or a message
  * with a printable ASCII type and an optional body that passes `isPlainMsgpack`.
  */
-export function isPageFrame(bytes: unknown): bytes is Uint8Array {
+export function isValidClientFrame(bytes: unknown): bytes is Uint8Array {
   if (!(bytes instanceof Uint8Array)) return false
   switch (bytes[0]) {
     case Protocol.JOIN_ROOM:

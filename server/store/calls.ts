@@ -7,7 +7,7 @@ import type {
   NewRecording,
   RecordFilter,
   RecordRewrite,
-  Share,
+  ShareLink,
   Store,
   StoreError,
   StoreErrorCode,
@@ -18,11 +18,11 @@ type WithText<T, K extends keyof T> = Omit<T, K> & { readonly [P in K]: string }
 type ClassText = WithText<NewClass, 'body'>
 export type ClassRowText = ClassText & { readonly closedAtMs: number | null }
 export type RecordText = WithText<NewRecord, 'body'>
-export type StoredText = RecordText & { readonly seq: number }
+export type StoredRecordText = RecordText & { readonly seq: number }
 export type RecordingText = WithText<NewRecording, 'header'>
 
 /** A share link as a table row. SQLite has no boolean type, so `names` is 0 or 1. */
-export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
+export type ShareRow = Omit<ShareLink, 'names'> & { readonly names: 0 | 1 }
 
 /**
  * The calls whose arguments or result have another form in the database than in `Store`: JSON as text, a boolean as a
@@ -37,7 +37,7 @@ interface ConvertedCalls {
   rewrite(classId: string, ownerEpoch: number, body: string, records: readonly WithText<RecordRewrite, 'body'>[]): void
   readBinned(classId: string): ClassRowText | null
   append(classId: string, ownerEpoch: number, firstSeq: number, records: readonly RecordText[]): { lastSeq: number }
-  read(classId: string, filter: RecordFilter): StoredText[]
+  read(classId: string, filter: RecordFilter): StoredRecordText[]
   lastSeq(classId: string, ownerEpoch: number | null): number
   createRecording(recording: RecordingText, ownerEpoch: number): void
   readRecording(recordingId: string): RecordingText | null
@@ -56,25 +56,29 @@ type PassThroughCalls = {
   [K in PassThroughName]: (...args: Parameters<Store[K]>) => Awaited<ReturnType<Store[K]>>
 }
 
-export type Calls = ConvertedCalls & PassThroughCalls
-export type CallName = keyof Calls
-export type Call = { [K in CallName]: { readonly name: K; readonly args: Parameters<Calls[K]> } }[CallName]
+export type StoreCalls = ConvertedCalls & PassThroughCalls
+export type StoreCallName = keyof StoreCalls
+export type StoreCall = {
+  [K in StoreCallName]: { readonly name: K; readonly args: Parameters<StoreCalls[K]> }
+}[StoreCallName]
 
 /** The `workerData` of the SQLite worker thread. */
-export interface WorkerOptions {
+export interface SqliteWorkerOptions {
   readonly file: string
   readonly databaseBytesMax: number | null
 }
 
 /** A message to the SQLite worker: a group of calls to run in order, or a request to exit. */
-export type ToWorker = { readonly kind: 'group'; readonly calls: readonly Call[] } | { readonly kind: 'close' }
+export type SqliteWorkerRequest =
+  | { readonly kind: 'group'; readonly calls: readonly StoreCall[] }
+  | { readonly kind: 'close' }
 
-export type Outcome =
+export type StoreCallOutcome =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly code: StoreErrorCode; readonly message: string; readonly expectedSeq: number | null }
 
 /** Converts a `StoreError` to the outcome of a failed call. */
-export const toFailedOutcome = ({ code, message, expectedSeq }: StoreError): Outcome => ({
+export const toFailedOutcome = ({ code, message, expectedSeq }: StoreError): StoreCallOutcome => ({
   ok: false,
   code,
   message,
@@ -82,6 +86,6 @@ export const toFailedOutcome = ({ code, message, expectedSeq }: StoreError): Out
 })
 
 /** The worker's reply: one outcome per call of the group, sent once the successful calls are durable. */
-export interface FromWorker {
-  readonly outcomes: readonly Outcome[]
+export interface SqliteWorkerReply {
+  readonly outcomes: readonly StoreCallOutcome[]
 }

@@ -1,13 +1,21 @@
-import type { Call, ClassRowText, PassThroughName, RecordingText, RecordText, ShareRow, StoredText } from './calls.ts'
+import type {
+  StoreCall,
+  ClassRowText,
+  PassThroughName,
+  RecordingText,
+  RecordText,
+  ShareRow,
+  StoredRecordText,
+} from './calls.ts'
 import type { CommitCounts, GroupCommitter } from './group-commit.ts'
 import { sqlCalls } from './sql/all-calls.ts'
-import type { ClassRow, JsonValue, NewRecord, NewRecording, Share, Store, StoredRecord } from './types.ts'
+import type { ClassRow, JsonValue, NewRecord, NewRecording, ShareLink, Store, StoredRecord } from './types.ts'
 
 const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
 const toRow = (row: ClassRowText): ClassRow => ({ ...row, body: parse(row.body), open: row.closedAtMs === null })
-const toRecord = (record: StoredText): StoredRecord => ({ ...record, body: parse(record.body) })
+const toRecord = (record: StoredRecordText): StoredRecord => ({ ...record, body: parse(record.body) })
 const toRecording = (recording: RecordingText): NewRecording => ({ ...recording, header: parse(recording.header) })
-const toShare = (row: ShareRow): Share => ({ ...row, names: row.names === 1 })
+const toShare = (row: ShareRow): ShareLink => ({ ...row, names: row.names === 1 })
 const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordText => ({
   round,
   cluster,
@@ -24,7 +32,7 @@ const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordT
 function passThrough(groups: GroupCommitter): Pick<Store, PassThroughName> {
   const methods = Object.keys(sqlCalls).map(name => [
     name,
-    async (...args: unknown[]) => groups.submit({ name, args } as Call),
+    async (...args: unknown[]) => groups.submit({ name, args } as StoreCall),
   ])
   return Object.fromEntries(methods) as Pick<Store, PassThroughName>
 }

@@ -1,16 +1,16 @@
 import { groupCommitSeconds } from '../infra/metrics.ts'
-import type { Call, CallName, Calls, Outcome } from './calls.ts'
+import type { StoreCall, StoreCallName, StoreCalls, StoreCallOutcome } from './calls.ts'
 import { PENDING_BYTES_MAX, PENDING_CALLS_MAX } from './limits.ts'
 import { storeErrors } from './errors.ts'
 import { StoreError } from './types.ts'
 
 /** A backend that executes store calls: the SQLite worker thread or a PostgreSQL connection. */
-export interface Engine {
+export interface StoreBackend {
   /**
    * Runs a group of calls in order, in one transaction. Resolves with one outcome per call once the successful calls
    * are durable. Rejects if the outcome of the group is unknown.
    */
-  run(calls: readonly Call[]): Promise<readonly Outcome[]>
+  run(calls: readonly StoreCall[]): Promise<readonly StoreCallOutcome[]>
   /** Called once, when no group is running. */
   close(): Promise<void>
 }
@@ -26,14 +26,14 @@ export interface CommitCounts {
 
 export interface GroupCommitter {
   /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
-  submit<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
+  submit<K extends StoreCallName>(call: StoreCall & { name: K }, bytes?: number): Promise<ReturnType<StoreCalls[K]>>
   counts(): CommitCounts
   /** Finishes the pending calls, then closes the backend. */
   close(): Promise<void>
 }
 
 interface Pending {
-  readonly call: Call
+  readonly call: StoreCall
   readonly bytes: number
   readonly resolve: (value: unknown) => void
   readonly reject: (error: StoreError) => void
@@ -44,7 +44,7 @@ interface Pending {
  * meanwhile form the next group, so that they share one fsync. If the backend rejects, all in-flight and queued calls
  * reject with 'storage-failed', and callers cannot tell whether they were stored.
  */
-export function groupCommit(engine: Engine): GroupCommitter {
+export function createGroupCommitter(backend: StoreBackend): GroupCommitter {
   let inFlight: readonly Pending[] = []
   let queued: Pending[] = []
   let bytesHeld = 0
@@ -52,7 +52,7 @@ export function groupCommit(engine: Engine): GroupCommitter {
   let whenIdle: (() => void) | null = null
   const totals = { groups: 0, calls: 0 }
 
-  function settle(outcomes: readonly Outcome[]): void {
+  function settle(outcomes: readonly StoreCallOutcome[]): void {
     const settled = inFlight
     inFlight = []
     for (const [index, { bytes, resolve, reject }] of settled.entries()) {
@@ -85,7 +85,7 @@ export function groupCommit(engine: Engine): GroupCommitter {
     totals.groups += 1
     totals.calls += inFlight.length
     const stopTimer = groupCommitSeconds.startTimer()
-    engine
+    backend
       .run(inFlight.map(({ call }) => call))
       .finally(stopTimer)
       .then(settle, failAll)
@@ -109,7 +109,7 @@ export function groupCommit(engine: Engine): GroupCommitter {
         await new Promise<void>(done => {
           whenIdle = done
         })
-      await engine.close()
+      await backend.close()
     },
   }
 }

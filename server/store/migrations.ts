@@ -1,9 +1,9 @@
 import { upgradeClassRecord, upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
 import { queryAll, queryOne } from './sql/steps.ts'
-import type { Steps } from './sql/steps.ts'
+import type { SqlProgram } from './sql/steps.ts'
 
 /** SQL in SQLite's dialect, or a function that rewrites data. All pending migrations run in one transaction. */
-type Migration = string | (() => Steps<void>)
+type Migration = string | (() => SqlProgram<void>)
 
 /**
  * The migrations, one entry per version. Never change a released entry: each database stores only how many it has
@@ -61,7 +61,7 @@ const migrations: readonly Migration[] = [
  * Gives class records and worksheets the field names of simulation version 7. Recordings stay as they were written. It
  * reads one class at a time, to bound its memory use.
  */
-function* renameStoredFields(): Steps<void> {
+function* renameStoredFields(): SqlProgram<void> {
   for (const { id } of yield* queryAll<{ id: string }>('SELECT class_id AS id FROM classes')) {
     const stored = yield* queryOne<{ body: string }>('SELECT body FROM classes WHERE class_id = ?', id)
     const body = upgradeJson(stored?.body ?? null, upgradeClassRecord)

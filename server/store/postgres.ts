@@ -10,14 +10,14 @@
 import { Client, DatabaseError } from 'pg'
 import { createStore } from './create-store.ts'
 import { toFailedOutcome } from './calls.ts'
-import type { Call, Outcome } from './calls.ts'
-import { groupCommit } from './group-commit.ts'
-import type { CommitCounts, Engine } from './group-commit.ts'
+import type { StoreCall, StoreCallOutcome } from './calls.ts'
+import { createGroupCommitter } from './group-commit.ts'
+import type { CommitCounts, StoreBackend } from './group-commit.ts'
 import { QUERY_TIMEOUT_MS, CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
 import { forPostgres, migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
 import { storeErrors } from './errors.ts'
-import { stepsOf } from './sql/all-calls.ts'
-import type { Steps, Value } from './sql/steps.ts'
+import { sqlProgramOf } from './sql/all-calls.ts'
+import type { SqlProgram, SqlValue } from './sql/steps.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 
@@ -65,7 +65,7 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
       'DATABASE_URL must read postgres://USER:PASSWORD@HOST:5432/DATABASE, with @ : / ? # in the password written as %40 %3A %2F %3F %23.',
     )
   }
-  const groups = groupCommit(connectionEngine(url))
+  const groups = createGroupCommitter(createPostgresBackend(url))
   try {
     await groups.submit({ name: 'openClasses', args: [] })
   } catch (error) {
@@ -79,7 +79,7 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
  * Runs each group of store calls as one transaction on a single connection. If the connection fails, every call of the
  * group fails and the next group reconnects, so a caller that polls the store notices when the database is back.
  */
-function connectionEngine(url: string): Engine {
+function createPostgresBackend(url: string): StoreBackend {
   let open: Client | null = null
 
   async function getClient(): Promise<Client> {
@@ -151,7 +151,7 @@ async function migrate(client: Client): Promise<void> {
   const missing = migrationsFrom(rows[0]?.version ?? 0)
   for (const migration of missing) {
     if (typeof migration === 'string') await client.query(forPostgres(migration))
-    else await runSteps(client, migration())
+    else await runSqlProgram(client, migration())
   }
   if (missing.length > 0)
     await client.query(`DELETE FROM netsplit_schema; INSERT INTO netsplit_schema VALUES (${SCHEMA_VERSION})`)
@@ -163,7 +163,7 @@ async function migrate(client: Client): Promise<void> {
  * reply to a commit was lost. The lock makes it wait for that transaction to end, so that it cannot report a write as
  * missing that is about to commit.
  */
-function classToLock(call: Call): string | null {
+function classToLock(call: StoreCall): string | null {
   switch (call.name) {
     case 'acquire':
     case 'updateBody':
@@ -185,7 +185,7 @@ function classToLock(call: Call): string | null {
   }
 }
 
-async function runGroup(client: Client, calls: readonly Call[]): Promise<readonly Outcome[]> {
+async function runGroup(client: Client, calls: readonly StoreCall[]): Promise<readonly StoreCallOutcome[]> {
   const classIds = new Set(calls.map(classToLock).filter(id => id !== null))
   // Pipelined. The locks are taken before the savepoint, because rolling back to it would otherwise release them.
   await Promise.all([
@@ -193,7 +193,7 @@ async function runGroup(client: Client, calls: readonly Call[]): Promise<readonl
     client.query(LOCK, [[...classIds].map(replaceNul)]),
     client.query('SAVEPOINT one_call'),
   ])
-  const outcomes: Outcome[] = []
+  const outcomes: StoreCallOutcome[] = []
   for (const call of calls) outcomes.push(await runOne(client, call))
   // COMMIT is not pipelined, so that a group that has already failed on this side is never committed.
   const { command } = await client.query('COMMIT')
@@ -203,9 +203,9 @@ async function runGroup(client: Client, calls: readonly Call[]): Promise<readonl
 }
 
 /** Runs one call. Expects a fresh savepoint `one_call`, and leaves one for the next call. */
-async function runOne(client: Client, call: Call): Promise<Outcome> {
+async function runOne(client: Client, call: StoreCall): Promise<StoreCallOutcome> {
   try {
-    const value = await runSteps(client, stepsOf(call))
+    const value = await runSqlProgram(client, sqlProgramOf(call))
     await client.query('RELEASE one_call; SAVEPOINT one_call')
     return { ok: true, value }
   } catch (error) {
@@ -218,7 +218,7 @@ async function runOne(client: Client, call: Call): Promise<Outcome> {
   }
 }
 
-async function runSteps<T>(client: Client, steps: Steps<T>): Promise<T> {
+async function runSqlProgram<T>(client: Client, steps: SqlProgram<T>): Promise<T> {
   let step = steps.next()
   while (step.done !== true) {
     let count = 0
@@ -233,4 +233,4 @@ async function runSteps<T>(client: Client, steps: Steps<T>): Promise<T> {
  * Replaces NUL, which PostgreSQL rejects in text. No stored id contains NUL, so a lookup of such an id from a request
  * simply finds nothing. Bodies are JSON, which escapes it.
  */
-const replaceNul = (value: Value): Value => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value)
+const replaceNul = (value: SqlValue): SqlValue => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value)

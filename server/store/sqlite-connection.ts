@@ -1,12 +1,12 @@
 import { DatabaseSync } from 'node:sqlite'
 import type { StatementSync } from 'node:sqlite'
 import { toFailedOutcome } from './calls.ts'
-import type { Call, CallName, Outcome, WorkerOptions } from './calls.ts'
+import type { StoreCall, StoreCallName, StoreCallOutcome, SqliteWorkerOptions } from './calls.ts'
 import { storeErrors } from './errors.ts'
 import { BUSY_TIMEOUT_MS } from './limits.ts'
 import { migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
-import { stepsOf } from './sql/all-calls.ts'
-import type { Steps } from './sql/steps.ts'
+import { sqlProgramOf } from './sql/all-calls.ts'
+import type { SqlProgram } from './sql/steps.ts'
 import { StoreError } from './types.ts'
 
 /**
@@ -41,7 +41,7 @@ function migrate(db: DatabaseSync): void {
   const version = Number(db.prepare('PRAGMA user_version').get()?.['user_version'])
   for (const migration of migrationsFrom(version)) {
     if (typeof migration === 'string') db.exec(migration)
-    else runSteps({ db, statements: new Map() }, migration())
+    else runSqlProgram({ db, statements: new Map() }, migration())
   }
   db.exec(`PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT`)
 }
@@ -52,7 +52,7 @@ function migrate(db: DatabaseSync): void {
  */
 export interface SqliteConnection {
   /** Returns one outcome per call, after the commit. Failures are outcomes too: this never throws. */
-  runGroup(group: readonly Call[]): readonly Outcome[]
+  runGroup(group: readonly StoreCall[]): readonly StoreCallOutcome[]
   close(): void
 }
 
@@ -69,7 +69,7 @@ const SQLITE_BUSY = 5
 /** The disk is full, or the file has reached its size limit. */
 const SQLITE_FULL = 13
 /** Calls that erase data, of which no copy may remain in the write-ahead log. */
-const ERASING: ReadonlySet<CallName> = new Set<CallName>(['deleteClass', 'rewrite', 'takeBinned', 'trimWork'])
+const ERASING: ReadonlySet<StoreCallName> = new Set<StoreCallName>(['deleteClass', 'rewrite', 'takeBinned', 'trimWork'])
 
 function sqliteCode(error: unknown): number | null {
   return error instanceof Error && 'errcode' in error && typeof error.errcode === 'number' ? error.errcode & 0xff : null
@@ -84,7 +84,7 @@ function concernsOneCall(error: unknown): boolean {
   )
 }
 
-function runSteps<T>({ db, statements }: OpenDatabase, steps: Steps<T>): T {
+function runSqlProgram<T>({ db, statements }: OpenDatabase, steps: SqlProgram<T>): T {
   let step = steps.next()
   while (step.done !== true) {
     const { text, runs } = step.value
@@ -96,10 +96,10 @@ function runSteps<T>({ db, statements }: OpenDatabase, steps: Steps<T>): T {
 }
 
 /** Creates a connection that opens its database when the first group of store calls arrives. */
-export function sqliteConnection(options: WorkerOptions): SqliteConnection {
+export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConnection {
   let open: OpenDatabase | null = null
 
-  function failure(error: unknown): Outcome {
+  function failure(error: unknown): StoreCallOutcome {
     if (error instanceof StoreError) return toFailedOutcome(error)
     if (sqliteCode(error) === SQLITE_BUSY)
       return toFailedOutcome(new StoreError('in-use', `The data file ${options.file} is in use by another process.`))
@@ -123,11 +123,11 @@ export function sqliteConnection(options: WorkerOptions): SqliteConnection {
     }
   }
 
-  function runOne(database: OpenDatabase, call: Call): Outcome {
+  function runOne(database: OpenDatabase, call: StoreCall): StoreCallOutcome {
     const { db } = database
     db.exec('SAVEPOINT one_call')
     try {
-      const value = runSteps(database, stepsOf(call))
+      const value = runSqlProgram(database, sqlProgramOf(call))
       db.exec('RELEASE one_call')
       return { ok: true, value }
     } catch (error) {
@@ -146,7 +146,7 @@ export function sqliteConnection(options: WorkerOptions): SqliteConnection {
     }
   }
 
-  function runGroup(group: readonly Call[]): readonly Outcome[] {
+  function runGroup(group: readonly StoreCall[]): readonly StoreCallOutcome[] {
     try {
       const database = getDatabase()
       database.db.exec('BEGIN IMMEDIATE')

@@ -2,9 +2,9 @@ import { existsSync, mkdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { createStore } from './create-store.ts'
-import type { FromWorker, Outcome, ToWorker, WorkerOptions } from './calls.ts'
-import { groupCommit } from './group-commit.ts'
-import type { CommitCounts, Engine } from './group-commit.ts'
+import type { SqliteWorkerReply, StoreCallOutcome, SqliteWorkerRequest, SqliteWorkerOptions } from './calls.ts'
+import { createGroupCommitter } from './group-commit.ts'
+import type { CommitCounts, StoreBackend } from './group-commit.ts'
 import { lockFolder } from './lock.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
@@ -44,7 +44,7 @@ export async function openSqliteStore({
     const why = error instanceof Error ? error.message : String(error)
     throw new StoreError('storage-failed', `The data folder ${path} cannot be used: ${why}`)
   }
-  const groups = groupCommit(workerEngine({ file: join(path, 'netsplit.sqlite'), databaseBytesMax }))
+  const groups = createGroupCommitter(createWorkerBackend({ file: join(path, 'netsplit.sqlite'), databaseBytesMax }))
   try {
     await groups.submit({ name: 'openClasses', args: [] })
   } catch (error) {
@@ -59,9 +59,9 @@ export async function openSqliteStore({
  * Runs each group of store calls as one transaction in a worker thread. If the worker dies, the current group fails and
  * the next group starts a new worker.
  */
-function workerEngine(options: WorkerOptions): Engine {
+function createWorkerBackend(options: SqliteWorkerOptions): StoreBackend {
   let worker: Worker | null = null
-  let pending: { onOutcomes(outcomes: readonly Outcome[]): void; onFailure(why: Error): void } | null = null
+  let pending: { onOutcomes(outcomes: readonly StoreCallOutcome[]): void; onFailure(why: Error): void } | null = null
 
   function start(): Worker {
     const started = new Worker(new URL('./sqlite-worker.ts', import.meta.url), { workerData: options, execArgv: [] })
@@ -69,7 +69,7 @@ function workerEngine(options: WorkerOptions): Engine {
     started.on('error', error => {
       why = error instanceof Error ? error : new Error(String(error))
     })
-    started.on('message', ({ outcomes }: Partial<FromWorker>) => {
+    started.on('message', ({ outcomes }: Partial<SqliteWorkerReply>) => {
       // Under `node --watch`, Node uses this port to report the files that the thread has loaded.
       if (outcomes === undefined) return
       started.unref() // an idle store must not keep the process alive
@@ -89,7 +89,7 @@ function workerEngine(options: WorkerOptions): Engine {
         pending = { onOutcomes, onFailure }
         worker ??= start()
         worker.ref()
-        worker.postMessage({ kind: 'group', calls } satisfies ToWorker)
+        worker.postMessage({ kind: 'group', calls } satisfies SqliteWorkerRequest)
       }),
     async close() {
       const last = worker
@@ -99,7 +99,7 @@ function workerEngine(options: WorkerOptions): Engine {
       const exited = new Promise<void>(done => {
         last.once('exit', () => done())
       })
-      last.postMessage({ kind: 'close' } satisfies ToWorker)
+      last.postMessage({ kind: 'close' } satisfies SqliteWorkerRequest)
       await exited
     },
   }

@@ -65,7 +65,7 @@ export interface RawRecord {
  * A share link. Its id can be used in place of the recording's id until `untilMs` (Unix ms). `names` says whether the
  * link reveals the students' names.
  */
-export interface Share {
+export interface ShareLink {
   readonly shareId: string
   readonly recordingId: string
   readonly names: boolean
@@ -302,11 +302,11 @@ export interface Store extends RetentionStore, WorkStore {
    * Creates a share link. It takes no epoch, because a link belongs to an immutable recording and may be created for a
    * closed class. Rejects with 'share-taken' if the id is in use.
    */
-  createShare(share: Share): Promise<void>
+  createShare(share: ShareLink): Promise<void>
   /** Returns the link even if it has expired, or null if it is unknown or was removed. */
-  readShare(shareId: string): Promise<Share | null>
+  readShare(shareId: string): Promise<ShareLink | null>
   /** Returns the links ordered by `untilMs`, then by id. Empty for an unknown recording. */
-  listShares(recordingId: string): Promise<Share[]>
+  listShares(recordingId: string): Promise<ShareLink[]>
   /** Removes a link of this recording. Does nothing if there is no such link. */
   removeShare(recordingId: string, shareId: string): Promise<void>
   /** Removes all links that expired before `atMs`. */

@@ -7,7 +7,7 @@ import { rejectChange, acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { EXERCISES_MAX } from '#shared/classroom/exercises.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
-import { checkCodeSteps, verifiedResultOf } from '#shared/lesson/homework/check.ts'
+import { verifyCodeInSteps, verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -69,7 +69,7 @@ export function withExerciseChange(record: ClassRecord, id: string, change: Exer
 }
 
 /** Verifies a submitted homework code by replaying it, in time slices, against the exercise that was assigned. */
-export async function checkRound(submission: {
+export async function checkHomeworkRound(submission: {
   record: ClassRecord
   item: WorkItem
   content: Json
@@ -79,7 +79,7 @@ export async function checkRound(submission: {
   const exercise = record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
   const mission = findMission(item.name)
   if (exercise === undefined || mission === undefined) return { ok: false, reason: UNKNOWN_HOMEWORK }
-  const result = await replay(checkCodeSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
+  const result = await replay(verifyCodeInSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
   if (result.ok) return { ok: true, summary: verifiedResultOf(result) }
   return {
     ok: false,

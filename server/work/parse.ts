@@ -8,7 +8,7 @@ import { NAME_LENGTH_MAX } from '#shared/classroom/names.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { ExerciseChange } from '#shared/wire/homework.ts'
-import { singleLineText } from '#shared/wire/single-line-text.ts'
+import { singleLineTextSchema } from '#shared/wire/single-line-text.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_NAME_PATTERN, FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { WorkImport, GradeRequest, PieceWrite } from '#shared/wire/work.ts'
@@ -34,7 +34,7 @@ function parser<T>(shape: z.ZodType<T>, detail: string): (body: unknown) => Pars
   }
 }
 
-export const parseWrite = parser<PieceWrite>(
+export const parsePieceWrite = parser<PieceWrite>(
   z.strictObject({
     baseRevision: count,
     writer: identifier,
@@ -49,7 +49,7 @@ export const parseGrade = parser<GradeRequest>(
   z.strictObject({
     of: count,
     level: z.enum(GRADE_LEVELS).nullable(),
-    line: z.literal('').or(singleLineText(FEEDBACK_LENGTH_MAX)),
+    line: z.literal('').or(singleLineTextSchema(FEEDBACK_LENGTH_MAX)),
   }),
   `expected "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters`,
 )

@@ -58,7 +58,7 @@ export function pieceOf(student: string, item: WorkItem, row: WorkRow | null): P
 /** Converts a piece of work to the next version of its row. */
 export function nextRow(piece: Piece): WorkRow {
   const { student, item, version, last, handed: submission, draft, content } = piece
-  const head = JSON.stringify({ ...ownHead(piece), last } satisfies Head)
+  const head = JSON.stringify({ ...toOwnPieceSummary(piece), last } satisfies Head)
   const bytes = [head, draft, content].reduce((sum, text) => sum + Buffer.byteLength(text ?? ''), ROW_BYTES)
   return {
     student,
@@ -72,29 +72,29 @@ export function nextRow(piece: Piece): WorkRow {
   }
 }
 
-export function ownHead({ item, revision, draft, handed: submission, mark: grade }: Piece): OwnPieceSummary {
+export function toOwnPieceSummary({ item, revision, draft, handed: submission, mark: grade }: Piece): OwnPieceSummary {
   return { item, revision, hasDraft: draft !== null, handed: submission, mark: grade }
 }
 
-export const ownPiece = (piece: Piece): OwnPiece => ({
-  ...ownHead(piece),
+export const toOwnPiece = (piece: Piece): OwnPiece => ({
+  ...toOwnPieceSummary(piece),
   content: parseContent(piece.draft ?? piece.content),
 })
 
-export function listedForOwner(row: WorkHead): OwnPieceSummary {
+export function rowToOwnPieceSummary(row: WorkHead): OwnPieceSummary {
   const { last: _last, ...head } = headOf(row)
   return head
 }
 
 /** Returns the fields that an instructor may see, or null if nothing has been submitted. */
-export function forInstructor(
+export function toSubmittedPiece(
   student: string,
   { item, handed: submission, mark: grade }: Pick<Head, 'item' | 'handed' | 'mark'>,
 ): SubmittedPiece | null {
   return submission === null ? null : { student, item, submission, grade }
 }
 
-export const listedForInstructor = (row: WorkHead): SubmittedPiece | null => forInstructor(row.student, headOf(row))
+export const rowToSubmittedPiece = (row: WorkHead): SubmittedPiece | null => toSubmittedPiece(row.student, headOf(row))
 
 /**
  * Classifies a write whose serialised content is `text`. `repeated`: this write or a later one from the same page has

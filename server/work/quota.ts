@@ -1,6 +1,6 @@
 import { PIECES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { WindowCounter } from '../infra/rate-limits.ts'
+import { FixedWindowLimiter } from '../infra/rate-limits.ts'
 import type { Store } from '../store/types.ts'
 import type { WorkRow } from '../store/work/types.ts'
 
@@ -17,11 +17,11 @@ const CLASS_BYTES_FREE = MB
 /** Disk quota for students' work. Each student's usage is read from the store, so a restart does not reset it. */
 export class WorkQuota {
   readonly #store: Store
-  readonly #growthMb: WindowCounter
+  readonly #growthMb: FixedWindowLimiter
 
   constructor(store: Store, networkMbMax = NETWORK_MB_MAX) {
     this.#store = store
-    this.#growthMb = new WindowCounter(networkMbMax, HOUR_MS)
+    this.#growthMb = new FixedWindowLimiter(networkMbMax, HOUR_MS)
   }
 
   /**

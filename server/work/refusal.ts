@@ -16,7 +16,7 @@ export class WorkRefused extends Error {
 /** HTTP status for a well-formed request whose content is not acceptable. */
 export const UNPROCESSABLE = 422
 
-export const tooManyRequests = (): WorkRefused =>
+export const tooManyRequestsError = (): WorkRefused =>
   new WorkRefused(JOIN_ERROR_CODES.tooMany, { code: 'too-many-requests' })
 
-export const notInClass = (): WorkRefused => new WorkRefused(UNPROCESSABLE, { code: 'student-not-found' })
+export const notInClassError = (): WorkRefused => new WorkRefused(UNPROCESSABLE, { code: 'student-not-found' })

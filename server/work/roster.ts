@@ -7,14 +7,14 @@ import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { StudentCredentials } from '#shared/wire/work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassSession } from '../class/class-session.ts'
-import { withPlaces, cleanUpRemoved } from '../class/commands/roster.ts'
+import { withSeatLocations, cleanUpRemoved } from '../class/commands/roster.ts'
 import type { RemovedStudent } from '../class/commands/roster.ts'
 import { recordOf } from '../class/record-store.ts'
 import { hashSecret, newSeatToken } from '../infra/secrets.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { Store } from '../store/types.ts'
-import { notInClass, UNPROCESSABLE, WorkRefused } from './refusal.ts'
+import { notInClassError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
 
 /** The context of a work request: a snapshot of the class when the request arrived, and the requester's network. */
 export interface WorkContext {
@@ -29,7 +29,7 @@ const refusalOf = (reason: ServerError): WorkRefused =>
 
 function requireStudent({ students }: ClassRecord, id: string): StudentCredentials['student'] {
   const student = students.find(candidate => candidate.id === id)
-  if (student === undefined) throw notInClass()
+  if (student === undefined) throw notInClassError()
   return { id, name: student.name }
 }
 
@@ -122,7 +122,7 @@ export class Roster {
     const session = await this.owner(context)
     let removed: readonly RemovedStudent[] = []
     const update = (record: ClassRecord): ClassChange => {
-      removed = withPlaces(
+      removed = withSeatLocations(
         record,
         record.students.map(({ id }) => id).filter(id => ids.includes(id)),
       )

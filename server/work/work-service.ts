@@ -17,13 +17,13 @@ import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { checkRound } from './homework.ts'
+import { checkHomeworkRound } from './homework.ts'
 import {
   classifyWrite,
-  forInstructor,
+  toSubmittedPiece,
   nextRow,
-  ownHead,
-  ownPiece,
+  toOwnPieceSummary,
+  toOwnPiece,
   pieceOf,
   withDraft,
   withGrade,
@@ -31,7 +31,7 @@ import {
 } from './piece.ts'
 import type { Piece } from './piece.ts'
 import { WorkQuota } from './quota.ts'
-import { notInClass, tooManyRequests, UNPROCESSABLE, WorkRefused } from './refusal.ts'
+import { notInClassError, tooManyRequestsError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { WorkContext } from './roster.ts'
@@ -80,7 +80,10 @@ function checkSheet({ record, item, content }: Submission): CheckResult {
 }
 
 /** The check for each kind of item. */
-export const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = { round: checkRound, sheet: checkSheet }
+export const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
+  round: checkHomeworkRound,
+  sheet: checkSheet,
+}
 
 /** Maximum number of queued replays per class. A page that is refused retries automatically. */
 const QUEUED_REPLAYS_MAX = 8
@@ -97,7 +100,7 @@ export class ReplayQueue {
 
   /** Queues `steps` and runs them in time slices. Rejects with `WorkRefused` if the class's queue is full. */
   async run<R>({ code, network }: Pick<WorkContext, 'code' | 'network'>, steps: Iterator<unknown, R>): Promise<R> {
-    if (this.#classQueues.sizeOf(code) >= QUEUED_REPLAYS_MAX) throw tooManyRequests()
+    if (this.#classQueues.sizeOf(code) >= QUEUED_REPLAYS_MAX) throw tooManyRequestsError()
     return this.#classQueues.run(code, () =>
       this.#networkQueues.run(network, () => this.#globalQueue.run(() => runInSlices(steps))),
     )
@@ -120,7 +123,7 @@ function serializeContent({ kind }: WorkItem, content: Json): string {
  * whether there is a draft.
  */
 export function requireSubmission(piece: Piece): SubmittedPiece {
-  const submission = forInstructor(piece.student, piece)
+  const submission = toSubmittedPiece(piece.student, piece)
   if (submission === null) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })
   return submission
 }
@@ -157,12 +160,12 @@ export class WorkService {
     const { code } = context
     const { content } = write
     const text = serializeContent(item, content)
-    if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequests()
+    if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequestsError()
     return this.#enqueue(code, student, async () => {
       const before = await this.read(code, student, item)
       const writeKind = classifyWrite(before, write, text)
-      if (writeKind === 'behind') return { outcome: 'newer', piece: ownPiece(before) }
-      if (writeKind === 'repeated') return { outcome: 'kept', piece: ownHead(before) }
+      if (writeKind === 'behind') return { outcome: 'newer', piece: toOwnPiece(before) }
+      if (writeKind === 'repeated') return { outcome: 'kept', piece: toOwnPieceSummary(before) }
       let piece = withDraft(before, write, text)
       if (write.submit && text !== before.content) {
         const nowMs = this.#nowMs
@@ -170,7 +173,7 @@ export class WorkService {
         piece = withSubmission(piece, text, { atMs: nowMs, by: 'student', found: summary })
       }
       await this.#persist(context, piece, 'counted')
-      return { outcome: 'kept', piece: ownHead(piece) }
+      return { outcome: 'kept', piece: toOwnPieceSummary(piece) }
     })
   }
 
@@ -182,7 +185,7 @@ export class WorkService {
     const text = serializeContent(item, content)
     const known =
       'name' in who ? findStudentByName(record, who.name) : record.students.find(({ id }) => id === who.student)
-    if (known === undefined && !('name' in who)) throw notInClass()
+    if (known === undefined && !('name' in who)) throw notInClassError()
     // Skip the check for a retry. Otherwise a page that timed out during the check would time out on every attempt.
     const existing = known === undefined ? null : await this.read(code, known.id, item)
     if (existing?.content === text) return requireSubmission(existing)

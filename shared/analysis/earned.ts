@@ -3,34 +3,34 @@
 // also penalise refusals or, if it has no clients, name a metric to score instead. If bots stood in for idle or absent
 // students for some share of the seats' total time, the cluster forfeits that share of its points.
 
-import { WRONG_COSTS } from '../sim/model/limits.ts'
+import { WRONG_ANSWER_PENALTY_KEY } from '../sim/model/limits.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { createMetricFold } from './mission-metrics.ts'
 import { isServed } from './score.ts'
 import { clusterInfoOf } from '../sim/create.ts'
-import type { EarnedSum } from './public-results.ts'
+import type { EarnedBreakdown } from './public-results.ts'
 
 /** Number of recent replies that are remembered, so that a later violation can mark one of them as wrong. */
 const RECENT_REPLIES_MAX = 64
 
-export interface Earned extends EarnedSum {
+export interface Earned extends EarnedBreakdown {
   /** `right`, minus penalties and the forfeited share. */
   total: number
   /** The total of each seat. They need not add up, because a violation may belong to no seat and a reply to two. */
   seats: readonly number[]
 }
 
-export interface EarnedWatch {
+export interface EarnedWatcher {
   /** Call with every fact, in order. */
   onFact(fact: Fact): void
   result(nowMs: SimMs): Earned
 }
 
 /** Returns the penalty for a wrong answer: the class's setting, or else the mission's default. */
-export const wrongCostsIn = (mission: Pick<Mission, 'scoring'>, { chosen }: Pick<Settings, 'chosen'>): number =>
-  chosen?.[WRONG_COSTS] ?? mission.scoring.pay.wrongCosts
+export const wrongAnswerPenaltyOf = (mission: Pick<Mission, 'scoring'>, { chosen }: Pick<Settings, 'chosen'>): number =>
+  chosen?.[WRONG_ANSWER_PENALTY_KEY] ?? mission.scoring.pay.wrongCosts
 
 interface Seat {
   right: number
@@ -48,8 +48,8 @@ function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): numbe
   return idleMs <= 0 ? 0 : Math.round((right * idleMs) / (seats.length * nowMs))
 }
 
-export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
-  const wrongCosts = wrongCostsIn(mission, round.settings)
+export function watchEarned(mission: Mission, round: RoundStart): EarnedWatcher {
+  const wrongCosts = wrongAnswerPenaltyOf(mission, round.settings)
   const id = mission.scoring.pay.metric
   const metric = id === undefined ? undefined : mission.scoring.metrics[id]
   const paidMetric = id === undefined || metric === undefined ? null : createMetricFold(mission, id, metric, round)

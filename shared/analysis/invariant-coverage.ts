@@ -1,7 +1,7 @@
 // Tracks the outcome of each invariant in a round. A cluster that does nothing violates few invariants, so an invariant
 // counts as upheld only once it has been exercised, that is, once a situation that could have violated it has occurred.
 
-import type { FactHandlers, Checker, Coverage, CoverageState } from '../sim/model/invariant.ts'
+import type { FactHandlers, InvariantContext, InvariantCoverage, CoverageState } from '../sim/model/invariant.ts'
 import { clusterInfoOf } from '../sim/create.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -26,7 +26,7 @@ export interface CoverageWatcher {
 }
 
 interface TrackedInvariant {
-  coverage: Coverage
+  coverage: InvariantCoverage
   state: CoverageState
   isSafety: boolean
   violationCount: number
@@ -39,7 +39,7 @@ export function watchCoverage(mission: Mission, round: RoundStart): CoverageWatc
   const folds = new Map<string, ((fact: Fact) => void)[]>()
   let factMs = 0
   let ended = false
-  const checker: Checker = {
+  const checker: InvariantContext = {
     get nowMs() {
       return factMs
     },

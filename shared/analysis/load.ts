@@ -31,7 +31,7 @@ export interface LoadState {
 /** The parts of a mission that load metrics need. */
 export type MeasuredMission = Pick<Mission, 'protocol' | 'scoring' | 'workload'>
 
-export function newLoad(nodes: readonly NodeId[]): LoadState {
+export function createLoadState(nodes: readonly NodeId[]): LoadState {
   const zeros = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))
   return {
     waiting: {},

@@ -4,7 +4,7 @@
 
 import { recordDuration, createHistogram, percentileMs } from '../missions/kit/histogram.ts'
 import type { Histogram } from '../missions/kit/histogram.ts'
-import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
+import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState, PERCENTILES } from './load.ts'
 import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
@@ -37,8 +37,8 @@ const emptyBucket = (fromMs: SimMs, queue: { readonly [node: NodeId]: number }):
   queue: { ...queue },
 })
 
-export function newMetrics(nodes: readonly NodeId[]): MetricsState {
-  const load = newLoad(nodes)
+export function createMetricsState(nodes: readonly NodeId[]): MetricsState {
+  const load = createLoadState(nodes)
   return { nodes, buckets: [emptyBucket(0, load.queueDepth)], load }
 }
 
@@ -64,7 +64,7 @@ export function foldMetrics(state: MetricsState, fact: Fact, mission: MeasuredMi
   for (const id of state.nodes) bucket.queue[id] = Math.max(bucket.queue[id] ?? 0, load.queueDepth[id] ?? 0)
 }
 
-export interface Metrics {
+export interface LoadTimeSeries {
   /** Start times of the buckets. Each series below has one value per bucket. */
   timesMs: SimMs[]
   /** Latency by percentile, over the window that ends with each bucket. Null if the window has no replies. */
@@ -80,7 +80,7 @@ export interface Metrics {
 }
 
 /** Returns the metrics so far. Percentiles use the nearest rank, rounded up to a histogram boundary. */
-export function metricsOf(state: MetricsState, mission: MeasuredMission): Metrics {
+export function metricsOf(state: MetricsState, mission: MeasuredMission): LoadTimeSeries {
   const { buckets, nodes, load } = state
   const windows = buckets.map((_, index) =>
     mergeLatencies(buckets.slice(Math.max(0, index + 1 - WINDOW_BUCKETS), index + 1)),
@@ -92,7 +92,7 @@ export function metricsOf(state: MetricsState, mission: MeasuredMission): Metric
     ),
     errors: Object.fromEntries(
       ERROR_CAUSES.map(cause => [cause, buckets.map(({ errors }) => errors[cause])]),
-    ) as Metrics['errors'],
+    ) as LoadTimeSeries['errors'],
     queue: Object.fromEntries(nodes.map(id => [id, buckets.map(({ queue }) => queue[id] ?? 0)])),
     queueNow: { ...load.queueDepth },
     missedHeartbeats: usesHeartbeats(mission) ? { ...load.missedHeartbeats } : null,

@@ -11,7 +11,7 @@ import type { Decision } from './decisions/evaluate-decision.ts'
 export interface Score {
   earned: number
   /** The breakdown of the points. Absent if nothing was deducted. */
-  sum?: EarnedSum
+  sum?: EarnedBreakdown
   safety: number | null
   onTimePercent: number | null
   p99Ms: SimMs | null
@@ -31,7 +31,7 @@ export interface QualitySummary {
 export const MISTAKES_LISTED_MAX = 12
 
 /** The breakdown of a cluster's points. */
-export interface EarnedSum {
+export interface EarnedBreakdown {
   /** The number of clients served correctly, or the value of the mission's scoring metric. */
   right: number
   /** The number of wrong answers, plus severe violations that involve no answer. */

@@ -8,7 +8,7 @@ import { createMetricFolds, metricValues, foldMissionMetrics } from './mission-m
  * The window of recent metrics in simulated ms: twelve wall-clock seconds at help level L3, and long enough for an
  * election or a crash.
  */
-export const RECENT_MS = 120_000
+export const RECENT_WINDOW_MS = 120_000
 /** The window's start advances in steps of this length. */
 const STEP_MS = 5_000
 
@@ -42,7 +42,7 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
   const checkpointUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
       checkpoints.push(folds.map(({ metric, state }) => metric.totals?.at(state, nextMs)))
-      if (checkpoints.length > RECENT_MS / STEP_MS + 1) checkpoints.shift()
+      if (checkpoints.length > RECENT_WINDOW_MS / STEP_MS + 1) checkpoints.shift()
     }
   }
   return {

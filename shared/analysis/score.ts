@@ -6,9 +6,9 @@ import { recordDuration, createHistogram, percentileMs } from '../missions/kit/h
 import type { Histogram } from '../missions/kit/histogram.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
-import type { Dependency, Mission } from '../sim/model/mission.ts'
+import type { RequestDependency, Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
-import type { EarnedSum, Score as PublicScore } from './public-results.ts'
+import type { EarnedBreakdown, Score as PublicScore } from './public-results.ts'
 
 /**
  * Points deducted from a safety score of 100 for each violation. An invariant reports one violation per witness, the
@@ -29,7 +29,7 @@ interface PendingRequest {
   node: NodeId
   startedMs: SimMs
   deadlineMs: SimMs
-  needs: Dependency
+  needs: RequestDependency
   /** Since when the contacted node has been able to serve the request. Null while it is not. */
   servableSinceMs: SimMs | null
   /** The longest such period that has ended. */
@@ -66,7 +66,7 @@ export interface Score {
   violations: number
 }
 
-export function newScore(nodes: readonly NodeId[]): ScoreState {
+export function createScoreState(nodes: readonly NodeId[]): ScoreState {
   return {
     nodes,
     down: {},
@@ -183,7 +183,7 @@ function blockedLinksOf(fact: FactOf<'fault-started'> | FactOf<'fault-toggled'>,
 }
 
 /** Returns true if a node is running and has two-way links to the nodes that a request needs. */
-function canServe({ nodes, down, blockedLinks }: ScoreState, id: NodeId, needs: Dependency): boolean {
+function canServe({ nodes, down, blockedLinks }: ScoreState, id: NodeId, needs: RequestDependency): boolean {
   const closed = new Set(Object.values(blockedLinks).flat())
   const reaches = (peer: NodeId): boolean =>
     peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))
@@ -241,7 +241,7 @@ export function scoreOf(state: ScoreState, isExercised: boolean): Score {
 /** Returns the part of the score that students and the projector view may see. */
 export function publicScoreOf(
   state: ScoreState,
-  { total, right, wrong, wrongCosts, degraded, forfeited }: EarnedSum & { total: number },
+  { total, right, wrong, wrongCosts, degraded, forfeited }: EarnedBreakdown & { total: number },
   isExercised: boolean,
 ): PublicScore {
   const { safety, onTimePercent, p99Ms, served } = scoreOf(state, isExercised)

@@ -5,7 +5,7 @@ import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { repeatPerLap } from './repeat-plan.ts'
-import { findPosition } from '../sim/model/view/position.ts'
+import { findStartPosition } from '../sim/model/view/position.ts'
 
 /** Approximate time that players need to notice a fault and react, in simulated ms. */
 const REACTION_MS = 20_000
@@ -20,7 +20,7 @@ type HasFaultPlan = Pick<Mission, 'faults' | 'setup'>
  * unchanged and does not repeat.
  */
 export const fitStepsToRound = (mission: HasFaultPlan, durationMs: SimMs, position?: string): readonly MissionStep[] =>
-  findPosition(mission, position)?.faultPlan ??
+  findStartPosition(mission, position)?.faultPlan ??
   repeatPerLap(durationMs, () => mission.faults.plan).filter(({ atMs }) => fitsRound(atMs, durationMs))
 
 /**

@@ -77,7 +77,7 @@ interface PendingStep {
 }
 
 /** The name, start time and seed of a running plan. */
-export interface PlanStart {
+export interface RunningPlanOptions {
   /** Prefix of the plan's step ids, which keeps two plans in one round distinct. Empty for the round's own plan. */
   name?: string
   /** The plan's start time. The times of its steps are relative to it. */
@@ -107,7 +107,7 @@ export class RunningPlan {
   #leaderlessSinceMs: SimMs | null = null
 
   /** Throws `AssertionFailed` if two steps have the same id. Validate plans from outside with `parsePlan` first. */
-  constructor(steps: readonly PlanStep[], { name = '', fromMs = 0, seed = null }: PlanStart = {}) {
+  constructor(steps: readonly PlanStep[], { name = '', fromMs = 0, seed = null }: RunningPlanOptions = {}) {
     this.#name = name
     this.#fromMs = fromMs
     this.#seed = seed

@@ -106,7 +106,7 @@ const steps: z.ZodType<PlanStep[]> = boundedList(step, PLAN_STEPS_MAX, expecting
 const seed = nullableInt(0, Number.MAX_SAFE_INTEGER, '')
 
 /** The schemas of a plan's steps and seed, which recordings also contain. */
-export const planSchemas = { steps, seed }
+export const planFieldSchemas = { steps, seed }
 
 export const planSchema = z.strictObject(
   {

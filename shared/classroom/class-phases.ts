@@ -7,10 +7,10 @@ import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RoundRecord, RoundSetup } from './class-record.ts'
 import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
-import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from './round-length.ts'
+import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
-import { findPosition } from '../sim/model/view/position.ts'
+import { findStartPosition } from '../sim/model/view/position.ts'
 
 /**
  * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because
@@ -29,7 +29,7 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
     return rejectChange({ code: 'round-too-long', level: setup.level, maxMinutes: minutesMax })
   if (setup.position !== undefined) {
     const { position, clusterSize } = setup
-    const required = findPosition(mission, position)?.nodes
+    const required = findStartPosition(mission, position)?.nodes
     if (required === undefined) return rejectChange({ code: 'position-not-found', mission: mission.id, position })
     if (required !== clusterSize)
       return rejectChange({ code: 'position-size-mismatch', position, required, actual: clusterSize })
@@ -61,7 +61,7 @@ export function startBriefing(record: ClassRecord, connected: readonly string[])
   if (clusters === null)
     return rejectChange({ code: 'too-many-students', students: connected.length, clusters: CLUSTERS_MAX, clusterSize })
   const { question: _question, shown: _slide, ...rest } = record
-  const preferredNodes = findPosition(missions[missionId], position)?.seats ?? []
+  const preferredNodes = findStartPosition(missions[missionId], position)?.seats ?? []
   return acceptChange({
     ...rest,
     phase: 'briefing',
@@ -91,7 +91,7 @@ export function startRound(
   const playing: RoundRecord = {
     round,
     setup: record.setup,
-    durationMs: simulatedMs(mission, level, minutes),
+    durationMs: minutesToSimulatedMs(mission, level, minutes),
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {

@@ -1,7 +1,7 @@
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
-import { FIRST_MISSION, missions } from '../missions/index.ts'
+import { FIRST_MISSION_ID, missions } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'
@@ -121,8 +121,8 @@ export const rejectChange = (reason: ServerError): ClassChange => ({ ok: false, 
 
 export const acceptChange = (record: ClassRecord): ClassChange => ({ ok: true, record })
 
-export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord {
-  const first = missions[FIRST_MISSION]
+export function createClassRecord(title: string, keys?: ClassRecord['keys']): ClassRecord {
+  const first = missions[FIRST_MISSION_ID]
   return {
     version: 1,
     title,

@@ -19,5 +19,8 @@ export const maxRoundMinutes = ({ setup: { speed } }: Pick<Mission, 'setup'>, le
   Math.min(ROUND_MINUTES_MAX, Math.floor(ROUND_MS_MAX / 60_000 / speed(level)))
 
 /** Converts wall-clock minutes to simulated ms at the mission's initial speed for `level`, capped at `ROUND_MS_MAX`. */
-export const simulatedMs = ({ setup: { speed } }: Pick<Mission, 'setup'>, level: Level, minutes: number): SimMs =>
-  Math.min(ROUND_MS_MAX, Math.round(minutes * 60_000 * speed(level)))
+export const minutesToSimulatedMs = (
+  { setup: { speed } }: Pick<Mission, 'setup'>,
+  level: Level,
+  minutes: number,
+): SimMs => Math.min(ROUND_MS_MAX, Math.round(minutes * 60_000 * speed(level)))

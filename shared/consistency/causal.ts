@@ -8,7 +8,7 @@ import { minimiseRegisterWitness } from './register-witness.ts'
 import { registerUnsupportedReason } from './registers.ts'
 import type { RegisterHistory } from './registers.ts'
 import { StepMeter } from './verdict.ts'
-import type { Budget, Check, Verdict, Witness } from './verdict.ts'
+import type { SearchBudget, ConsistencyCheck, Verdict, Witness } from './verdict.ts'
 
 function buildWitness(
   history: History,
@@ -40,13 +40,13 @@ function buildWitness(
   }
 }
 
-function createCheck(level: CausalLevel, title: string, statement: string, propertyName: string): Check {
+function createCheck(level: CausalLevel, title: string, statement: string, propertyName: string): ConsistencyCheck {
   return {
     title,
     statement,
     concept: 'causal consistency',
     prevention: 'Send each write with its causal dependencies, and make it visible only after they are.',
-    run(history: History, budget: Budget): Verdict {
+    run(history: History, budget: SearchBudget): Verdict {
       const unsupportedReason = registerUnsupportedReason(history, 'Causal consistency')
       if (unsupportedReason !== null) return { verdict: 'unknown', why: unsupportedReason }
       const meter = new StepMeter(budget)
@@ -101,4 +101,4 @@ export const causalChecks = {
     'All clients agree on one order of the writes, in which causes come before effects.',
     'causal convergence',
   ),
-} as const satisfies { readonly [id: string]: Check }
+} as const satisfies { readonly [id: string]: ConsistencyCheck }

@@ -19,7 +19,7 @@ export const describeWrite = (operation: Operation): string =>
   `the ${formatAccessValue(operation)} of ${defaultNaming.client(operation.client)}`
 
 /** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
-export const keyPhrase = (operation: Operation, preposition: string): string => formatKey(preposition, operation)
+export const formatKeyPhrase = (operation: Operation, preposition: string): string => formatKey(preposition, operation)
 
 /**
  * Describes a sequence of operations, joining consecutive ones of the same client: `client 1 wrote 2 to x and then

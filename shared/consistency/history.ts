@@ -4,7 +4,7 @@ import type { Json } from '../sim/model/json.ts'
  * The outcome of an operation. `ok`: it completed. `fail`: it certainly had no effect. `info`: it is indeterminate, and
  * may take effect at any time after its call, or never.
  */
-export type Status = 'ok' | 'fail' | 'info'
+export type OperationStatus = 'ok' | 'fail' | 'info'
 
 /**
  * One operation of a client on an object. `call` and `ret` are distinct positions in a total order of events: A
@@ -20,7 +20,7 @@ export interface Operation {
   key: string | null
   /** Null if the operation takes no argument. */
   arg: Json
-  status: Status
+  status: OperationStatus
   call: number
   /** Null if the operation never returned (`info`). */
   ret: number | null

@@ -9,12 +9,12 @@ import type { StepMeter } from './verdict.ts'
 export type ReadsFrom = Int32Array
 
 /** Assigns the reads that have exactly one candidate write, and leaves the others `UNASSIGNED`. */
-export function certainReads({ sources }: RegisterHistory): ReadsFrom {
+export function certainReadsFrom({ sources }: RegisterHistory): ReadsFrom {
   return Int32Array.from(sources, from => (from.length === 1 ? from[0]! : UNASSIGNED))
 }
 
 /** Assigns every read to its most likely write. */
-export function likelyReads({ sources }: RegisterHistory): ReadsFrom {
+export function likelyReadsFrom({ sources }: RegisterHistory): ReadsFrom {
   return Int32Array.from(sources, from => from[0] ?? UNASSIGNED)
 }
 

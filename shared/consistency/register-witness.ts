@@ -1,7 +1,7 @@
 import type { History, Operation } from './history.ts'
 import type { Precedes } from './linearizable/order.ts'
 import { relax } from './linearizable/relax.ts'
-import type { Violates } from './linearizable/relax.ts'
+import type { ViolationCheck } from './linearizable/relax.ts'
 import { relaxationRulesFor } from './linearizable/relaxation-rules.ts'
 import { models } from './models/index.ts'
 import { register } from './models/register.ts'
@@ -14,7 +14,7 @@ export function minimiseRegisterWitness(
   { model: { type, init } }: History,
   operations: readonly Operation[],
   before: Precedes,
-  violates: Violates,
+  violates: ViolationCheck,
 ): readonly Operation[] {
   const kind = Object.hasOwn(models, type) ? models[type]! : register
   return relax(operations, violates, relaxationRulesFor('register', kind.create(init), before)).toSorted(

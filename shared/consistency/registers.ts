@@ -1,7 +1,7 @@
 import type { Json } from '../sim/model/json.ts'
 import { groupBy } from './group-by.ts'
 import type { History, Operation } from './history.ts'
-import { Numbering } from './linearizable/numbering.ts'
+import { ValueNumbering } from './linearizable/numbering.ts'
 import { returnsPrevious } from './models/previous-value.ts'
 
 /** The reads-from source of a read that returned the initial value. */
@@ -71,7 +71,7 @@ export function registerUnsupportedReason(history: History, propertyName: string
  * same value.
  */
 export function buildRegisterHistory(history: Pick<History, 'operations' | 'model'>): RegisterHistory {
-  const values = new Numbering()
+  const values = new ValueNumbering()
   const numberOf = (value: Json): number => {
     values.add(value)
     return values.numberOf(value)!

@@ -14,10 +14,10 @@ import type { Model } from './model.ts'
 import { models } from './models/index.ts'
 import { registerUnsupportedReason } from './registers.ts'
 import type { RegisterHistory } from './registers.ts'
-import { isSequentiallyConsistent } from './sequential/search.ts'
+import { checkSequentialConsistency } from './sequential/search.ts'
 import { describeByClient } from './describe.ts'
 import { createSharedBudget } from './verdict.ts'
-import type { Budget, Check, RunMetered, Verdict, Witness } from './verdict.ts'
+import type { SearchBudget, ConsistencyCheck, RunMetered, Verdict, Witness } from './verdict.ts'
 
 /** Step budget of each quick check that runs before the full search, such as checking one partition on its own. */
 const QUICK_CHECK_STEPS = 200_000
@@ -34,16 +34,16 @@ interface CheckContext {
   history: History
   model: Model
   rules: RelaxationRules
-  budget: Budget
+  budget: SearchBudget
   spend: RunMetered
 }
 function createViolationTest({
   model,
   budget,
 }: CheckContext): (operations: readonly Operation[]) => boolean | 'unknown' {
-  const spend = createSharedBudget({ ...budget, steps: MINIMISE_STEPS_MAX })
+  const runMetered = createSharedBudget({ ...budget, steps: MINIMISE_STEPS_MAX })
   return operations => {
-    const outcome = spend(CANDIDATE_STEPS_MAX, meter => isSequentiallyConsistent(model, operations, meter))
+    const outcome = runMetered(CANDIDATE_STEPS_MAX, meter => checkSequentialConsistency(model, operations, meter))
     return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
   }
 }
@@ -99,11 +99,11 @@ function buildWitness(context: CheckContext, operations: readonly Operation[]): 
  */
 function findCausalViolation({
   history,
-  spend,
+  spend: runMetered,
 }: CheckContext): { registers: RegisterHistory; violation: CausalViolation } | null {
   if (registerUnsupportedReason(history, 'Causality') !== null) return null
   const decideAt = (level: CausalLevel): CausalVerdict =>
-    spend(CONSTRAINT_STEPS, meter => decideCausal(history.operations, history.model.init, level, meter))
+    runMetered(CONSTRAINT_STEPS, meter => decideCausal(history.operations, history.model.init, level, meter))
   const singleView = decideAt('one')
   if (singleView.verdict !== 'violated') return null
   const convergence = decideAt('convergence')
@@ -125,19 +125,25 @@ const realTimeImpliesProgramOrder = (operations: readonly Operation[]): boolean 
     ),
   )
 
-function run(history: History, budget: Budget): Verdict {
+function run(history: History, budget: SearchBudget): Verdict {
   const { type, init } = history.model
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined) return { verdict: 'unknown', why: `There is no model called "${type}".` }
   const model = kind.create(init)
   const rules = relaxationRulesFor(type, model, programOrder)
-  const spend = createSharedBudget(budget)
+  const runMetered = createSharedBudget(budget)
   const relevant = rules.dropUseless(history.operations.filter(({ status }) => status !== 'fail'))
-  const context: CheckContext = { history: { ...history, operations: relevant }, model, rules, budget, spend }
+  const context: CheckContext = {
+    history: { ...history, operations: relevant },
+    model,
+    rules,
+    budget,
+    spend: runMetered,
+  }
   // If every key is linearizable, so is the history (Herlihy and Wing, theorem 1), which makes it sequential.
   const suspects = [...groupBy(relevant, op => model.partition(op)).values()].filter(
     partitionOps =>
-      spend(QUICK_CHECK_STEPS, meter => decidePartition(type, model, partitionOps, meter).outcome) !== 'fine',
+      runMetered(QUICK_CHECK_STEPS, meter => decidePartition(type, model, partitionOps, meter).outcome) !== 'fine',
   )
   if (suspects.length === 0 && realTimeImpliesProgramOrder(relevant)) return { verdict: 'fine' }
   const causal = findCausalViolation(context)
@@ -147,9 +153,9 @@ function run(history: History, budget: Budget): Verdict {
       witness: buildWitness(context, involvedOperations(causal.registers, causal.violation)),
     }
   for (const partitionOps of suspects)
-    if (spend(QUICK_CHECK_STEPS, meter => isSequentiallyConsistent(model, partitionOps, meter)) === 'violated')
+    if (runMetered(QUICK_CHECK_STEPS, meter => checkSequentialConsistency(model, partitionOps, meter)) === 'violated')
       return { verdict: 'violated', witness: buildWitness(context, partitionOps) }
-  const outcome = spend(Infinity, meter => isSequentiallyConsistent(model, relevant, meter))
+  const outcome = runMetered(Infinity, meter => checkSequentialConsistency(model, relevant, meter))
   if (outcome === 'violated') return { verdict: 'violated', witness: buildWitness(context, relevant) }
   return outcome === 'fine'
     ? { verdict: 'fine' }
@@ -168,7 +174,7 @@ function run(history: History, budget: Budget): Verdict {
  * Cheaper checks run before the full search: linearizability, which is sufficient, then the reads-from constraints and
  * each key on its own, which are necessary. Witnesses are minimised as for linearizability.
  */
-export const sequential: Check = {
+export const sequential: ConsistencyCheck = {
   title: 'Sequential consistency',
   statement: "One total order of all operations explains their results and preserves each client's order.",
   concept: 'sequential consistency',

@@ -5,11 +5,11 @@ import { INITIAL, keyOf, registerUnsupportedReason } from './registers.ts'
 import type { RegisterHistory } from './registers.ts'
 import { decideSessions } from './sessions/decide.ts'
 import type { SessionViolation } from './sessions/decide.ts'
-import { GUARANTEES } from './sessions/edges.ts'
-import type { Guarantee, VersionEdge } from './sessions/edges.ts'
+import { SESSION_GUARANTEES } from './sessions/edges.ts'
+import type { SessionGuarantee, VersionEdge } from './sessions/edges.ts'
 import { describeSessionViolation } from './sessions/describe.ts'
 import { StepMeter } from './verdict.ts'
-import type { Budget, Check, WitnessEdge, Verdict, Witness } from './verdict.ts'
+import type { SearchBudget, ConsistencyCheck, WitnessEdge, Verdict, Witness } from './verdict.ts'
 
 /**
  * Returns the operations involved in a violation, including the writes that were read. Returns all operations if the
@@ -56,7 +56,7 @@ function buildWitness(
   history: History,
   key: string,
   original: { registers: RegisterHistory; violation: SessionViolation },
-  chosen: ReadonlySet<Guarantee>,
+  chosen: ReadonlySet<SessionGuarantee>,
   propertyName: string,
   meter: StepMeter,
 ): Witness {
@@ -88,17 +88,17 @@ function buildWitness(
 function createCheck(
   title: string,
   statement: string,
-  guarantees: readonly Guarantee[],
+  guarantees: readonly SessionGuarantee[],
   propertyName: string,
   prevention: string,
-): Check {
+): ConsistencyCheck {
   const chosen = new Set(guarantees)
   return {
     title,
     statement,
     concept: 'session guarantees',
     prevention,
-    run(history: History, budget: Budget): Verdict {
+    run(history: History, budget: SearchBudget): Verdict {
       const unsupportedReason = registerUnsupportedReason(history, 'A session guarantee')
       if (unsupportedReason !== null) return { verdict: 'unknown', why: unsupportedReason }
       const meter = new StepMeter(budget)
@@ -173,8 +173,8 @@ export const sessionChecks = {
   sessions: createCheck(
     'Session guarantees',
     'Each object has one order of its versions that no client sees go backwards.',
-    GUARANTEES,
+    SESSION_GUARANTEES,
     'all four session guarantees',
     'Carry the versions that a session wrote and read along with its requests, and serve it only from replicas that have them.',
   ),
-} as const satisfies { readonly [id: string]: Check }
+} as const satisfies { readonly [id: string]: ConsistencyCheck }

@@ -5,7 +5,7 @@ import type { History, Operation } from './history.ts'
  * The limits of a check. `steps` counts search steps, so that a history gets the same verdict on every machine.
  * `shouldStop` is polled periodically and lets the caller stop for its own reasons, such as a timeout.
  */
-export interface Budget {
+export interface SearchBudget {
   steps: number
   shouldStop?(): boolean
 }
@@ -13,13 +13,13 @@ export interface Budget {
 /**
  * The default step budget. It suffices for any history from a classroom game, and bounds the work on untrusted ones.
  */
-export const DEFAULT_STEPS = 20_000_000
+export const DEFAULT_STEP_BUDGET = 20_000_000
 
 /** Counts the steps that a search takes, and tells it when its `SearchBudget` is exhausted. */
 export class StepMeter {
   private remaining: number
-  private readonly budget: Budget
-  constructor(budget: Budget) {
+  private readonly budget: SearchBudget
+  constructor(budget: SearchBudget) {
     this.budget = budget
     this.remaining = budget.steps
   }
@@ -54,7 +54,7 @@ export class StepMeter {
  */
 export type RunMetered = <T>(steps: number, run: (meter: StepMeter) => T) => T
 
-export function createSharedBudget(budget: Budget): RunMetered {
+export function createSharedBudget(budget: SearchBudget): RunMetered {
   let remaining = budget.steps
   return (steps, run) => {
     const meter = new StepMeter({ ...budget, steps: Math.min(steps, remaining) })
@@ -117,7 +117,7 @@ export type Verdict =
   | { verdict: 'unknown'; why: string }
 
 /** A consistency check of complete histories. Each one is registered in `checks`. */
-export interface Check {
+export interface ConsistencyCheck {
   title: string
   /** A one-sentence statement of the property. */
   statement: string
@@ -125,7 +125,7 @@ export interface Check {
    * Checks a history. Every operation must be valid for the model, so the caller must validate external histories
    * first. Also returns `unknown`, with the reason, if the check does not apply to this kind of history.
    */
-  run(history: History, budget: Budget): Verdict
+  run(history: History, budget: SearchBudget): Verdict
   /** The course concept that the check illustrates. */
   concept: string
   /** The rule that would have prevented a violation. */

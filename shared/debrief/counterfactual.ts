@@ -31,7 +31,7 @@ const sum = (a: ReplyCounts, b: ReplyCounts): ReplyCounts => ({ right: a.right +
  * Totals the right and wrong answers in the given rounds and in their forks into the `alternative` design. Yields
  * often.
  */
-export function* counterfactualSteps(
+export function* compareDesignsInSteps(
   mission: Mission,
   alternative: Mission,
   recordings: readonly Recording[],
@@ -41,9 +41,12 @@ export function* counterfactualSteps(
   for (const recording of recordings) {
     const { settings } = recording.header
     const inputs = inputsOf(recording)
-    const botSettings: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
+    const allBotsRoundSettings: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
     round = sum(round, yield* countServed(mission, recording, settings, inputs))
-    fork = sum(fork, yield* countServed(alternative, recording, botSettings, inputs.filter(isEnvironmentInput)))
+    fork = sum(
+      fork,
+      yield* countServed(alternative, recording, allBotsRoundSettings, inputs.filter(isEnvironmentInput)),
+    )
   }
   return { round, fork }
 }

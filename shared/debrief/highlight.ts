@@ -79,7 +79,7 @@ function* findWorstBelief(mission: Mission, recording: Recording): Generator<voi
  * Finds the highlight in the recordings of all clusters: the worst violation, else the longest period without a leader,
  * else the greatest belief error in the first cluster. Returns null if there are no recordings.
  */
-export function* highlightSteps(
+export function* findHighlightInSteps(
   mission: Mission,
   recordings: readonly Recording[],
 ): Generator<void, Highlight | null, void> {

@@ -15,7 +15,7 @@ import { pendingTasks } from '../analysis/decisions/pending-tasks.ts'
 import { groundTruthOf } from './truth.ts'
 import { pendingActions } from '../analysis/decisions/pending-rules.ts'
 import { watchEarned } from '../analysis/earned.ts'
-import { watchQuality } from '../analysis/decisions/decision-quality.ts'
+import { watchDecisionQuality } from '../analysis/decisions/decision-quality.ts'
 
 type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
 
@@ -160,7 +160,7 @@ export function watchMoments(
 ): ReplayObserver & { result(): Moment[] } {
   let currentSim: Simulation
   let others: Moment[] = []
-  const quality = watchQuality(mission, () => currentSim)
+  const quality = watchDecisionQuality(mission, () => currentSim)
   const earned = watchEarned(mission, round)
   const unserved = watchUnserved(mission, seat, moment => others.push(moment))
   const restraint = watchRestraint(mission, seat)

@@ -1,4 +1,4 @@
-import type { Badge, GlobalNodeState, GlobalState } from '../sim/model/view/screen.ts'
+import type { NodeBadge, GlobalNodeState, GlobalState } from '../sim/model/view/screen.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -28,7 +28,7 @@ export function groundTruthOf(sim: Simulation): GlobalState {
 /** A snapshot of a cluster for drawing. */
 export interface ClusterMap {
   atMs: SimMs
-  nodes: readonly (Badge & { id: NodeId; state: GlobalNodeState['state']; isBot: boolean })[]
+  nodes: readonly (NodeBadge & { id: NodeId; state: GlobalNodeState['state']; isBot: boolean })[]
   /** Directed links that deliver nothing. */
   blockedLinks: readonly (readonly [from: NodeId, to: NodeId])[]
 }

@@ -3,7 +3,7 @@
 import { faults } from '../faults/index.ts'
 import type { ActualValue, PlanError, PlanExpectedValue } from '../chaos/plan-errors.ts'
 import type { FaultRefusal, RefusalFormatters } from '../sim/model/refusals.ts'
-import { english as refusals, describeFaultRefusal, formatByCode } from './refusals.ts'
+import { englishRefusalText as refusals, describeFaultRefusal, formatByCode } from './refusals.ts'
 
 /** The text of fault plan errors in one language. A missing error code is a compile error. */
 export interface PlanErrorText {

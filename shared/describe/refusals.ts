@@ -23,7 +23,7 @@ const expected: RefusalText['expected'] = {
   nodes: ({ nodes, proper }) => `list some${proper ? ', not all,' : ''} of the nodes ${nodes.join(', ')}, each once`,
 }
 
-export const english: RefusalText = {
+export const englishRefusalText: RefusalText = {
   expected,
   refusals: {
     crashed: () => 'Your node has crashed. It comes back by itself.',
@@ -84,4 +84,4 @@ export function createRefusalDescriber(t: RefusalText): RefusalDescriber {
   }
 }
 
-export const { describeRefusal, describeFaultRefusal } = createRefusalDescriber(english)
+export const { describeRefusal, describeFaultRefusal } = createRefusalDescriber(englishRefusalText)

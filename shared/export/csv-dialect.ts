@@ -7,7 +7,7 @@ import { toSingleLine, toChunks } from './format.ts'
  * The value of one CSV cell. A `verbatim` cell is written without escaping or quotes. It is for tokens that an import
  * format requires, never for user input.
  */
-export type Cell = string | number | null | { verbatim: string }
+export type CsvCell = string | number | null | { verbatim: string }
 
 /** The field separator and decimal mark of a locale. */
 export interface CsvDialect {
@@ -31,7 +31,7 @@ export function csvDialectFor(locale: string): CsvDialect {
 const BYTE_ORDER_MARK = '\ufeff'
 
 /** Yields a complete CSV file in chunks, with a byte order mark and CRLF line endings. */
-export function* csvChunks(rows: Iterable<readonly Cell[]>, dialect: CsvDialect): Generator<string, void, void> {
+export function* csvChunks(rows: Iterable<readonly CsvCell[]>, dialect: CsvDialect): Generator<string, void, void> {
   function* lines(): Generator<string, void, void> {
     for (const row of rows) yield formatRow(row, dialect)
   }
@@ -40,7 +40,7 @@ export function* csvChunks(rows: Iterable<readonly Cell[]>, dialect: CsvDialect)
 }
 
 /** Formats a row without a line ending. */
-export const formatRow = (cells: readonly Cell[], dialect: CsvDialect): string =>
+export const formatRow = (cells: readonly CsvCell[], dialect: CsvDialect): string =>
   cells.map(cell => formatCell(cell, dialect)).join(dialect.separator)
 
 /**
@@ -49,7 +49,7 @@ export const formatRow = (cells: readonly Cell[], dialect: CsvDialect): string =
  * other dialect's separator, because the file may be opened in another locale. The cell is quoted if it contains either
  * separator or a quote, or begins or ends with whitespace.
  */
-function formatCell(cell: Cell, { separator, decimalMark }: CsvDialect): string {
+function formatCell(cell: CsvCell, { separator, decimalMark }: CsvDialect): string {
   if (cell === null) return ''
   if (typeof cell === 'number') return String(cell).replace('.', decimalMark)
   if (typeof cell === 'object') return cell.verbatim

@@ -3,10 +3,10 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { formatClock } from '../i18n/format.ts'
 import { csvChunks, csvDialectFor } from './csv-dialect.ts'
-import type { Cell, CsvDialect } from './csv-dialect.ts'
+import type { CsvCell, CsvDialect } from './csv-dialect.ts'
 import type { ExportFormat } from './format.ts'
 
-export const csv: ExportFormat = {
+export const csvFormat: ExportFormat = {
   title: 'a table for spreadsheets, one fact per row',
   supportsKey: false,
   write({ facts, mission }, { locale = 'en' }) {
@@ -16,7 +16,7 @@ export const csv: ExportFormat = {
 }
 
 /** The columns in order, each with the function that computes its cell. */
-const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect: CsvDialect) => Cell } = {
+const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect: CsvDialect) => CsvCell } = {
   fact: ({ n }) => n,
   at_ms: ({ atMs }) => atMs,
   time: ({ atMs }, _, { decimalMark }) => formatClock(atMs, 'mm:ss.ttt').replace('.', decimalMark),
@@ -36,7 +36,7 @@ const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect
 /**
  * Returns a fact's subtype, such as the kind of message, action, operation, reply or fault, or the violated invariant.
  */
-function subtypeOf(fact: Fact): Cell {
+function subtypeOf(fact: Fact): CsvCell {
   switch (fact.kind) {
     case 'sent':
     case 'delivered':
@@ -71,7 +71,7 @@ function subtypeOf(fact: Fact): Cell {
   }
 }
 
-function* rows(facts: readonly Fact[], mission: Mission, dialect: CsvDialect): Generator<Cell[], void, void> {
+function* rows(facts: readonly Fact[], mission: Mission, dialect: CsvDialect): Generator<CsvCell[], void, void> {
   yield Object.keys(columns)
   for (const fact of facts) yield Object.values(columns).map(cell => cell(fact, mission, dialect))
 }

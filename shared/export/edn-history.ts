@@ -6,10 +6,10 @@
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { InvocationFact, PendingCalls } from '../invariants/replication/calls.ts'
 import { callEventOf } from './calls.ts'
-import { toEdn, ednFields, ednMap, keyword } from './edn.ts'
+import { toEdn, ednFields, ednMap, ednKeyword } from './edn.ts'
 import { faultEventOf } from './fault-events.ts'
 import { NS_PER_MS } from './format.ts'
-import type { ExportRound } from './format.ts'
+import type { RoundToExport } from './format.ts'
 
 /** The `:f` and `:value` of a Jepsen operation, as EDN text. */
 export interface EdnCall {
@@ -31,7 +31,7 @@ export interface JepsenMapping {
 }
 
 /** Yields the lines of a round's history. Operations that are still open when the round ends complete with `:info`. */
-export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator<string, void, void> {
+export function* ednLines(round: RoundToExport, mapping: JepsenMapping): Generator<string, void, void> {
   const workloadClients = round.mission.workload.clientCount(round.header.settings.nodes, round.header.settings.level)
   const clientCount = workloadClients + (mapping.setup.length > 0 ? 1 : 0)
   const processes = Array.from({ length: clientCount }, (_, index) => index)
@@ -46,7 +46,7 @@ export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator
   ): string =>
     ednMap({
       index: String(index++),
-      type: keyword(type),
+      type: ednKeyword(type),
       process,
       f,
       value,
@@ -112,7 +112,7 @@ export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator
 function nemesisCalls(fact: Fact): EdnCall[] {
   const event = faultEventOf(fact)
   if (event === null) return []
-  const f = keyword(event.f)
+  const f = ednKeyword(event.f)
   if (event.fact.kind === 'fault-ended')
     return [
       { f, value: 'nil' },

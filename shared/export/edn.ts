@@ -1,18 +1,18 @@
 // Writes Extensible Data Notation that Clojure's `clojure.edn/read-string` can read.
 
 import type { Json } from '../sim/model/json.ts'
-import { safeJson } from './format.ts'
+import { terminalSafeJson } from './format.ts'
 
 /** Names that every EDN reader accepts as keywords. */
 const KEYWORD = /^[a-z][a-z0-9_-]*$/i
 
 /** Formats a name as `:name`, or as a string if it is not a safe keyword. */
-export const keyword = (name: string): string => (KEYWORD.test(name) ? `:${name}` : safeJson(name))
+export const ednKeyword = (name: string): string => (KEYWORD.test(name) ? `:${name}` : terminalSafeJson(name))
 
 /** Formats a map with keyword keys, omitting undefined values. The values must already be EDN text. */
 export function ednMap(fields: { readonly [name: string]: string | undefined }): string {
   const pairs = Object.entries(fields).flatMap(([name, value]) =>
-    value === undefined ? [] : [`${keyword(name)} ${value}`],
+    value === undefined ? [] : [`${ednKeyword(name)} ${value}`],
   )
   return `{${pairs.join(', ')}}`
 }
@@ -23,11 +23,11 @@ export function ednMap(fields: { readonly [name: string]: string | undefined }):
  */
 export function toEdn(value: Json | undefined): string {
   if (value === null || value === undefined) return 'nil'
-  if (typeof value === 'string') return safeJson(value)
+  if (typeof value === 'string') return terminalSafeJson(value)
   if (typeof value !== 'object') return String(value)
   if (Array.isArray(value)) return `[${value.map((item: Json) => toEdn(item)).join(' ')}]`
   return `{${Object.entries(value as { readonly [key: string]: Json | undefined })
-    .map(([key, item]) => `${safeJson(key)} ${toEdn(item)}`)
+    .map(([key, item]) => `${terminalSafeJson(key)} ${toEdn(item)}`)
     .join(', ')}}`
 }
 

@@ -6,7 +6,7 @@ import { toEdn } from './edn.ts'
 import { ednLines } from './edn-history.ts'
 import type { EdnCompletion, EdnCall, JepsenMapping } from './edn-history.ts'
 import { toChunks } from './format.ts'
-import type { ExportFormat, ExportRound } from './format.ts'
+import type { ExportFormat, RoundToExport } from './format.ts'
 
 /**
  * Exports each register operation as its own transaction, such as `[[:w key value]]` or `[[:r key value]]`, for Elle's
@@ -14,7 +14,7 @@ import type { ExportFormat, ExportRound } from './format.ts'
  * Elle assumes that registers start as nil and identifies writes by their values, so the export fails if two writes to
  * a key have the same value.
  */
-export const elle: ExportFormat = {
+export const elleFormat: ExportFormat = {
   title: "Jepsen's history in EDN, with a transaction for each operation, for Elle's rw-register",
   supportsKey: false,
   write(round) {
@@ -98,7 +98,7 @@ function createMapping(spec: HistorySpec<MissionTypes>): JepsenMapping {
 const initialAsNil = (spec: HistorySpec<MissionTypes>, value: Json): Json => (sameJson(value, spec.init) ? null : value)
 
 /** Returns the reason why a round cannot be exported for Elle, or null if it can. */
-function validateForElle({ facts }: ExportRound, spec: HistorySpec<MissionTypes>): string | null {
+function validateForElle({ facts }: RoundToExport, spec: HistorySpec<MissionTypes>): string | null {
   const written = new Map<string, string>()
   for (const fact of invocationsIn(facts)) {
     const { f, key, arg } = spec.call(fact.operation)

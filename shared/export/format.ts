@@ -1,11 +1,11 @@
-import type { Header } from '../recording/format.ts'
+import type { RecordingHeader } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A replayed round, ready for export. */
-export interface ExportRound {
-  header: Header
+export interface RoundToExport {
+  header: RecordingHeader
   mission: Mission
   facts: readonly Fact[]
   /** The simulated time at which the replay ended. */
@@ -39,7 +39,7 @@ export interface ExportFormat {
   title: string
   /** Whether the format supports `ExportOptions.key`. */
   supportsKey: boolean
-  write(round: ExportRound, options: ExportOptions): ExportResult
+  write(round: RoundToExport, options: ExportOptions): ExportResult
 }
 
 /** External tools expect times in nanoseconds. */
@@ -75,7 +75,7 @@ export function* arrayLines(items: Iterable<string>, close: string): Generator<s
  * Like `JSON.stringify`, but also escapes DEL, C1 controls and Unicode line separators. Terminals interpret some of
  * them.
  */
-export function safeJson(value: unknown): string {
+export function terminalSafeJson(value: unknown): string {
   return JSON.stringify(value).replace(
     /[\u007f-\u009f\u2028\u2029]/g,
     char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -3,21 +3,21 @@ import { models } from '../consistency/models/index.ts'
 import type { HistorySpec } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import { invocationsIn } from './calls.ts'
-import { toEdn, ednFields, keyword } from './edn.ts'
+import { toEdn, ednFields, ednKeyword } from './edn.ts'
 import { ednLines } from './edn-history.ts'
 import type { EdnCompletion, EdnCall, JepsenMapping } from './edn-history.ts'
 import { toChunks } from './format.ts'
-import type { ExportOptions, ExportFormat, ExportRound } from './format.ts'
+import type { ExportOptions, ExportFormat, RoundToExport } from './format.ts'
 
 /**
  * Exports Jepsen EDN with the names and values that Knossos's models expect. If there are several objects, values are
- * `[key value]`, as in `jepsen.independent`. Knossos itself does not support keys, so one key must be selected for it.
+ * `[key value]`, as in `jepsenFormat.independent`. Knossos itself does not support keys, so one key must be selected for it.
  *
  * Knossos treats a nil read as an unknown result, which would hide every stale read of null. Null is therefore exported
  * as `:null`, and each register's initial value is written first. Knossos also ignores a failed compare-and-set, so one
  * that failed incorrectly can be detected only in `history/1`.
  */
-export const jepsen: ExportFormat = {
+export const jepsenFormat: ExportFormat = {
   title: "Jepsen's history in EDN, for Knossos",
   supportsKey: true,
   write(round, options) {
@@ -52,10 +52,10 @@ export const jepsen: ExportFormat = {
 const rawMapping: JepsenMapping = {
   setup: [],
   call({ operation: { kind, ...fields } }) {
-    return { f: keyword(kind), value: ednFields(fields) }
+    return { f: ednKeyword(kind), value: ednFields(fields) }
   },
   completion(_invocation, { reply: { kind, ...fields } }) {
-    return { type: 'ok', value: ednFields(fields), extraFields: { reply: keyword(kind) } }
+    return { type: 'ok', value: ednFields(fields), extraFields: { reply: ednKeyword(kind) } }
   },
 }
 
@@ -75,12 +75,12 @@ function modelMapping(
   return {
     setup: keys
       .filter(key => selectedKey === null || key === selectedKey)
-      .flatMap(key => setupCalls.map(({ f, value }) => ({ f: keyword(f), value: withKey(key, value) }))),
+      .flatMap(key => setupCalls.map(({ f, value }) => ({ f: ednKeyword(f), value: withKey(key, value) }))),
     call({ operation }): EdnCall | null {
       const { f, key, arg } = spec.call(operation)
       if (selectedKey !== null && key !== selectedKey) return null
       const jepsenOp = toJepsenOp(f, arg)
-      return { f: keyword(jepsenOp.f), value: withKey(key, jepsenOp.value) }
+      return { f: ednKeyword(jepsenOp.f), value: withKey(key, jepsenOp.value) }
     },
     completion({ operation }, { reply }): EdnCompletion {
       const { f, key, arg } = spec.call(operation)
@@ -160,7 +160,7 @@ function setupOperations({ model, init }: HistorySpec<MissionTypes>): { f: strin
 }
 
 /** Returns the keys of all objects that clients accessed. An unnamed object has the key null. */
-function keysOf({ facts }: ExportRound, spec: HistorySpec<MissionTypes>): (string | null)[] {
+function keysOf({ facts }: RoundToExport, spec: HistorySpec<MissionTypes>): (string | null)[] {
   const keys = new Set<string | null>()
   for (const { operation } of invocationsIn(facts)) keys.add(spec.call(operation).key)
   return [...keys]

@@ -2,15 +2,15 @@ import type { Operation } from '../consistency/history.ts'
 import { HISTORY_FORMAT } from '../consistency/parse/history-json.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { faultEventOf } from './fault-events.ts'
-import { arrayLines, NS_PER_MS, toChunks, safeJson } from './format.ts'
-import type { ExportFormat, ExportRound } from './format.ts'
+import { arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'
+import type { ExportFormat, RoundToExport } from './format.ts'
 import { historyOf } from './history.ts'
 
 /** The value of the `format` member in an export of facts. */
 
 const FACTS_FORMAT = 'netsplit-facts/1'
 
-const sourceOf = ({ header, endMs, damage }: ExportRound): object => ({
+const sourceOf = ({ header, endMs, damage }: RoundToExport): object => ({
   program: 'netsplit',
   mission: header.missionId,
   missionVersion: header.missionVersion,
@@ -24,7 +24,7 @@ const sourceOf = ({ header, endMs, damage }: ExportRound): object => ({
 
 /** Formats an operation for `history/1`, in which omitted fields mean no key, no argument and any result. */
 function formatOperation({ id, client, f, key, arg, status, call, ret, result, atMs }: Operation): string {
-  return safeJson({
+  return terminalSafeJson({
     id,
     client,
     f,
@@ -45,20 +45,20 @@ function* formatFaults(facts: readonly Fact[]): Generator<string, void, void> {
     const event = faultEventOf(fact)
     if (event === null) continue
     const value = event.fact.kind === 'fault-started' ? event.fact.params : null
-    yield safeJson({ at: fact.n, node: 'nemesis', f: event.f, value, time: fact.atMs * NS_PER_MS })
+    yield terminalSafeJson({ at: fact.n, node: 'nemesis', f: event.f, value, time: fact.atMs * NS_PER_MS })
   }
 }
 
 function* historyLines(
-  round: ExportRound,
-  spec: NonNullable<ExportRound['mission']['workload']['history']>,
+  round: RoundToExport,
+  spec: NonNullable<RoundToExport['mission']['workload']['history']>,
 ): Generator<string, void, void> {
   const { model, operations } = historyOf(round.facts, spec)
   yield '{'
-  yield `"format":${safeJson(HISTORY_FORMAT)},`
-  yield `"id":${safeJson(`${round.header.missionId}-${round.header.seed}-${round.header.cluster}-${round.header.round}`)},`
-  yield `"source":${safeJson(sourceOf(round))},`
-  yield `"model":${safeJson(model)},`
+  yield `"format":${terminalSafeJson(HISTORY_FORMAT)},`
+  yield `"id":${terminalSafeJson(`${round.header.missionId}-${round.header.seed}-${round.header.cluster}-${round.header.round}`)},`
+  yield `"source":${terminalSafeJson(sourceOf(round))},`
+  yield `"model":${terminalSafeJson(model)},`
   yield '"expected":{},'
   yield '"faults":['
   yield* arrayLines(formatFaults(round.facts), '],')
@@ -67,14 +67,14 @@ function* historyLines(
   yield '}'
 }
 
-function* factLines(round: ExportRound): Generator<string, void, void> {
+function* factLines(round: RoundToExport): Generator<string, void, void> {
   yield '{'
-  yield `"format":${safeJson(FACTS_FORMAT)},`
-  yield `"source":${safeJson(sourceOf(round))},`
-  yield `"nodes":${safeJson(round.header.nodes)},`
-  yield `"settings":${safeJson(round.header.settings)},`
+  yield `"format":${terminalSafeJson(FACTS_FORMAT)},`
+  yield `"source":${terminalSafeJson(sourceOf(round))},`
+  yield `"nodes":${terminalSafeJson(round.header.nodes)},`
+  yield `"settings":${terminalSafeJson(round.header.settings)},`
   yield '"facts":['
-  yield* arrayLines(formatEach(round.facts, safeJson), ']')
+  yield* arrayLines(formatEach(round.facts, terminalSafeJson), ']')
   yield '}'
 }
 
@@ -87,14 +87,14 @@ function* formatEach<T>(items: readonly T[], format: (item: T) => string): Gener
  * Exports all facts as one `netsplit-facts/1` JSON object, with one fact per line. It is separate from `jsonFormat` so
  * that the facts of a mission with a history model can also be exported.
  */
-export const facts: ExportFormat = {
+export const factsFormat: ExportFormat = {
   title: 'all facts in one JSON object, one per line (netsplit-facts/1)',
   supportsKey: false,
   write: round => ({ ok: true, chunks: toChunks(factLines(round)) }),
 }
 
 /** Exports `history/1` if the mission has a history model, and otherwise the facts. The `format` member says which. */
-export const json: ExportFormat = {
+export const jsonFormat: ExportFormat = {
   title: 'client operations for `check` (history/1), or all facts if the mission has no such history',
   supportsKey: false,
   write: (round, options) => {
@@ -102,7 +102,7 @@ export const json: ExportFormat = {
       workload: { history },
     } = round.mission
     return history === undefined
-      ? facts.write(round, options)
+      ? factsFormat.write(round, options)
       : { ok: true, chunks: toChunks(historyLines(round, history)) }
   },
 }

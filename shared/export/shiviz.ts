@@ -1,7 +1,7 @@
 import { describeFact } from '../describe/facts.ts'
 import { formatClock } from '../i18n/format.ts'
-import { toSingleLine, toChunks, safeJson } from './format.ts'
-import type { ExportFormat, ExportRound } from './format.ts'
+import { toSingleLine, toChunks, terminalSafeJson } from './format.ts'
+import type { ExportFormat, RoundToExport } from './format.ts'
 import { VectorClocks } from '../analysis/causality/vector-clocks.ts'
 
 /**
@@ -13,7 +13,7 @@ import { VectorClocks } from '../analysis/causality/vector-clocks.ts'
  * carries from one node's reply to its next request appears as an arrow between the two nodes. Facts without a node,
  * such as message losses and faults, are omitted and create no dependencies.
  */
-export const shiviz: ExportFormat = {
+export const shivizFormat: ExportFormat = {
   title: 'a log with vector clocks, for ShiViz',
   supportsKey: false,
   write: round => ({ ok: true, chunks: toChunks(shivizLines(round)) }),
@@ -22,7 +22,7 @@ export const shiviz: ExportFormat = {
 /** ShiViz's default regular expression for parsing a log. */
 export const SHIVIZ_PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
 
-function* shivizLines({ facts, mission, header }: ExportRound): Generator<string, void, void> {
+function* shivizLines({ facts, mission, header }: RoundToExport): Generator<string, void, void> {
   const clocks = new VectorClocks(facts, header.nodes)
   yield SHIVIZ_PARSER
   yield ''
@@ -35,6 +35,6 @@ function* shivizLines({ facts, mission, header }: ExportRound): Generator<string
       (clock[seat] ?? 0) === 0 ? [] : [[node, clock[seat]] as const],
     )
     yield `${formatClock(fact.atMs, 'mm:ss.ttt')} ${description} Fact ${fact.n}.`
-    yield `${fact.node} ${safeJson(Object.fromEntries(entries))}`
+    yield `${fact.node} ${terminalSafeJson(Object.fromEntries(entries))}`
   }
 }

@@ -49,7 +49,7 @@ export function intParam(params: FaultParams, name: string): number {
 }
 
 /** Returns a percentage parameter in parts per million. */
-export const ppmParam = (params: FaultParams, name: string): number => intParam(params, name) * 10_000
+export const percentParamAsPpm = (params: FaultParams, name: string): number => intParam(params, name) * 10_000
 
 export const includesNode = (value: unknown, node: NodeId): boolean => toNodeList(value).includes(node)
 

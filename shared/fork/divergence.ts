@@ -18,7 +18,7 @@ export class DivergenceDetector {
   /** Compares the node's next fact in the fork with the original. */
   observe(fact: Fact): void {
     const expected = this.#original[this.#index++]
-    if (!this.#diverged && (expected === undefined || comparisonKey(expected) !== comparisonKey(fact)))
+    if (!this.#diverged && (expected === undefined || factComparisonKey(expected) !== factComparisonKey(fact)))
       this.#diverged = true
   }
 
@@ -31,7 +31,7 @@ export class DivergenceDetector {
 }
 
 /** Serializes a fact for comparison, without the fact numbers, which depend on events at other nodes. */
-export function comparisonKey(fact: Fact): string {
+export function factComparisonKey(fact: Fact): string {
   const { n: _n, before: _before, because: _because, ...rest } = fact
   return JSON.stringify(rest)
 }

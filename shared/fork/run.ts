@@ -6,7 +6,7 @@
 
 import { faults } from '../faults/index.ts'
 import { TEXT_LENGTH_MAX, inputsOf } from '../recording/format.ts'
-import type { Entry, Header, Recording } from '../recording/format.ts'
+import type { RecordingEntry, RecordingHeader, Recording } from '../recording/format.ts'
 import { runToCompletion } from '../recording/run-to-completion.ts'
 import type { Checkpoint, ReplayResult } from '../recording/replay.ts'
 import { assert } from '../sim/model/assert.ts'
@@ -30,7 +30,7 @@ import { DivergenceDetector } from './divergence.ts'
  */
 export interface ForkOrigin {
   mission: Mission
-  header: Header
+  header: RecordingHeader
   inputs: readonly Input[]
   checkpoint: Checkpoint
   endMs: SimMs
@@ -103,7 +103,7 @@ export function toSavedFork(
   description: string,
 ): Recording {
   const inputs = recording.entries.filter(entry => entry.t === 'input')
-  const last: Entry[] = facts.length === 0 ? [] : [{ t: 'digest', fact: facts.length - 1, digest }]
+  const last: RecordingEntry[] = facts.length === 0 ? [] : [{ t: 'digest', fact: facts.length - 1, digest }]
   return {
     header: { ...recording.header, whatIf: { fromMs, description: description.slice(0, TEXT_LENGTH_MAX) } },
     entries: [...inputs, { t: 'watermark', toMs: endMs }, ...last],
@@ -127,7 +127,7 @@ const subjectIdsOf = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
  * Facts after the fork go to `options.sink`. The plan must have passed `validateFork`. Propagates `AssertionFailed`
  * from the simulation.
  */
-export function* forkSteps(
+export function* runForkIncrementally(
   origin: ForkOrigin,
   plan: ForkPlan,
   options: ForkOptions = {},
@@ -138,8 +138,8 @@ export function* forkSteps(
 }
 
 /** Runs `runForkIncrementally` to completion. */
-export function runFork(...args: Parameters<typeof forkSteps>): ForkResult {
-  return runToCompletion(forkSteps(...args))
+export function runFork(...args: Parameters<typeof runForkIncrementally>): ForkResult {
+  return runToCompletion(runForkIncrementally(...args))
 }
 
 const SLICE_MS = 1_000

@@ -20,7 +20,7 @@ export interface LabSettings {
 }
 
 /** The settings used in the lesson. */
-export const LESSON_SETTINGS: LabSettings = {
+export const LESSON_LAB_SETTINGS: LabSettings = {
   intervalS: 0.2,
   slowShare: 0.2,
   extraS: [0.2, 0.8],
@@ -57,7 +57,7 @@ export function validateLabSettings(settings: LabSettings): string | null {
  * The result for one timeout. `suspectedShare` is the false suspicion rate. `detectionS` is the mean time from a crash
  * to the first poll that suspects the node, counted as 0 if the node was already suspected.
  */
-export interface LabPoint {
+export interface TimeoutMeasurement {
   timeoutS: number
   polls: number
   suspectedPolls: number
@@ -101,7 +101,7 @@ export function measureTimeouts(
   seeds: number,
   seconds: number,
   firstSeed: Seed = 1,
-): LabPoint[] {
+): TimeoutMeasurement[] {
   const poll = micros(settings.pollS)
   const duration = micros(seconds)
   const timeouts = timeoutsS.map(micros)
@@ -160,16 +160,16 @@ export function expectedSuspicionRate({ intervalS, slowShare, extraS: [min, max]
 }
 
 /** The timeline of one node in one run: its heartbeats and the intervals in which it would be suspected. */
-export interface LabStrip {
+export interface HeartbeatTimeline {
   heartbeatsS: number[]
   suspectedS: { fromS: number; toS: number }[]
 }
 
 /** Returns each node's timeline for the first `seconds` of a run, for the strip chart. */
-export function labStrips(settings: LabSettings, seed: Seed, seconds: number): LabStrip[] {
+export function heartbeatTimelines(settings: LabSettings, seed: Seed, seconds: number): HeartbeatTimeline[] {
   return Array.from({ length: settings.nodes }, (_, node) => {
     const next = createGapGenerator(settings, seed, node)
-    const strip: LabStrip = { heartbeatsS: [0], suspectedS: [] }
+    const strip: HeartbeatTimeline = { heartbeatsS: [0], suspectedS: [] }
     for (let start = 0; start < seconds;) {
       const until = start + next() / MICRO
       if (until - start > settings.timeoutS && start + settings.timeoutS < seconds)

@@ -7,4 +7,4 @@ export const missions: { readonly [id: string]: Mission } = Object.fromEntries(
 )
 
 /** The id of the course's first mission, which is the default for a new class. */
-export const FIRST_MISSION = courseEntries[0]?.id ?? ''
+export const FIRST_MISSION_ID = courseEntries[0]?.id ?? ''

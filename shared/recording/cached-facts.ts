@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { unpackFacts } from './compact-facts.ts'
 import type { PackedFact } from './compact-facts.ts'
 import { recordingEndMs } from './format.ts'
-import type { Header, Recording } from './format.ts'
+import type { RecordingHeader, Recording } from './format.ts'
 import { DigestVerifier, REPLAY_FACTS_MAX, compareVersion } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
 import { FactsDigest } from '../sim/engine/digest.ts'
@@ -28,7 +28,7 @@ const kinds: ReadonlySet<string> = new Set(FACT_KINDS)
  * Parses cached facts. Returns null if they are malformed, out of order, of a kind that this version does not know, or
  * name a node that is not in `header`.
  */
-export function parseCachedFacts(text: string, header: Header): Fact[] | null {
+export function parseCachedFacts(text: string, header: RecordingHeader): Fact[] | null {
   let value: unknown
   try {
     value = JSON.parse(text)

@@ -1,7 +1,7 @@
 import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
-import { Seeker } from './seek.ts'
-import type { Badge } from '../sim/model/view/screen.ts'
+import { ReplaySeeker } from './seek.ts'
+import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
@@ -9,7 +9,7 @@ import type { World } from '../sim/model/world.ts'
 /** The true state of every node at one instant, indexed by seat. */
 export interface ClusterState {
   /** Empty, like `selves`, if the replay comes from cached facts. */
-  badges: readonly Badge[]
+  badges: readonly NodeBadge[]
   /** Each node's local state. Valid only until the next call to the cursor. */
   selves: readonly Self[]
   /** Whether a student played each seat, and whether its node was up. A crashed node has no memory to display. */
@@ -29,11 +29,11 @@ export interface ReplayCursor {
  * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
  * badges and defaults to the recording's mission.
  */
-export function createCursor(replayed: ReplayResult, badgeSource?: Pick<Mission, 'view'>): ReplayCursor {
+export function createReplayCursor(replayed: ReplayResult, badgeSource?: Pick<Mission, 'view'>): ReplayCursor {
   if (replayed.fromCache) return createCacheCursor(replayed)
   const mission = missionOf(replayed.recording.header)
-  const seeker = new Seeker(replayed)
-  let badges: Badge[] = []
+  const seeker = new ReplaySeeker(replayed)
+  let badges: NodeBadge[] = []
   let badgesOfWorld: World | null = null
   let badgesFacts = -1
 
@@ -77,6 +77,6 @@ function createCacheCursor(replayed: ReplayResult): ReplayCursor {
   }
 }
 
-function allBadges(mission: Pick<Mission, 'view'>, world: World): Badge[] {
+function allBadges(mission: Pick<Mission, 'view'>, world: World): NodeBadge[] {
   return world.nodes.map(node => mission.view.badge(node.self, node.self))
 }

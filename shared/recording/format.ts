@@ -11,7 +11,7 @@ export const RECORDING_FORMAT = 'netsplit-recording/1'
 /** Maximum length of a recording, in characters. A typical round has well under one million. */
 export const RECORDING_CHARS_MAX = 64_000_000
 
-export interface Header {
+export interface RecordingHeader {
   format: typeof RECORDING_FORMAT
   simVersion: number
   missionId: string
@@ -40,22 +40,22 @@ export const TEXT_LENGTH_MAX = 400
  * running hash of all facts up to and including fact number `fact`. `closed` is the last entry, with the final fact
  * count and digest.
  */
-export type Entry =
+export type RecordingEntry =
   | { t: 'input'; input: Input }
   | { t: 'watermark'; toMs: SimMs }
   | { t: 'digest'; fact: number; digest: string }
   | { t: 'closed'; atMs: SimMs; facts: number; digest: string }
 
 export interface Recording {
-  header: Header
-  entries: readonly Entry[]
+  header: RecordingHeader
+  entries: readonly RecordingEntry[]
 }
 
 /** Number of facts between two digest entries. */
 export const FACTS_PER_DIGEST = 1_000
 
 /** Encodes one line of a recording file as the JSON array `[checksum, content]`. */
-export function encodeLine(content: Header | Entry): string {
+export function encodeLine(content: RecordingHeader | RecordingEntry): string {
   const text = JSON.stringify(content)
   return `["${checksumHex(text)}",${text}]`
 }
@@ -95,7 +95,7 @@ export function decodeRecording(
     return { ok: false, error: 'Line 1 is damaged or this is not a recording: expected a header with its checksum.' }
   const headerError = validateHeader(head)
   if (headerError !== null) return { ok: false, error: `Line 1: ${headerError}` }
-  const entries: Entry[] = []
+  const entries: RecordingEntry[] = []
   let damage: string | null =
     lines[lines.length - 1] === '' ? null : `Line ${lines.length} is incomplete: the file is truncated.`
   for (let index = 1; index < lines.length; index++) {
@@ -108,10 +108,10 @@ export function decodeRecording(
       damage = `Line ${index + 1} is damaged (${entryError}). Intact entries before it: ${entries.length}. Lines after it that were not read: ${unread}.`
       break
     }
-    entries.push(entry as Entry)
+    entries.push(entry as RecordingEntry)
   }
   assert(entries.length < lines.length, 'more entries than lines')
-  return { ok: true, recording: { header: head as Header, entries }, damage }
+  return { ok: true, recording: { header: head as RecordingHeader, entries }, damage }
 }
 
 export const inputsOf = ({ entries }: Pick<Recording, 'entries'>): Input[] =>

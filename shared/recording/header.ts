@@ -4,7 +4,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
 import { RECORDING_FORMAT } from './format.ts'
-import type { Header, SimVersions } from './format.ts'
+import type { RecordingHeader, SimVersions } from './format.ts'
 
 /** Builds the settings of a round. Clock offsets are drawn from the seed, within the mission's clock error bound. */
 export function createSettings(
@@ -34,7 +34,13 @@ export function createSettings(
   }
 }
 
-export function createHeader(mission: Mission, seed: Seed, settings: Settings, cluster: string, round: number): Header {
+export function createHeader(
+  mission: Mission,
+  seed: Seed,
+  settings: Settings,
+  cluster: string,
+  round: number,
+): RecordingHeader {
   return {
     format: RECORDING_FORMAT,
     simVersion: SIM_VERSION,

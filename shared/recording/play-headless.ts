@@ -13,10 +13,10 @@ import { watchLeaders } from '../chaos/leaders.ts'
 import { runPlanUntil } from '../chaos/run-plan.ts'
 import { FACTS_PER_DIGEST } from './format.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
-import type { Entry, Recording } from './format.ts'
+import type { RecordingEntry, Recording } from './format.ts'
 import { createHeader, createSettings } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
-import { findPosition } from '../sim/model/view/position.ts'
+import { findStartPosition } from '../sim/model/view/position.ts'
 
 /**
  * Options for a round that only bots play, without a server. Used by the command line, contract tests and benchmarks.
@@ -55,20 +55,20 @@ export const roundStartOf = ({
  * Returns `options` with a start position and that position's node count. The start position is `options.position`, or
  * else the one in which the chosen misconception has a visible effect. Returns `options` unchanged if there is neither.
  */
-export function withStartPosition(mission: Mission, plan: HeadlessOptions): HeadlessOptions {
-  const position = plan.position ?? mission.protocol.misconceptions[plan.rules]?.position
+export function withStartPosition(mission: Mission, options: HeadlessOptions): HeadlessOptions {
+  const position = options.position ?? mission.protocol.misconceptions[options.rules]?.position
   return position === undefined
-    ? plan
-    : { ...plan, position, nodes: findPosition(mission, position)?.nodes ?? plan.nodes }
+    ? options
+    : { ...options, position, nodes: findStartPosition(mission, position)?.nodes ?? options.nodes }
 }
 
 /**
  * Returns the settings of a round that only bots play. A misconception applies either to all seats or to one seat drawn
  * from the seed.
  */
-export function botSettings(mission: Mission, plan: HeadlessOptions): Settings {
-  const { seed, nodes, position, parameters } = plan
-  const misconception = mission.protocol.misconceptions[plan.rules]
+export function headlessRoundSettings(mission: Mission, options: HeadlessOptions): Settings {
+  const { seed, nodes, position, parameters } = options
+  const misconception = mission.protocol.misconceptions[options.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, nodes - 1)
   const seats =
     misconception === undefined
@@ -80,10 +80,10 @@ export function botSettings(mission: Mission, plan: HeadlessOptions): Settings {
     mission,
     seed,
     nodes,
-    plan.durationMs,
-    plan.level ?? 'L2',
+    options.durationMs,
+    options.level ?? 'L2',
     Array.from({ length: nodes }, () => 'bot' as const),
-    Object.fromEntries(seats.map(seat => [String(seat), plan.rules])),
+    Object.fromEntries(seats.map(seat => [String(seat), options.rules])),
   )
   return {
     ...settings,
@@ -106,12 +106,12 @@ export function faultStepsOf(
  * Runs a whole round and passes each fact to `sink` as it occurs. The returned inputs are those that a recording of the
  * round would contain.
  */
-export function playRound(
+export function playHeadlessRound(
   mission: Mission,
-  plan: HeadlessOptions,
+  options: HeadlessOptions,
   sink: (fact: Fact) => void,
 ): { sim: Simulation; inputs: Input[]; settings: Settings } {
-  const settings = botSettings(mission, plan)
+  const settings = headlessRoundSettings(mission, options)
   const leaders = watchLeaders(mission)
   const sim = startSimulation(
     {
@@ -122,27 +122,31 @@ export function playRound(
         sink(fact)
       },
     },
-    plan.seed,
+    options.seed,
     settings,
   )
   const inputs: Input[] = []
-  const running = new RunningPlan(faultStepsOf(mission, plan), {
-    seed: typeof plan.chaos === 'string' ? null : plan.chaos.seed,
+  const running = new RunningPlan(faultStepsOf(mission, options), {
+    seed: typeof options.chaos === 'string' ? null : options.chaos.seed,
   })
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
     running.markApplied(input)
   }
-  runPlanUntil(sim, leaders, running, plan.durationMs, submit)
-  submit({ kind: 'end', atMs: plan.durationMs })
+  runPlanUntil(sim, leaders, running, options.durationMs, submit)
+  submit({ kind: 'end', atMs: options.durationMs })
   return { sim, inputs, settings }
 }
 
 /** Runs a round and returns its recording, including digests. */
-export function recordRound(mission: Mission, plan: HeadlessOptions, sink: (fact: Fact) => void = () => {}): Recording {
-  const { inputs, settings } = playRound(mission, plan, sink)
-  return recordInputs(mission, plan.seed, settings, inputs)
+export function recordHeadlessRound(
+  mission: Mission,
+  options: HeadlessOptions,
+  sink: (fact: Fact) => void = () => {},
+): Recording {
+  const { inputs, settings } = playHeadlessRound(mission, options, sink)
+  return recordInputs(mission, options.seed, settings, inputs)
 }
 
 /** Builds a recording from `inputs`, running them to compute the digests. `cluster` is the cluster's name. */
@@ -153,7 +157,7 @@ export function recordInputs(
   inputs: readonly Input[],
   cluster = 'Headless',
 ): Recording {
-  const entries: Entry[] = []
+  const entries: RecordingEntry[] = []
   const sim = startSimulation(
     {
       mission,

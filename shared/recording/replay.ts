@@ -4,7 +4,7 @@
 
 import { faults } from '../faults/index.ts'
 import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, plannedDurationMs } from './format.ts'
-import type { Entry, Header, Recording, SimVersions } from './format.ts'
+import type { RecordingEntry, RecordingHeader, Recording, SimVersions } from './format.ts'
 import { simVersionMismatch } from './header.ts'
 import { createEntryValidator, validateHeader } from './validate.ts'
 import { missions } from '../missions/index.ts'
@@ -89,7 +89,7 @@ export function parseRecording(text: string): ParseRecordingResult {
       simVersions = simVersionMismatch(value)
       if (simVersions !== null) return 'another version'
       const error = validateHeader(value)
-      if (error === null) check = createEntryValidator(value as Header)
+      if (error === null) check = createEntryValidator(value as RecordingHeader)
       return error
     },
     value => check(value),
@@ -104,19 +104,21 @@ export function parseRecording(text: string): ParseRecordingResult {
 }
 
 /** Returns the mission of a validated header. Throws if the mission is unknown. */
-export function missionOf(header: Pick<Header, 'missionId'>): Mission {
+export function missionOf(header: Pick<RecordingHeader, 'missionId'>): Mission {
   const mission = Object.hasOwn(missions, header.missionId) ? missions[header.missionId] : undefined
   assert(mission !== undefined, `there is no mission ${header.missionId}`)
   return mission
 }
 
 /** The simulation and mission versions of a recording and of this program. */
-export interface Versions {
+export interface RecordedAndCurrentVersions {
   recorded: { simulation: number; mission: number }
   current: { simulation: number; mission: number }
 }
 
-export function versionsOf(header: Pick<Header, 'simVersion' | 'missionId' | 'missionVersion'>): Versions {
+export function versionsOf(
+  header: Pick<RecordingHeader, 'simVersion' | 'missionId' | 'missionVersion'>,
+): RecordedAndCurrentVersions {
   return {
     recorded: { simulation: header.simVersion, mission: header.missionVersion },
     current: { simulation: SIM_VERSION, mission: missionOf(header).version },
@@ -124,7 +126,7 @@ export function versionsOf(header: Pick<Header, 'simVersion' | 'missionId' | 'mi
 }
 
 /** Returns `same` if this program has the simulation and mission versions that made the recording. */
-export function compareVersion(header: Header): ReplayResult['version'] {
+export function compareVersion(header: RecordingHeader): ReplayResult['version'] {
   const { recorded, current } = versionsOf(header)
   return recorded.simulation === current.simulation && recorded.mission === current.mission ? 'same' : 'other'
 }
@@ -157,7 +159,7 @@ export class DigestVerifier {
   agreedUntil: FactNo = -1
   divergedAt: FactNo | null = null
 
-  constructor(entries: readonly Entry[]) {
+  constructor(entries: readonly RecordingEntry[]) {
     for (const entry of entries) {
       if (entry.t !== 'digest') continue
       this.expected.set(entry.fact, entry.digest)
@@ -182,7 +184,7 @@ export class DigestVerifier {
  * Replays a recording incrementally, so that a page stays responsive. Each `next()` runs at most one second of
  * simulated time and yields the progress, from 0 to 1. A failed assertion stops the replay and is reported as `damage`.
  */
-export function* replaySteps(
+export function* replayIncrementally(
   recording: Recording,
   damage: string | null = null,
 ): Generator<number, ReplayResult, void> {
@@ -290,5 +292,5 @@ export function* replaySteps(
 
 /** Replays a recording synchronously and compares every digest. `damage` is the value from `parseRecording`. */
 export function replay(recording: Recording, damage: string | null = null): ReplayResult {
-  return runToCompletion(replaySteps(recording, damage))
+  return runToCompletion(replayIncrementally(recording, damage))
 }

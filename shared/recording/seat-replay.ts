@@ -1,6 +1,6 @@
 import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
-import { Seeker } from './seek.ts'
+import { ReplaySeeker } from './seek.ts'
 import { RECENT_FACTS_MAX, SeatView } from '../seat/seat-view.ts'
 import type { SeatPage } from '../seat/seat-view.ts'
 import { adjustClock, clockAt, createClock } from '../sim/engine/clock.ts'
@@ -54,7 +54,7 @@ export class SeatReplay {
   readonly #node: NodeId
   /** Numbers of this node's facts, in ascending order. */
   readonly #ownFacts: readonly number[]
-  readonly #seeker: Seeker
+  readonly #seeker: ReplaySeeker
   #view: SeatView | null = null
   #atMs = 0
 
@@ -65,7 +65,7 @@ export class SeatReplay {
     this.#seat = seat
     this.#node = node
     this.#ownFacts = replayed.facts.flatMap(fact => (fact.node === node ? [fact.n] : []))
-    this.#seeker = new Seeker(replayed, fact => this.#view?.observe(fact))
+    this.#seeker = new ReplaySeeker(replayed, fact => this.#view?.observe(fact))
   }
 
   /**
@@ -158,7 +158,7 @@ export class SeatReplay {
     const open = new Map<number, TimedFact>()
     const ended: TimedFact[] = []
     const selves = new Map<VisibleFact, Self>()
-    const seeker = new Seeker(this.#replayed)
+    const seeker = new ReplaySeeker(this.#replayed)
     for (const entry of past) {
       if (entry.fact.kind === 'requested') open.set(entry.fact.request, entry)
       if (entry.fact.kind !== 'replied' && entry.fact.kind !== 'redirected' && entry.fact.kind !== 'expired') continue

@@ -19,7 +19,7 @@ interface SeekPosition {
  * past a checkpoint restarts from the nearest checkpoint, so a seek costs about a thousand facts at most. Does not work
  * for a replay built from cached facts.
  */
-export class Seeker {
+export class ReplaySeeker {
   readonly #replayed: ReplayResult
   readonly #inputs: readonly Input[]
   readonly #sink: (fact: Fact) => void

@@ -1,5 +1,5 @@
 import { missionSteps } from '../chaos/mission-plan.ts'
-import { simulatedMs } from '../classroom/round-length.ts'
+import { minutesToSimulatedMs } from '../classroom/round-length.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -25,7 +25,7 @@ export function setUpSoloRound(
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
   const ids = nodeIds(nodes)
-  const durationMs = simulatedMs(mission, level, minutes)
+  const durationMs = minutesToSimulatedMs(mission, level, minutes)
   const playedBy = ids.map((_, index): PlayedBy => (index === seat ? 'student' : 'bot'))
   const specialSeat = ids.findIndex(
     (_, index) => role !== undefined && mission.setup.assignRoles?.(ids, index)['A'] === role,

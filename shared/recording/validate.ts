@@ -3,17 +3,17 @@
 
 import { z } from 'zod'
 import { faults } from '../faults/index.ts'
-import { decodeExpected, flatRecordSchema, planSchemas } from '../chaos/plan-schema.ts'
+import { decodeExpected, flatRecordSchema, planFieldSchemas } from '../chaos/plan-schema.ts'
 import { formatExpectation } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
-import type { Header } from './format.ts'
+import type { RecordingHeader } from './format.ts'
 import { missions } from '../missions/index.ts'
 import { nodeIds, validateSettings } from '../sim/create.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS } from '../sim/model/types.ts'
-import { betFields } from '../seat/bet-schema.ts'
+import { betFieldSchemas } from '../seat/bet-schema.ts'
 
 // The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it and causing a violation report.
 z.config({ jitless: true })
@@ -118,7 +118,7 @@ const input = z.discriminatedUnion('kind', [
     kind: z.literal('plan'),
     atMs,
     id: shortText,
-    ...planSchemas,
+    ...planFieldSchemas,
     instead: z.literal(true).exactOptional(),
   }),
   z.strictObject({ kind: z.literal('bookmark'), atMs, text: shortText }),
@@ -131,7 +131,7 @@ const input = z.discriminatedUnion('kind', [
     answer: shortText,
     confidence: z.number().min(0).max(100),
   }),
-  z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFields }),
+  z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFieldSchemas }),
   z.strictObject({ kind: z.literal('speed'), atMs, speed: z.number().positive().max(100) }),
   z.strictObject({ kind: z.literal('phase'), atMs, phase: z.enum(['paused', 'running']) }),
   z.strictObject({ kind: z.literal('extend'), atMs, toMs: atMs }),
@@ -187,7 +187,7 @@ export function validateHeader(value: unknown): string | null {
  * an error message, or null for a valid entry.
  */
 export function createEntryValidator(
-  context: Pick<Header, 'settings' | 'missionId'>,
+  context: Pick<RecordingHeader, 'settings' | 'missionId'>,
 ): (value: unknown) => string | null {
   const { nodes } = context.settings
   const {

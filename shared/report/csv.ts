@@ -2,17 +2,17 @@
 // with their units in the headings. Text that a spreadsheet would run as a formula is escaped.
 
 import { csvChunks } from '../export/csv-dialect.ts'
-import type { Cell, CsvDialect } from '../export/csv-dialect.ts'
+import type { CsvCell, CsvDialect } from '../export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '../export/spreadsheet-text.ts'
 import { formatClock } from '../i18n/format.ts'
 import { metricGroups, seatMetricRows } from './metric-rows.ts'
 import type { MetricRow } from './metric-rows.ts'
 import { isStudentViewer, visibleSeats } from './names.ts'
-import type { NamedReport } from './names.ts'
+import type { ReportWithViewerInfo } from './names.ts'
 import type { MissionMetric } from './report.ts'
 import type { ReportText } from './text.ts'
 
-type Row = readonly Cell[]
+type Row = readonly CsvCell[]
 
 export const REPORT_TABLES = ['clusters', 'seats', 'violations'] as const
 export type ReportTable = (typeof REPORT_TABLES)[number]
@@ -20,7 +20,7 @@ export type ReportTable = (typeof REPORT_TABLES)[number]
 /** Returns one table as CSV chunks. Needs at least one report, all of the same mission. `title` is the mission's. */
 export function reportCsv(
   table: ReportTable,
-  namedReports: readonly NamedReport[],
+  namedReports: readonly ReportWithViewerInfo[],
   title: string,
   t: ReportText,
   dialect: CsvDialect,
@@ -47,12 +47,12 @@ const missionHeadings = ({ title, unit }: MissionMetric, t: ReportText): string[
 const objectiveLabel = ({ met }: MissionMetric, { head }: ReportText): string | null =>
   met === null ? null : met ? head.met : head.missed
 
-function clusterRows(namedReports: readonly NamedReport[], title: string, t: ReportText): Row[] {
+function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: string, t: ReportText): Row[] {
   const { head } = t
   const reports = namedReports.map(({ report }) => report)
   const first = reports[0]
   if (first === undefined) return []
-  const metricLines = (subset: readonly NamedReport['report'][]): MetricRow[] =>
+  const metricLines = (subset: readonly ReportWithViewerInfo['report'][]): MetricRow[] =>
     metricGroups(subset, t).flatMap(group => group.lines)
   return [
     [
@@ -81,7 +81,7 @@ function clusterRows(namedReports: readonly NamedReport[], title: string, t: Rep
   ]
 }
 
-function seatRows(namedReports: readonly NamedReport[], t: ReportText): Row[] {
+function seatRows(namedReports: readonly ReportWithViewerInfo[], t: ReportText): Row[] {
   const rows = namedReports.flatMap(named => visibleSeats(named).map(item => ({ report: named.report, ...item })))
   const hasNames = rows.some(({ name }) => name !== null)
   const { head, seats } = t
@@ -109,7 +109,11 @@ function seatRows(namedReports: readonly NamedReport[], t: ReportText): Row[] {
   ]
 }
 
-function violationRows(namedReports: readonly NamedReport[], t: ReportText, { decimalMark }: CsvDialect): Row[] {
+function violationRows(
+  namedReports: readonly ReportWithViewerInfo[],
+  t: ReportText,
+  { decimalMark }: CsvDialect,
+): Row[] {
   const { head } = t
   const listsInvolvedNodes = !namedReports.some(isStudentViewer)
   return [

@@ -1,11 +1,11 @@
 import { describeViolation } from '../describe/facts.ts'
 import type { FactDescriber } from '../describe/facts.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../analysis/mission-metrics.ts'
-import { qualitySteps, summarizeQuality } from '../analysis/decisions/decision-quality.ts'
+import { computeDecisionQualityInSteps, summarizeQuality } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { ReplayResult } from '../recording/replay.ts'
 import { watchEarned } from '../analysis/earned.ts'
-import { foldScore, computeOnTimeShare, newScore, scoreOf } from '../analysis/score.ts'
+import { foldScore, computeOnTimeShare, createScoreState, scoreOf } from '../analysis/score.ts'
 import { sortWorstFirst } from '../analysis/worst-first.ts'
 import { watchCoverage } from '../analysis/invariant-coverage.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -28,7 +28,7 @@ type ViolationFormatter = Pick<FactDescriber, 'describeViolation'>
  * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
  * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
  */
-export function* reportSteps(
+export function* buildReportInSteps(
   replayed: ReplayResult,
   mission: Mission,
   formatter: ViolationFormatter = { describeViolation },
@@ -41,7 +41,7 @@ export function* reportSteps(
   const uptime = watchUptime(nodes, mission)
   const skew = watchSkew(nodes, settings.clockOffsetsMs)
   const seats = watchSeats(recording, facts)
-  const score = newScore(nodes)
+  const score = createScoreState(nodes)
   const earned = watchEarned(mission, recording.header)
   const coverage = watchCoverage(mission, recording.header)
   const folds = createMetricFolds(mission, recording.header)
@@ -53,7 +53,7 @@ export function* reportSteps(
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
-  const quality = fromCache ? [] : yield* qualitySteps(recording, mission, endMs)
+  const quality = fromCache ? [] : yield* computeDecisionQualityInSteps(recording, mission, endMs)
   const requestMetrics = requests.result(endMs)
   const loadMetrics = loadWatcher.result(endMs)
   const uptimeMetrics = uptime.result(endMs)
@@ -142,4 +142,4 @@ export function* reportSteps(
 
 /** Builds the report synchronously. */
 export const buildReport = (replayed: ReplayResult, mission: Mission, formatter?: ViolationFormatter): Report =>
-  runToCompletion(reportSteps(replayed, mission, formatter))
+  runToCompletion(buildReportInSteps(replayed, mission, formatter))

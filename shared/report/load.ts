@@ -1,9 +1,9 @@
-import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, newLoad } from '../analysis/load.ts'
+import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState } from '../analysis/load.ts'
 import type { ErrorCause, MeasuredMission } from '../analysis/load.ts'
 import type { NodeId } from '../sim/model/types.ts'
 import type { ClusterMetrics, SeatReport } from './report.ts'
 import { TimeWeightedGauge, combineGauges } from './watch.ts'
-import type { ReportFold } from './watch.ts'
+import type { ReportPartWatcher } from './watch.ts'
 
 interface LoadMetrics {
   cluster: Pick<ClusterMetrics, 'errors' | 'queue' | 'replicationLag' | 'missedHeartbeats'>
@@ -14,8 +14,8 @@ interface LoadMetrics {
  * Measures queue depths, replication lag, missed heartbeats and error causes over a whole round, with the same
  * definitions as the instructor view.
  */
-export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): ReportFold<LoadMetrics> {
-  const load = newLoad(nodes)
+export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): ReportPartWatcher<LoadMetrics> {
+  const load = createLoadState(nodes)
   const {
     scoring: { replicationProgress },
   } = mission

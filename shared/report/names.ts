@@ -1,15 +1,15 @@
 import type { NodeId } from '../sim/model/types.ts'
 import type { RecordingInfo } from '../wire/recording-info.ts'
-import { safeJson } from '../export/format.ts'
+import { terminalSafeJson } from '../export/format.ts'
 import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport } from './report.ts'
 
 /** A report, with what its viewer may know about the players. `recordingInfo` is null if that is unavailable. */
-export interface NamedReport {
+export interface ReportWithViewerInfo {
   report: Report
   recordingInfo: RecordingInfo | null
 }
-export interface NamedSeat {
+export interface VisibleSeat {
   seat: SeatReport
   name: string | null
   isOwn: boolean
@@ -34,11 +34,11 @@ export function visibleNameOf(recordingInfo: RecordingInfo | null, node: NodeId)
 }
 
 /** Returns true if the viewer is a student, who may not see other students' decisions or their quality. */
-export const isStudentViewer = ({ recordingInfo }: Pick<NamedReport, 'recordingInfo'>): boolean =>
+export const isStudentViewer = ({ recordingInfo }: Pick<ReportWithViewerInfo, 'recordingInfo'>): boolean =>
   recordingInfo?.viewer === 'student'
 
 /** Returns the seats and names that the viewer may see: all seats, or only a student's own. */
-export function visibleSeats(named: NamedReport): NamedSeat[] {
+export function visibleSeats(named: ReportWithViewerInfo): VisibleSeat[] {
   const { report, recordingInfo } = named
   const isOwn = (id: NodeId): boolean =>
     isStudentViewer(named) && recordingInfo?.seats.some(({ node, isOwn }) => isOwn && node === id) === true
@@ -51,20 +51,20 @@ export function visibleSeats(named: NamedReport): NamedSeat[] {
 }
 
 /** Serialises a report as single-line JSON, with only the seats and names that the viewer may see. */
-export function reportJson(named: NamedReport): string {
-  return safeJson(withNames(named))
+export function reportJson(named: ReportWithViewerInfo): string {
+  return terminalSafeJson(withNames(named))
 }
 
 /** Serialises at least one report, and the combined metrics, as single-line JSON. */
-export function classReportJson(all: readonly NamedReport[]): string {
-  return safeJson({
+export function classReportJson(all: readonly ReportWithViewerInfo[]): string {
+  return terminalSafeJson({
     format: 'netsplit-class-report/1',
     clusters: all.map(withNames),
     class: aggregateMetrics(all.map(({ report }) => report)),
   })
 }
 
-function withNames(named: NamedReport): object {
+function withNames(named: ReportWithViewerInfo): object {
   const seats = visibleSeats(named)
   const hasNames = seats.some(({ name }) => name !== null)
   return { ...named.report, seats: seats.map(({ seat, name }) => (hasNames ? { name, ...seat } : seat)) }

@@ -2,7 +2,7 @@
 // same times. A fault that hit the leader is redirected to the bots' leader. The round is simulated many times, and
 // these runs differ only in the random choices for messages and clients.
 
-import { missionOf, parseReplayable, replaySteps } from '../recording/replay.ts'
+import { missionOf, parseReplayable, replayIncrementally } from '../recording/replay.ts'
 import { runToCompletion } from '../recording/run-to-completion.ts'
 import { watchScoreTimeline } from '../analysis/earned.ts'
 import type { Earned } from '../analysis/earned.ts'
@@ -17,7 +17,7 @@ import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/mission.ts'
 
 /** Number of runs for one reference score. */
-export const PAR_ROUNDS = 100
+export const PAR_RUN_COUNT = 100
 /** The percentage of runs that score between `low` and `high`. Differences within that range are due to chance. */
 const MIDDLE_PERCENT = 80
 
@@ -61,7 +61,7 @@ function startOfPar(origin: ForkOrigin): ForkOrigin {
 /**
  * Returns a function that plays run `n`, counting from 1, and returns its score. `origin` is the start of the round.
  */
-export function parRounds(origin: ForkOrigin): (n: number) => ParRound {
+export function createParRunner(origin: ForkOrigin): (n: number) => ParRound {
   const { nodes, seed, settings } = origin.header
   // Nodes of a start position have different initial states, so faults are not redirected.
   const leadersByFault = leadersAtFaults(origin.mission, settings.position === undefined ? (origin.facts ?? []) : [])
@@ -84,19 +84,22 @@ export function parRounds(origin: ForkOrigin): (n: number) => ParRound {
 }
 
 /** Plays all runs, one per `next()`. */
-export function* parSteps(origin: ForkOrigin): Generator<void, Par | null, void> {
-  const round = parRounds(origin)
+export function* computeParInSteps(origin: ForkOrigin): Generator<void, Par | null, void> {
+  const round = createParRunner(origin)
   const earned: ParRound[] = []
-  for (let n = 1; n <= PAR_ROUNDS; n++) {
+  for (let n = 1; n <= PAR_RUN_COUNT; n++) {
     earned.push(round(n))
     yield
   }
-  return parOf(earned)
+  return aggregateParRuns(earned)
 }
 
 /** Replays a recording made by this version, and then plays all runs. */
-export function* parStepsOf(mission: Mission, recording: Recording): Generator<unknown, Par | null, void> {
-  return yield* parSteps(forkOriginOf(mission, yield* replaySteps(recording), 0))
+export function* computeRecordingParInSteps(
+  mission: Mission,
+  recording: Recording,
+): Generator<unknown, Par | null, void> {
+  return yield* computeParInSteps(forkOriginOf(mission, yield* replayIncrementally(recording), 0))
 }
 
 /** Returns the median and the middle range of the results. */
@@ -111,7 +114,7 @@ function rangeOf(results: readonly number[]): ScoreRange {
 }
 
 /** Aggregates the runs. Returns null if there are none. */
-export function parOf(rounds: readonly ParRound[]): Par | null {
+export function aggregateParRuns(rounds: readonly ParRound[]): Par | null {
   const seats = rounds[0]?.seats
   return seats === undefined
     ? null
@@ -129,7 +132,7 @@ export function parOf(rounds: readonly ParRound[]): Par | null {
  * Computes the reference score for a recording's text synchronously. Returns null if it is damaged or from another
  * version.
  */
-export function parOfText(text: string): Par | null {
+export function parOfRecordingText(text: string): Par | null {
   const recording = parseReplayable(text)
-  return recording === null ? null : runToCompletion(parStepsOf(missionOf(recording.header), recording))
+  return recording === null ? null : runToCompletion(computeRecordingParInSteps(missionOf(recording.header), recording))
 }

@@ -1,6 +1,6 @@
 import type { Earned } from '../analysis/earned.ts'
 import type { ErrorCause, PERCENTILES } from '../analysis/load.ts'
-import type { Versions } from '../recording/replay.ts'
+import type { RecordedAndCurrentVersions } from '../recording/replay.ts'
 import type { Score } from '../analysis/score.ts'
 import type { InvariantOutcome } from '../analysis/invariant-coverage.ts'
 import type { Severity } from '../sim/model/facts.ts'
@@ -28,7 +28,7 @@ export interface Report {
   /** Whether the facts match the recording's digests. */
   isVerified: boolean
   /** The versions of the simulation and mission that recorded the round, and those that computed this report. */
-  versions: Versions
+  versions: RecordedAndCurrentVersions
   /** Whether the report is based on cached facts, so that decisions could not be evaluated. */
   factsOnly: boolean
   /** A description of any damage to the recording. */

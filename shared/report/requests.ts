@@ -3,7 +3,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import type { RequestMetrics, SeatReport } from './report.ts'
 import { latenciesOf } from './watch.ts'
-import type { ReportFold } from './watch.ts'
+import type { ReportPartWatcher } from './watch.ts'
 
 type NodeRequestMetrics = Pick<SeatReport, 'requests' | 'latencyMs'>
 const ascending = (values: readonly number[]): number[] => values.toSorted((a, b) => a - b)
@@ -15,7 +15,7 @@ const ascending = (values: readonly number[]): number[] => values.toSorted((a, b
 export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Mission, 'workload'>,
-): ReportFold<{
+): ReportPartWatcher<{
   cluster: Omit<RequestMetrics, 'missed' | 'excused' | 'onTimeShare'>
   byNode: { [node: NodeId]: NodeRequestMetrics }
 }> {

@@ -2,7 +2,7 @@ import type { Recording } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../sim/model/types.ts'
 import type { SeatReport } from './report.ts'
-import type { ReportFold } from './watch.ts'
+import type { ReportPartWatcher } from './watch.ts'
 
 /** What the players of a seat did. */
 export type SeatActivity = Pick<
@@ -30,7 +30,7 @@ const isNodeAction = (fact: Fact): boolean =>
 export function watchSeats(
   { header, entries }: Recording,
   facts: readonly Fact[],
-): ReportFold<{ [node: NodeId]: SeatActivity }> {
+): ReportPartWatcher<{ [node: NodeId]: SeatActivity }> {
   const { nodes, settings } = header
   // A bot's misconception is not in the facts, because only the instructor may know it. It comes from the settings and
   // the inputs.

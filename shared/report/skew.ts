@@ -1,6 +1,6 @@
 import { trackClocks } from '../analysis/clock-skew.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { ReportFold } from './watch.ts'
+import type { ReportPartWatcher } from './watch.ts'
 
 /**
  * Measures the maximum skew between clocks and each clock's largest offset. Clocks drift linearly between adjustments,
@@ -10,7 +10,7 @@ import type { ReportFold } from './watch.ts'
 export function watchSkew(
   nodes: readonly NodeId[],
   initialOffsetsMs: readonly number[],
-): ReportFold<{ skewMs: number; offsets: { [node: NodeId]: number } }> {
+): ReportPartWatcher<{ skewMs: number; offsets: { [node: NodeId]: number } }> {
   const clocks = trackClocks(nodes, initialOffsetsMs)
   const offsets: { [node: NodeId]: number } = Object.fromEntries(nodes.map(id => [id, 0]))
   let skewMs = 0

@@ -3,7 +3,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { ClusterMetrics, SeatReport } from './report.ts'
 import { TimeWeightedGauge } from './watch.ts'
-import type { ReportFold } from './watch.ts'
+import type { ReportPartWatcher } from './watch.ts'
 
 interface UptimeMetrics {
   cluster: Pick<ClusterMetrics, 'upShare' | 'runningShare' | 'leaderless'>
@@ -11,7 +11,10 @@ interface UptimeMetrics {
 }
 
 /** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
-export function watchUptime(nodes: readonly NodeId[], mission: Pick<Mission, 'faults'>): ReportFold<UptimeMetrics> {
+export function watchUptime(
+  nodes: readonly NodeId[],
+  mission: Pick<Mission, 'faults'>,
+): ReportPartWatcher<UptimeMetrics> {
   const states = new Map(
     nodes.map(id => [
       id,

@@ -4,7 +4,7 @@ import type { Latencies, MaxAndMean } from './report.ts'
 import { PERCENTILES } from '../analysis/load.ts'
 
 /** Computes one part of a report. It receives the facts in order, and then the round's end time. */
-export interface ReportFold<R> {
+export interface ReportPartWatcher<R> {
   onFact(fact: Fact): void
   result(endMs: SimMs): R
 }

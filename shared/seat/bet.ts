@@ -12,4 +12,4 @@ export function findBet({ debrief: { bets = {} } }: Pick<Mission, 'debrief'>, { 
 }
 
 /** How long a student must have had nothing new to respond to before the screen offers a bet, in simulated ms. */
-export const QUIET_MS = 15_000
+export const QUIET_BEFORE_BET_MS = 15_000

@@ -34,7 +34,7 @@ export function crashQuestionOf(statePanel: readonly StatePanelValue[]): CrashQu
  * The lowest question number of a crash question. Every crash of every node gets its own number. The instructor's
  * questions to the class have lower numbers.
  */
-export const CRASH_QUESTIONS_FROM = 1_000
+export const FIRST_CRASH_QUESTION_NUMBER = 1_000
 
 /**
  * Converts a student's answer to the crash question into a `prediction` input. `lastState` is the state that the page
@@ -55,7 +55,7 @@ export function toCrashPredictionInput(
   return {
     kind: 'prediction',
     seat,
-    n: CRASH_QUESTIONS_FROM + node.restartCount * NODES_MAX + seat,
+    n: FIRST_CRASH_QUESTION_NUMBER + node.restartCount * NODES_MAX + seat,
     question: `${lastState.id} has crashed. Which of these will be ${crashQuestion.target}?`,
     answer,
     confidence,

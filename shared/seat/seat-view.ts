@@ -1,9 +1,9 @@
 import type { Operation } from 'fast-json-patch'
 import { isNodeDownBy } from '../faults/effects.ts'
-import { snapshotDisk, copyList } from '../sim/engine/disk.ts'
+import { snapshotDisk, copyListIfChanged } from '../sim/engine/disk.ts'
 import type { Disk } from '../sim/engine/disk.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import { MIN_RNG } from '../sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '../sim/engine/rng.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -182,8 +182,8 @@ export class SeatView {
         this.#cluster.mission.protocol.immutableLists,
       ),
       memory: snapshotDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
-      inbox: copyList(self.inbox.map(copyMessage), sentState?.inbox),
-      requests: copyList(self.requests, sentState?.requests),
+      inbox: copyListIfChanged(self.inbox.map(copyMessage), sentState?.inbox),
+      requests: copyListIfChanged(self.requests, sentState?.requests),
     }
   }
 
@@ -203,7 +203,7 @@ export class SeatView {
       self.clockMs,
       self.timings,
       true,
-      MIN_RNG,
+      ALWAYS_MIN_RNG,
     )
     return { ...self, memory: cloneJson(memory) }
   }

@@ -137,7 +137,7 @@ export function findFailure(mission: Mission, round: RunSpec, failure: Failure):
 }
 
 /** Returns the round truncated at the point where the failure appeared. */
-export function truncateAt(round: RunSpec, { atMs, inputs }: FailurePoint, durationMsMin: number): RunSpec {
+export function truncateAtFailure(round: RunSpec, { atMs, inputs }: FailurePoint, durationMsMin: number): RunSpec {
   return {
     seed: round.seed,
     settings: { ...round.settings, durationMs: Math.max(durationMsMin, atMs) },

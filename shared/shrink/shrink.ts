@@ -1,5 +1,5 @@
 import { ddmin } from './ddmin.ts'
-import { truncateAt, findFailure } from './failure.ts'
+import { truncateAtFailure, findFailure } from './failure.ts'
 import type { Failure, RunSpec } from './failure.ts'
 import { withoutSeats } from './fewer-nodes.ts'
 import { recordInputs } from '../recording/play-headless.ts'
@@ -63,7 +63,7 @@ export function shrink(
   while (reduceOnce(search) && search.changed)
   const recording = recordInputs(mission, round.seed, search.round.settings, search.round.inputs)
   const text = encodeRecording(recording)
-  const error = verifyReproduction(mission, text, failure)
+  const error = validateReproduction(mission, text, failure)
   assert(error === null, `a round shrunk for ${failure.id}, seed ${round.seed}, ${error ?? ''}`)
   return {
     round: search.round,
@@ -89,7 +89,7 @@ function sizeOf({ header, entries }: ReturnType<typeof recordInputs>): RunSize {
 /**
  * Parses and replays a recording. Returns null if it reproduces the failure, and otherwise the reason why it does not.
  */
-export function verifyReproduction(mission: Mission, text: string, failure: Failure): string | null {
+export function validateReproduction(mission: Mission, text: string, failure: Failure): string | null {
   const parsed = parseRecording(text)
   if (!parsed.ok) return `cannot be read: ${parsed.error}`
   const { header } = parsed.recording
@@ -168,7 +168,7 @@ class Search {
     // original. The `+ 1` is for the fact that ends the run.
     if (occurrence === null || occurrence.atMs > this.#maxSize.ms || occurrence.facts + 1 > this.#maxSize.facts)
       return null
-    return truncateAt(candidate, occurrence, DURATION_MS_MIN)
+    return truncateAtFailure(candidate, occurrence, DURATION_MS_MIN)
   }
 }
 

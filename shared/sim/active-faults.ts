@@ -11,7 +11,7 @@ import { updateRateLimiters } from './network/rate-limit.ts'
 import { FAULTS_MAX } from './model/limits.ts'
 import { buildLinkTable } from './network/links.ts'
 import { releaseHeldMessages } from './network/held-messages.ts'
-import { crash, pause, restart, resume } from './node/lifecycle.ts'
+import { crashNode, pauseNode, restartNode, resumeNode } from './node/lifecycle.ts'
 import { emit, nodeAt, schedule } from './engine/context.ts'
 import type { Run } from './model/run.ts'
 import type { FactNo, Json, NodeId, SimMs } from './model/types.ts'
@@ -48,14 +48,14 @@ function applyNodeFaults(run: Run, changes: readonly Change[]): void {
     const crashed = lostWrite || powers.includes('crash')
     const paused = powers.includes('pause')
     const processingMs = Math.max(0, ...effects.map(activeFault => activeFault.workMs ?? 0))
-    if (node.isUp && crashed) crash(run, seat, because, lostWrite)
+    if (node.isUp && crashed) crashNode(run, seat, because, lostWrite)
     else if (!node.isUp && !crashed) {
       node.processingMs = processingMs
-      restart(run, seat, because, paused)
+      restartNode(run, seat, because, paused)
     } else if (node.isUp) {
-      if (node.pausedAtMs === null && paused) pause(run, seat, because)
+      if (node.pausedAtMs === null && paused) pauseNode(run, seat, because)
       setProcessingTime(run, seat, processingMs)
-      if (node.pausedAtMs !== null && !paused) resume(run, seat, because)
+      if (node.pausedAtMs !== null && !paused) resumeNode(run, seat, because)
     }
   }
 }

@@ -1,6 +1,6 @@
 import { emit, schedule } from './engine/context.ts'
 import { createRng } from './engine/rng.ts'
-import type { Invariant, Checker } from './model/invariant.ts'
+import type { Invariant, InvariantContext } from './model/invariant.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
 import type { Mission } from './model/mission.ts'
@@ -68,7 +68,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
 }
 
 /** Creates the interface through which an invariant reports violations, once per key, and schedules checks. */
-function createChecker(run: Run, id: string, invariant: Invariant): Checker {
+function createChecker(run: Run, id: string, invariant: Invariant): InvariantContext {
   const { world } = run
   return {
     get nowMs() {

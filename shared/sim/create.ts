@@ -10,15 +10,15 @@ import {
   DURATION_MS_MIN,
   NODES_MAX,
   TIME_MS_MAX,
-  WRONG_COSTS,
-  WRONG_COSTS_MAX,
+  WRONG_ANSWER_PENALTY_KEY,
+  WRONG_ANSWER_PENALTY_MAX,
 } from './model/limits.ts'
-import { push } from './engine/event-queue.ts'
+import { heapPush } from './engine/event-queue.ts'
 import type { Mission } from './model/mission.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
-import { findPosition, validatePosition } from './model/view/position.ts'
+import { findStartPosition, validateStartPosition } from './model/view/position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {
   return NODE_IDS.slice(0, nodes)
@@ -71,7 +71,7 @@ export const clockErrorMs = (timings: Timings): number =>
 /** Returns the allowed range of a cluster-wide parameter. The range is empty if the mission has no such parameter. */
 export function parameterRange(mission: Mission, nodes: number, name: string): [min: number, max: number] {
   const choice = Object.hasOwn(mission.setup.parameters ?? {}, name) ? mission.setup.parameters?.[name] : undefined
-  return name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
+  return name === WRONG_ANSWER_PENALTY_KEY ? [0, WRONG_ANSWER_PENALTY_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
 }
 
 /** Returns an error message if a cluster-wide parameter is unknown or out of range, otherwise null. */
@@ -109,7 +109,7 @@ export function validateSettings(mission: Mission, seed: Seed, settings: Setting
   if (!isInRange(settings.syncMs, 0, 10_000)) return 'The disk latency must be 0 to 10000 ms.'
   if (!isInRange(settings.durationMs, DURATION_MS_MIN, TIME_MS_MAX))
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
-  const positionError = validatePosition(mission, settings.position, nodes)
+  const positionError = validateStartPosition(mission, settings.position, nodes)
   if (positionError !== null) return positionError
   if (settings.turn !== undefined && !isInRange(settings.turn, 0, nodes - 1))
     return `There is no seat ${settings.turn}.`
@@ -138,7 +138,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
   const error = validateSettings(mission, seed, settings)
   assert(error === null, error ?? '')
   const { nodes: ids, timings, roles } = clusterInfoOf(mission, { seed, settings })
-  const position = findPosition(mission, settings.position)
+  const position = findStartPosition(mission, settings.position)
   const nodes = ids.map((id, seat): NodeWorld => {
     const clock = createClock(settings.clockOffsetsMs[seat] as number)
     const peers = ids.filter(other => other !== id)
@@ -205,7 +205,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     ended: false,
   }
   for (let seat = 0; seat < settings.nodes; seat++)
-    push(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'start', seat } })
+    heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'start', seat } })
   const clientCount = settings.hasClients ? mission.workload.clientCount(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let client = 0; client < clientCount; client++) {
@@ -214,7 +214,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     world.clients.push({ n: 0, lastFact: -1, preferredSeat: null, roundRobinIndex, pending: null })
     const byMs = mission.workload.firstRequestByMs?.(client) ?? mission.workload.thinkTimeMs(settings.level)[1]
     const atMs = position?.firstRequests?.[client]?.atMs ?? drawBetween(seed, 'first request', client, 0, 1_000, byMs)
-    push(world.queue, { atMs, sequence: world.nextSequence++, event: { kind: 'ask', client } })
+    heapPush(world.queue, { atMs, sequence: world.nextSequence++, event: { kind: 'ask', client } })
   }
   return world
 }

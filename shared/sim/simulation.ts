@@ -13,21 +13,21 @@ import type { Input, RecordedAction } from './model/inputs.ts'
 import { cloneJson } from './model/json.ts'
 import { TIMERS_PER_MS_MAX, TIME_MS_MAX } from './model/limits.ts'
 import { departNext } from './network/rate-limit.ts'
-import { refuse, changeActiveRules, fireTimer } from './node/node.ts'
+import { emitRefusal, changeActiveRules, fireTimer } from './node/node.ts'
 import type { Refusal } from './model/refusals.ts'
 import { endAllFaults, healFault, processDueFaults, startFault } from './active-faults.ts'
 import { applyArrivalFaults, releaseOverdue } from './network/held-messages.ts'
 import { resetClocks } from './node/clock-faults.ts'
-import { pop } from './engine/event-queue.ts'
+import { heapPop } from './engine/event-queue.ts'
 import { dispatchToNode, processNextItem } from './node/dispatch.ts'
 import { isPausedOrSlow } from './node/backlog.ts'
-import { emit, emitAt, nodeAt, predecessorsOf } from './engine/context.ts'
+import { emit, emitAtNode, nodeAt, predecessorsOf } from './engine/context.ts'
 import type { Run } from './model/run.ts'
 import { assembleRun, reseed } from './assemble.ts'
 import type { SimulationDeps } from './assemble.ts'
 import { createWorld } from './create.ts'
 import type { NodeWorld, QueueEntry, ScheduledEvent, World } from './model/world.ts'
-import { findPosition } from './model/view/position.ts'
+import { findStartPosition } from './model/view/position.ts'
 
 /** The version of the simulation. A recording from another version is refused. */
 export const SIM_VERSION = 7
@@ -80,7 +80,7 @@ export function resumeSimulation(deps: SimulationDeps, world: World): Simulation
     nextAtMs: () => nextEventTime(run),
     self: seat => ({ ...nodeAt(run, seat).self, clockMs: clockAt(nodeAt(run, seat).clock, world.nowMs) }),
     hasReached(milestone) {
-      const { milestones = {} } = findPosition(run.mission, world.settings.position) ?? {}
+      const { milestones = {} } = findStartPosition(run.mission, world.settings.position) ?? {}
       return (
         Object.hasOwn(milestones, milestone) &&
         milestones[milestone]?.isReached(world.nodes.map(({ self }) => self.disk)) === true
@@ -136,7 +136,7 @@ function runUntil(run: Run, atMs: SimMs): void {
       firings = 0
     }
     // Events precede timers, so a message that arrives in the same millisecond as a timeout is still in time.
-    if (eventMs <= timerMs) dispatch(run, (pop(world.queue) as QueueEntry).event)
+    if (eventMs <= timerMs) dispatch(run, (heapPop(world.queue) as QueueEntry).event)
     else {
       if (++firings > TIMERS_PER_MS_MAX * run.ids.length)
         fail(`the timers of ${run.ids[seat]} fire endlessly at ${world.nowMs} ms`)
@@ -202,7 +202,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
 function emitInitialDisk(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   const { id, disk } = node.self
-  emitAt(
+  emitAtNode(
     run,
     node,
     { n: 0, atMs: 0, kind: 'stored', node: id, disk: cloneJson(disk), before: predecessorsOf(node), because: [] },
@@ -238,7 +238,7 @@ function submit(run: Run, input: Input): void {
     case 'level': {
       const change = (node: NodeWorld): void => {
         node.level = input.level
-        emitAt(run, node, {
+        emitAtNode(run, node, {
           n: 0,
           atMs: 0,
           kind: 'level-changed',
@@ -283,7 +283,7 @@ function submitSeat(
     if (misconception !== undefined) node.misconception = misconception
     if (reservedIds === undefined) delete node.reservedIds
     else node.reservedIds = reservedIds
-    emitAt(run, node, {
+    emitAtNode(run, node, {
       n: 0,
       atMs: 0,
       kind: 'seat-changed',
@@ -298,6 +298,6 @@ function submitSeat(
 
 function submitAction(run: Run, input: Extract<Input, { kind: 'act' }>): void {
   const node = nodeAt(run, input.seat)
-  if (!node.isUp) refuse(run, node, input.action as Json, { code: 'crashed' })
+  if (!node.isUp) emitRefusal(run, node, input.action as Json, { code: 'crashed' })
   else dispatchToNode(run, input.seat, { kind: 'act', action: input.action })
 }

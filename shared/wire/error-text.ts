@@ -8,7 +8,7 @@ export type ServerText = {
   readonly [Code in ServerReason['code']]: (reason: Extract<ServerReason, { code: Code }>) => string
 }
 
-export const english: ServerText = {
+export const englishServerText: ServerText = {
   // Any request
   'invalid-field': ({ field, detail }) => `"${field}" cannot be read: ${detail}.`,
   'invalid-message': ({ detail }) => `The message cannot be read: ${detail}.`,
@@ -204,11 +204,11 @@ export const english: ServerText = {
 }
 
 /** Formats a reason in the language of `text`. The code must be one that this version knows. */
-export function formatServerReason(reason: ServerReason, text: ServerText = english): string {
+export function formatServerReason(reason: ServerReason, text: ServerText = englishServerText): string {
   return (text[reason.code] as (reason: ServerReason) => string)(reason)
 }
 
 /** Returns whether the catalogue has this code. It lacks those of a `Rejection`, and those of a newer server. */
 export function isServerReason(reason: { code: string }): reason is ServerReason {
-  return Object.hasOwn(english, reason.code)
+  return Object.hasOwn(englishServerText, reason.code)
 }

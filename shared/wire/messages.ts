@@ -10,7 +10,7 @@ import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { InterceptMode, PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
-import type { Badge } from '../sim/model/view/screen.ts'
+import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer } from '../classroom/questions/question.ts'
 import type { SurveyTime } from '../classroom/questions/surveys.ts'
@@ -36,7 +36,7 @@ export type JoinOptions =
    */
   | { role: 'instructor'; secret: string; device?: string }
 
-export interface ToServer {
+export interface MessagesToServer {
   /** A student's action on their own node. It refers to messages and requests by the node's local numbers. */
   act: { seq: number; action: { kind: string; [field: string]: Json } }
   /**
@@ -158,7 +158,7 @@ export const BOOKMARKS_MAX = 100
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 10]
 export const allowedSpeeds = (level: Level): readonly number[] => (level === 'L3' ? SPEEDS : SPEEDS.slice(0, -1))
 
-export interface ToClient extends SeatMessages {
+export interface MessagesToClient extends SeatMessages {
   ack: { seq: number }
   /** The request failed and changed nothing. An `error` comes from the server, a `rejection` from the simulation. */
   nack: { seq: number; error: ServerError } | { seq: number; rejection: Rejection }
@@ -189,7 +189,7 @@ export interface ToClient extends SeatMessages {
    * Badges are keyed by node id and not by seat, because numeric keys cause MessagePack's code to be recompiled thirty
    * times a second.
    */
-  facts: { cluster: number; nowMs: SimMs; facts: PackedFact[]; badges: { [node: NodeId]: Badge } }
+  facts: { cluster: number; nowMs: SimMs; facts: PackedFact[]; badges: { [node: NodeId]: NodeBadge } }
   /** To instructors: the fault plans running in a cluster. Sent when a plan starts or the plans are cancelled. */
   plans: { cluster: number; plans: readonly ActivePlan[] }
   /** To instructors, on change: the idle students. */
@@ -254,7 +254,7 @@ export interface InstructorCluster {
   clusterParams: { readonly [name: string]: number }
   nowMs: SimMs
   facts: PackedFact[]
-  badges: Badge[]
+  badges: NodeBadge[]
   plans: readonly ActivePlan[]
   /** Times of the instructors' bookmarks, in order. */
   bookmarks: readonly SimMs[]

@@ -12,8 +12,8 @@ import { SURVEY_SIZE_MAX } from './survey.ts'
 import { SURVEY_TIMES } from '../classroom/questions/surveys.ts'
 import { DISCLOSURES } from '../classroom/questions/question.ts'
 import { ROUND_MINUTES_MAX, STAND_IN_OPTIONS_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
-import type { InstructorCommand, JoinOptions, ToServer } from './messages.ts'
-import { singleLineText } from './single-line-text.ts'
+import type { InstructorCommand, JoinOptions, MessagesToServer } from './messages.ts'
+import { singleLineTextSchema } from './single-line-text.ts'
 import { sessionCommandSchemas } from './session/schemas.ts'
 import { RETENTION_OPTIONS } from './retention.ts'
 import type { RetentionOption } from './retention.ts'
@@ -22,7 +22,7 @@ import type { ShareRequest } from './share.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
-import { betFields } from '../seat/bet-schema.ts'
+import { betFieldSchemas } from '../seat/bet-schema.ts'
 import type { ServerError } from './errors.ts'
 
 export type ParseResult<T> = { ok: true; value: T } | { ok: false; reason: ServerError }
@@ -63,7 +63,7 @@ const option = z
   .int()
   .min(0)
   .max(OPTIONS_MAX - 1)
-const correctAnswer = z.strictObject({ option, why: singleLineText(EXPLANATION_LENGTH_MAX, 0) })
+const correctAnswer = z.strictObject({ option, why: singleLineTextSchema(EXPLANATION_LENGTH_MAX, 0) })
 
 const command = z.discriminatedUnion('kind', [
   z.strictObject({
@@ -124,11 +124,11 @@ const command = z.discriminatedUnion('kind', [
       .int()
       .refine(afterS => STAND_IN_OPTIONS_S.includes(afterS), `must be one of ${STAND_IN_OPTIONS_S.join(', ')}`),
   }),
-  z.strictObject({ kind: z.literal('message'), student: id.nullable(), text: singleLineText(NOTICE_LENGTH_MAX) }),
+  z.strictObject({ kind: z.literal('message'), student: id.nullable(), text: singleLineTextSchema(NOTICE_LENGTH_MAX) }),
   z.strictObject({
     kind: z.literal('ask'),
-    text: singleLineText(QUESTION_LENGTH_MAX),
-    options: z.array(singleLineText(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
+    text: singleLineTextSchema(QUESTION_LENGTH_MAX),
+    options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
     right: correctAnswer.exactOptional(),
   }),
   z.strictObject({ kind: z.literal('close-question'), disclosure: z.enum(DISCLOSURES).exactOptional() }),
@@ -142,7 +142,7 @@ const command = z.discriminatedUnion('kind', [
   ...sessionCommandSchemas,
 ]) satisfies z.ZodType<InstructorCommand>
 
-const action = z.custom<ToServer['act']['action']>(
+const action = z.custom<MessagesToServer['act']['action']>(
   value =>
     isJson(value) &&
     value !== null &&
@@ -155,7 +155,7 @@ const action = z.custom<ToServer['act']['action']>(
 )
 
 const messageSchemas = {
-  bet: z.strictObject({ seq, ...betFields }),
+  bet: z.strictObject({ seq, ...betFieldSchemas }),
   answer: z.strictObject({
     seq,
     question: z.int().min(1).max(999).nullable(),
@@ -177,7 +177,9 @@ const messageSchemas = {
 }
 
 /** A message from a page, discriminated by `type`. */
-export type BrowserMessage = { [K in keyof ToServer]: { type: K; body: ToServer[K] } }[keyof ToServer]
+export type BrowserMessage = {
+  [K in keyof MessagesToServer]: { type: K; body: MessagesToServer[K] }
+}[keyof MessagesToServer]
 
 function toServerError({ issues: [issue] }: z.ZodError): ServerError {
   const detail = (issue?.message ?? 'not what was expected').slice(0, ERROR_DETAIL_LENGTH_MAX).replace(/\.$/, '')
@@ -219,10 +221,10 @@ export function parseMessage(type: unknown, body: unknown): ParseResult<BrowserM
   }
 }
 
-function withType<K extends keyof ToServer>(
+function withType<K extends keyof MessagesToServer>(
   type: K,
-  parsed: ParseResult<ToServer[K]>,
-): ParseResult<{ type: K; body: ToServer[K] }> {
+  parsed: ParseResult<MessagesToServer[K]>,
+): ParseResult<{ type: K; body: MessagesToServer[K] }> {
   return parsed.ok ? { ok: true, value: { type, body: parsed.value } } : parsed
 }
 
@@ -253,7 +255,7 @@ const joinOptions = z.discriminatedUnion('role', [
 ])
 
 /** Validates the options that a page sends when it joins. */
-export function parseJoin(options: unknown): ParseResult<JoinOptions> {
+export function parseJoinOptions(options: unknown): ParseResult<JoinOptions> {
   const parsed = validate(joinOptions, options)
   if (!parsed.ok) return parsed
   if (parsed.value.role === 'instructor') {
@@ -291,7 +293,7 @@ export function parseRetention(body: unknown): ParseResult<{ retention: Retentio
 }
 
 /** Validates the body of `POST /api/recordings/ID/shares`. */
-export function parseShare(body: unknown): ParseResult<ShareRequest> {
+export function parseShareRequest(body: unknown): ParseResult<ShareRequest> {
   const result = z.strictObject({ names: z.boolean(), days: z.int().min(1).max(SHARE_DAYS_MAX) }).safeParse(body)
   return result.success
     ? { ok: true, value: result.data }

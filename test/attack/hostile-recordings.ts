@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { encodeLine, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
@@ -32,7 +32,7 @@ const header = encodeLine(
   ),
 )
 const inputLine = (value: Input): string => encodeLine({ t: 'input', input: value })
-const watermarkLine = (toMs: number): string => encodeLine({ t: 'watermark', toMs } satisfies Entry)
+const watermarkLine = (toMs: number): string => encodeLine({ t: 'watermark', toMs } satisfies RecordingEntry)
 
 /** Generates lines up to the size limit of a recording. */
 function fillToLimit(makeLine: (n: number) => string): string[] {

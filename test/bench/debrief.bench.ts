@@ -6,7 +6,7 @@ import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isUnsound } from '#shared/debrief/moments.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { playWithStudents } from '../shared/debrief/students.ts'
 import { measureDebriefLatency } from './page/debrief-latency.ts'
@@ -23,7 +23,7 @@ function measureDebrief(mission: Mission, seed: number, mistakes: number) {
   const seat = seed % 5
   const { recording } = playWithStudents(mission, { seed, seats: [seat], mistakePercent: mistakes })
   const startMs = performance.now()
-  const debrief = runToCompletion(debriefSteps(mission, recording, seat))
+  const debrief = runToCompletion(buildDebriefInSteps(mission, recording, seat))
   const ms = performance.now() - startMs
   const sight = debrief.worst ?? debrief.last
   const moments = selectKeyMoments(debrief.moments)

@@ -1,5 +1,5 @@
 import { runExperiment } from '#client/pages/lab/experiment.ts'
-import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
+import { LESSON_LAB_SETTINGS } from '#shared/lab/heartbeat.ts'
 import { hashLoop, runInterleaved, parseJsonFlag, median, printReport } from './measure.ts'
 
 /**
@@ -15,9 +15,9 @@ let moveCount = 0
 const runs = runInterleaved(
   {
     reference: () => hashLoop(HASH_ITERATIONS),
-    lesson: () => runExperiment({ ...LESSON_SETTINGS, timeoutS: 0.3 + (moveCount++ % 80) / 100 }, 1).runs,
+    lesson: () => runExperiment({ ...LESSON_LAB_SETTINGS, timeoutS: 0.3 + (moveCount++ % 80) / 100 }, 1).runs,
     fastest: () =>
-      runExperiment({ ...LESSON_SETTINGS, intervalS: 0.05, timeoutS: 0.3 + (moveCount++ % 80) / 100 }, 1).runs,
+      runExperiment({ ...LESSON_LAB_SETTINGS, intervalS: 0.05, timeoutS: 0.3 + (moveCount++ % 80) / 100 }, 1).runs,
   },
   WARM_UPS,
   RUNS,

@@ -1,4 +1,4 @@
-import { playRound, recordRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -38,12 +38,12 @@ const plan = (seed: number, chaos: HeadlessOptions['chaos']): HeadlessOptions =>
 const rounds = (chaos: HeadlessOptions['chaos']) => (): number => {
   let facts = 0
   for (let seed = 1; seed <= ROUNDS; seed++)
-    playRound(mission, plan(seed, chaos), () => {
+    playHeadlessRound(mission, plan(seed, chaos), () => {
       facts++
     })
   return facts
 }
-const recordings = Array.from({ length: ROUNDS }, (_, n) => recordRound(mission, plan(n + 1, 'default')))
+const recordings = Array.from({ length: ROUNDS }, (_, n) => recordHeadlessRound(mission, plan(n + 1, 'default')))
 
 const runs = runInterleaved(
   {

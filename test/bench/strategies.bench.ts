@@ -6,7 +6,7 @@ import { play } from '../shared/analysis/scripted-students.ts'
 import { rolesOf } from '../shared/analysis/strategies.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import { printReport } from './measure.ts'
-import { parSteps } from '#shared/report/par.ts'
+import { computeParInSteps } from '#shared/report/par.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 
@@ -37,7 +37,7 @@ function measureStrategy(
     const { facts, endMs } = replayed
     for (const fact of facts) watch.onFact(fact)
     earned += watch.result(endMs).total / ROUNDS
-    par += (runToCompletion(parSteps(forkOriginOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
+    par += (runToCompletion(computeParInSteps(forkOriginOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
     const { roles } = clusterInfoOf(mission, header)
     for (const student of all.filter(({ node }) => role === undefined || roles?.[node] === role)) {
       offered += student.offered

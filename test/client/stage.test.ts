@@ -9,7 +9,7 @@ import {
 } from '#client/stage/layout.ts'
 import { paintFaultPreview } from '#client/stage/paint-fault-preview.ts'
 import type { Palette } from '#client/stage/palette.ts'
-import { partitionTarget } from '#client/model/faults/preview.ts'
+import { previewPartition } from '#client/model/faults/preview.ts'
 import { quantizeFreshness, fogDensityAt } from '#client/stage/fog.ts'
 import {
   ARRIVE_ANIMATION_MS,
@@ -186,7 +186,7 @@ test("a bridge's label covers no node, for any bridge and sides", () => {
 })
 
 test('previews a partition with distinct rings per side and an arrow per direction', () => {
-  const aim = partitionTarget(['A', 'D'], ['A', 'B', 'C', 'D'])
+  const aim = previewPartition(['A', 'D'], ['A', 'B', 'C', 'D'])
   expect(aim.sides).toEqual([
     ['A', 'D'],
     ['B', 'C'],

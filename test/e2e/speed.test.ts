@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../needs.ts'
@@ -97,7 +97,7 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
   })
 
   test('replays a long round without blocking the main thread', async () => {
-    const long = recordRound(missions['election']!, {
+    const long = recordHeadlessRound(missions['election']!, {
       seed: 7,
       nodes: 7,
       durationMs: 1_800_000,

@@ -1,4 +1,4 @@
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -71,7 +71,7 @@ function recordedHistory(recording: Recording): History {
 
 /** Records the rounds in this process. Returns the jobs for the engines and the expected result. */
 export function recordRounds(testRounds: readonly TestRound[]): { work: ReplayJob[]; expected: ExpectedResult } {
-  const recordings = testRounds.map(({ mission, plan }) => recordRound(mission, plan))
+  const recordings = testRounds.map(({ mission, plan }) => recordHeadlessRound(mission, plan))
   return {
     work: recordings.map(recording => ({ seed: recording.header.seed, text: encodeRecording(recording) })),
     expected: {

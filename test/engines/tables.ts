@@ -1,6 +1,6 @@
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
 import { draw, drawBetween, scaleToRange, threefry } from '#shared/sim/engine/random.ts'
-import { finalizeHash, hashOnce, hashText, checksumHex, mix } from '#shared/sim/engine/hash.ts'
+import { finalizeHash, hashOneOffText, hashText, checksumHex, mix } from '#shared/sim/engine/hash.ts'
 import { sampleLatencyMs } from '#shared/sim/network/latency.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 
@@ -114,7 +114,7 @@ function* drawnBetween(): Generator<number> {
 }
 
 function* hashes(): Generator<number | string> {
-  for (const text of TEXTS) yield* [hashOnce(text), hashText(text), hashText(text), checksumHex(text)]
+  for (const text of TEXTS) yield* [hashOneOffText(text), hashText(text), hashText(text), checksumHex(text)]
   for (const h of UINT32_EDGES) for (const k of UINT32_EDGES) yield* [mix(h, k), finalizeHash(mix(h, k))]
 }
 

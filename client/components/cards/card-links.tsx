@@ -38,9 +38,9 @@ export function CardLinks({ ids, isOnCardsPage = false, hasGlossary = false }: C
 }
 
 /** Links to a mission's concept cards and to the glossary. `mission` is the mission's id. */
-export const MissionCards = ({ mission }: { mission: string }) => (
+export const MissionCardLinks = ({ mission }: { mission: string }) => (
   <CardLinks ids={cardsOfMission(mission)} hasGlossary />
 )
 
 /** Links to the concept cards that explain a glossary term. */
-export const TermCards = ({ term }: { term: string }) => <CardLinks ids={cardsOfTerm(term, language)} />
+export const TermCardLinks = ({ term }: { term: string }) => <CardLinks ids={cardsOfTerm(term, language)} />

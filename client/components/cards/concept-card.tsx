@@ -1,8 +1,8 @@
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { CANVAS } from '#shared/lesson/cards/picture.ts'
-import { normalizeCell, TABLE } from '#shared/lesson/cards/table.ts'
-import { deck, getCard } from '../../localized/cards.ts'
+import { normalizeCell, TABLE_LAYOUT } from '#shared/lesson/cards/table.ts'
+import { cardTexts, getCard } from '../../localized/cards.ts'
 import type { CardTable } from '#shared/lesson/cards/table.ts'
 import { PictureShape } from './picture-shape.tsx'
 import './concept-card.css'
@@ -12,11 +12,14 @@ const toContainerWidth = (px: number): string => `${(100 * px) / CANVAS.width}cq
 
 /** The table of a comparison card. The picture above it provides the visible column headings. */
 export function ComparisonTable({ columns, groups }: CardTable) {
-  const widths = [TABLE.group, TABLE.row, ...columns.map(() => TABLE.column)]
+  const widths = [TABLE_LAYOUT.group, TABLE_LAYOUT.row, ...columns.map(() => TABLE_LAYOUT.column)]
   return (
     <table
       class="concept-table"
-      style={{ marginInline: toContainerWidth(TABLE.edge), width: toContainerWidth(CANVAS.width - 2 * TABLE.edge) }}
+      style={{
+        marginInline: toContainerWidth(TABLE_LAYOUT.edge),
+        width: toContainerWidth(CANVAS.width - 2 * TABLE_LAYOUT.edge),
+      }}
     >
       <colgroup>
         {widths.map(width => (
@@ -68,11 +71,11 @@ export function ConceptCard({ id }: { id: CardId }) {
       <svg
         key={id}
         class="concept-picture"
-        viewBox={`0 0 ${CANVAS.width} ${table === undefined ? CANVAS.height : TABLE.headHeight}`}
+        viewBox={`0 0 ${CANVAS.width} ${table === undefined ? CANVAS.height : TABLE_LAYOUT.headHeight}`}
         role="img"
         aria-label={summary}
       >
-        {pictureOf(id, deck).map(mark => (
+        {pictureOf(id, cardTexts).map(mark => (
           <PictureShape mark={mark} />
         ))}
       </svg>

@@ -127,8 +127,8 @@ export function PictureShape({ mark }: { mark: CardShape }) {
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, center: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
-function NodeShape({ at, glyph: message, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
-  if (message === '') {
+function NodeShape({ at, glyph: glyph, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
+  if (glyph === '') {
     // A node without a letter uses the small glyph from the instructor view, whose outline fills the whole drawing.
     const size = radius * 2.2
     return (
@@ -142,7 +142,7 @@ function NodeShape({ at, glyph: message, radius = GLYPH.radius, state, isLeader,
       {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
       <g transform={`translate(${-GLYPH.center[0]} ${-GLYPH.center[1]})`}>
         <NodeGlyph
-          glyph={message}
+          glyph={glyph}
           state={state ?? 'ok'}
           fill={isLeader ? 'full' : 'empty'}
           isLeader={isLeader === true}

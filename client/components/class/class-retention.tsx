@@ -13,13 +13,13 @@ import {
 import { deleteTermData } from '../../link/storage/saved-classes.ts'
 import { language } from '../../texts/language.ts'
 import { texts as all } from '../../texts/privacy.ts'
-import { Button, Segmented } from '../controls.tsx'
+import { Button, SegmentedControl } from '../controls.tsx'
 import './class-retention.css'
 
 const texts = all.retention
 const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
 
-export interface ClassRetentionProps {
+export interface ClassRetentionPanelProps {
   code: string
   /** The primary instructor's key. The server refuses any other. */
   secret: string
@@ -34,7 +34,7 @@ export interface ClassRetentionProps {
 }
 
 /** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
-export function ClassRetention({ code, secret, onDeleted, onRestored, children }: ClassRetentionProps) {
+export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, children }: ClassRetentionPanelProps) {
   const [retention, setRetention] = useState<Keeping | null>(null)
   const [errorText, setErrorText] = useState('')
   const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
@@ -105,7 +105,7 @@ export function ClassRetention({ code, secret, onDeleted, onRestored, children }
         <>
           <div class="class-keeping-row">
             <span>{texts.retainFor}</span>
-            <Segmented
+            <SegmentedControl
               label={texts.retainFor}
               value={retention.retention}
               onChange={policy => {

@@ -6,7 +6,7 @@ import type { DroppedChars } from '#shared/classroom/class-code.ts'
 /** Splits a class code into two groups of three, which are easier to read from a projector. */
 export const formatClassCode = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`
 
-export interface CodeBoxesProps {
+export interface ClassCodeInputProps {
   value: string
   /** `discarded` describes typed characters that cannot occur in a code. */
   onChange: (code: string, discarded: DroppedChars | null) => void
@@ -21,7 +21,7 @@ export interface CodeBoxesProps {
  * The input for a class code: a single text field drawn as six boxes, so that paste, autofill and on-screen keyboards
  * work normally.
  */
-export function CodeBoxes({
+export function ClassCodeInput({
   value,
   onChange,
   onComplete,
@@ -29,7 +29,7 @@ export function CodeBoxes({
   invalid = false,
   autoFocus = false,
   describedBy,
-}: CodeBoxesProps) {
+}: ClassCodeInputProps) {
   /** The text of an IME composition in progress. Changing the field meanwhile would duplicate every character. */
   const [composed, setComposed] = useState<string | null>(null)
   const handleInput = (field: HTMLInputElement, isComposing: boolean): void => {

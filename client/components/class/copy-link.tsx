@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import { texts } from '../../texts/common.ts'
 import { Button } from '../controls.tsx'
 
-export interface CopyLinkProps {
+export interface CopyableLinkProps {
   label: string
   url: string
   /** More controls, placed beside the copy button. */
@@ -27,7 +27,7 @@ async function copyToClipboard(field: HTMLInputElement | HTMLTextAreaElement | n
 }
 
 /** A URL with a copy button. */
-export function CopyLink({ label, url, children }: CopyLinkProps) {
+export function CopyableLink({ label, url, children }: CopyableLinkProps) {
   const field = useRef<HTMLInputElement>(null)
   const [statusText, setStatusText] = useState('')
   return (
@@ -49,7 +49,7 @@ export function CopyLink({ label, url, children }: CopyLinkProps) {
   )
 }
 
-export interface CopyTextProps {
+export interface CopyableTextProps {
   label: string
   text: string
   buttonLabel: string
@@ -60,7 +60,13 @@ export interface CopyTextProps {
 }
 
 /** Multi-line text with a copy button. */
-export function CopyText({ label, text, buttonLabel, rows = text.split('\n').length, children }: CopyTextProps) {
+export function CopyableText({
+  label,
+  text,
+  buttonLabel,
+  rows = text.split('\n').length,
+  children,
+}: CopyableTextProps) {
   const field = useRef<HTMLTextAreaElement>(null)
   const [statusText, setStatusText] = useState('')
   return (

@@ -1,9 +1,9 @@
 import type { Recording } from '#shared/recording/format.ts'
-import { counterfactualSteps } from '#shared/debrief/counterfactual.ts'
+import { compareDesignsInSteps } from '#shared/debrief/counterfactual.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
-import { useSteps } from '../hooks/use-steps.ts'
+import { useTimeSliced } from '../hooks/use-steps.ts'
 
 /** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
 export function Counterfactual({ mission, recordings }: { mission: Mission; recordings: readonly Recording[] }) {
@@ -11,7 +11,10 @@ export function Counterfactual({ mission, recordings }: { mission: Mission; reco
     debrief: { counterfactual },
   } = mission
   const variant = useLoaded(() => counterfactual?.load(), [counterfactual])
-  const outcomes = useSteps(() => variant && counterfactualSteps(mission, variant, recordings), [variant, recordings])
+  const outcomes = useTimeSliced(
+    () => variant && compareDesignsInSteps(mission, variant, recordings),
+    [variant, recordings],
+  )
   if (counterfactual === undefined) return null
   return (
     <p class="counterfactual" aria-live="polite">

@@ -111,7 +111,7 @@ function describePrerequisites({ prerequisites }: CourseEntry, { played }: Cours
   const formatNames = (ids: readonly string[]): string =>
     ids
       .flatMap(id => findCourseEntry(id) ?? [])
-      .map(need => getCourseEntryText(need).name)
+      .map(prerequisite => getCourseEntryText(prerequisite).name)
       .join(texts.and)
   const missing = prerequisites.filter(id => !played.has(id))
   if (prerequisites.length === 0) return texts.needsNothing

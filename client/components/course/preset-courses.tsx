@@ -23,8 +23,8 @@ export function PresetCourses({
             <small>{texts.missions(missionsInCourse(courseEntries, course).length)}</small>{' '}
             <span class="course-about">{texts.courses[course].about}</span>
             <span class="course-strip">
-              {missionsInCourse(courseEntries, course).map(stop => (
-                <MissionIcon key={stop.id} entry={stop} status={getMissionStatus(stop, progress)} />
+              {missionsInCourse(courseEntries, course).map(entry => (
+                <MissionIcon key={entry.id} entry={entry} status={getMissionStatus(entry, progress)} />
               ))}
             </span>
           </label>

@@ -17,8 +17,8 @@ const dateTimeFormat = new Intl.DateTimeFormat(language, {
 export const formatDateTime = (atMs: number): string => dateTimeFormat.format(atMs)
 
 export function exerciseTitle({ mission }: ExerciseSpec): string {
-  const stop = findCourseEntry(mission)
-  return stop === undefined ? mission : getCourseEntryText(stop).name
+  const entry = findCourseEntry(mission)
+  return entry === undefined ? mission : getCourseEntryText(entry).name
 }
 
 export const sheetTitles = ({ sheets }: ExerciseSpec): string[] =>

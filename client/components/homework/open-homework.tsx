@@ -30,7 +30,7 @@ const gradedSheetPath = (seat: Seat, { sheet, occasion }: GradedSheet): string =
     : pathTo(exercisePath(seat.code, { id: occasion.homework }))
 
 /** Lists a student's open homework and latest grades. Renders nothing if there are neither. */
-export function OpenHomework({ ownWork, ...seat }: Seat & { ownWork: OwnWork }) {
+export function OpenHomeworkList({ ownWork, ...seat }: Seat & { ownWork: OwnWork }) {
   const [open, graded] = [listHomework(ownWork, Date.now()), gradedSheets(ownWork).slice(0, GRADES_MAX)]
   if (open.length + graded.length === 0) return null
   return (

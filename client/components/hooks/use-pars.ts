@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '#shared/report/par.ts'
 import type { ParRequest, ParResponse } from '../../workers/par-worker.ts'
 import { fetchRecordingText } from '../../link/api/recording-text.ts'
-import { watchWorker } from '../../link/page/updates.ts'
+import { reloadOnWorkerLoadFailure } from '../../link/page/updates.ts'
 
 /**
  * Computes the par (the reference result that a round is compared with) of each recording in a worker, one at a time.
@@ -14,7 +14,9 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   useEffect(() => {
     if (ids.length === 0) return
     const controller = new AbortController()
-    const worker = watchWorker(new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' }))
+    const worker = reloadOnWorkerLoadFailure(
+      new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' }),
+    )
     const remaining = [...ids]
     const next = async (): Promise<void> => {
       const id = remaining.shift()

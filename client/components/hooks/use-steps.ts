@@ -5,7 +5,7 @@ import { runInSlices } from '../../model/what-if/run-in-slices.ts'
  * Runs a long computation in time slices and returns its result. Returns null until it finishes, or if `createSteps`
  * returns null. Restarts when `inputs` change and aborts on unmount.
  */
-export function useSteps<R>(
+export function useTimeSliced<R>(
   createSteps: () => Generator<unknown, R, void> | null,
   inputs: readonly unknown[],
   { sliceMs, onFailed }: { sliceMs?: number; onFailed?: () => void } = {},

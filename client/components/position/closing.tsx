@@ -2,22 +2,25 @@
 // closing question and its answer.
 
 import type { Recording } from '#shared/recording/format.ts'
-import { endingSteps, countVerdicts } from '#shared/debrief/ending.ts'
-import type { ClosingQuestion, PositionOutcome, StartPosition } from '#shared/sim/model/view/position.ts'
+import { findEndingsInSteps, countVerdicts } from '#shared/debrief/ending.ts'
+import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/view/position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/debrief.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
-import { useSteps } from '../hooks/use-steps.ts'
+import { useTimeSliced } from '../hooks/use-steps.ts'
 import './closing.css'
 
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */
-export const useEndings = (
+export const usePositionOutcomes = (
   mission: Mission,
   closing: ClosingQuestion,
   recordings: readonly Recording[] | null,
-): PositionOutcome[] | null =>
-  useSteps(() => (recordings === null ? null : endingSteps(mission, closing, recordings)), [closing, recordings])
+): StartPositionOutcome[] | null =>
+  useTimeSliced(
+    () => (recordings === null ? null : findEndingsInSteps(mission, closing, recordings)),
+    [closing, recordings],
+  )
 
 /**
  * Draws the start position as a table with a row for each node. Entries that a node lost in the round are struck out.
@@ -28,7 +31,7 @@ export function PositionPicture({
   ownNode,
 }: {
   picture: ClosingQuestion['picture']
-  lostFrom?: PositionOutcome['lostFrom'] | undefined
+  lostFrom?: StartPositionOutcome['lostFrom'] | undefined
   ownNode?: NodeId | undefined
 }) {
   const columns = Math.max(...Object.values(rows).map(cells => cells.length))
@@ -72,7 +75,7 @@ export function PositionPicture({
 }
 
 /** The summary of a student's own round. */
-export function OwnClosing({
+export function OwnPositionSummary({
   mission,
   position: { title, closing },
   recordings,
@@ -83,7 +86,7 @@ export function OwnClosing({
   recordings: readonly Recording[]
   ownNode: NodeId | undefined
 }) {
-  const ending = useEndings(mission, closing, recordings)?.[0]
+  const ending = usePositionOutcomes(mission, closing, recordings)?.[0]
   return (
     <section class="closing closing-own" aria-label={title}>
       <PositionPicture picture={closing.picture} lostFrom={ending?.lostFrom} ownNode={ownNode} />
@@ -99,7 +102,7 @@ export function OwnClosing({
 }
 
 /** Lists how many clusters ended with each verdict. For a single cluster, shows the full explanation. */
-export function Verdicts({ endings }: { endings: readonly PositionOutcome[] }) {
+export function VerdictCounts({ endings }: { endings: readonly StartPositionOutcome[] }) {
   return (
     <ul class="closing-round">
       {countVerdicts(endings).map(({ verdict, rounds }) => (
@@ -120,7 +123,7 @@ export function Verdicts({ endings }: { endings: readonly PositionOutcome[] }) {
 }
 
 /** The instructor's summary of the recordings with these ids. */
-export function ClassClosing({
+export function ClassPositionSummary({
   mission,
   position: { title, closing },
   ids,
@@ -129,14 +132,14 @@ export function ClassClosing({
   position: StartPosition
   ids: readonly string[]
 }) {
-  const endings = useEndings(mission, closing, useRecordings(ids))
+  const endings = usePositionOutcomes(mission, closing, useRecordings(ids))
   return (
     <section class="closing" aria-label={title}>
       <PositionPicture picture={closing.picture} lostFrom={endings?.length === 1 ? endings[0]?.lostFrom : undefined} />
       <div class="closing-words">
         <h2>{closing.question}</h2>
         <p>{closing.answer}</p>
-        {endings !== null && <Verdicts endings={endings} />}
+        {endings !== null && <VerdictCounts endings={endings} />}
       </div>
     </section>
   )

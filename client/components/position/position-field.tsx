@@ -1,8 +1,8 @@
-import type { StartPosition, HasPositions } from '#shared/sim/model/view/position.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import type { StartPosition, HasStartPositions } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 interface Props {
-  mission: HasPositions
+  mission: HasStartPositions
   /** The id of the selected position, or undefined for the mission's normal start. */
   value: string | undefined
   labels: { label: string; beginning: string }
@@ -19,7 +19,7 @@ export function PositionField({ mission, value, labels, class: name, onChange }:
       <select
         class="field"
         value={value ?? ''}
-        onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, findPosition(mission, id))}
+        onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, findStartPosition(mission, id))}
       >
         <option value="">{labels.beginning}</option>
         {Object.entries(mission.setup.positions).map(([id, { title }]) => (

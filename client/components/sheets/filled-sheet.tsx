@@ -1,7 +1,7 @@
 import './sheets.css'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { getSheetText } from '../../localized/sheets.ts'
-import { ExampleBadge, OriginContext } from './parts/origin.tsx'
+import { ExampleBadge, SheetOriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
 /**
@@ -11,11 +11,11 @@ import { sheetView } from './views.ts'
 export function FilledSheet({ work, isGrading = false }: { work: SheetWork; isGrading?: boolean }) {
   const { Paper } = sheetView(work.sheet)
   return (
-    <OriginContext.Provider value={work.from}>
+    <SheetOriginContext.Provider value={work.from}>
       <div class="ws-paper">
         {work.from === null && <ExampleBadge />}
         <Paper problem={work.given} answers={work.answers} text={getSheetText(work.sheet)} isGrading={isGrading} />
       </div>
-    </OriginContext.Provider>
+    </SheetOriginContext.Provider>
   )
 }

@@ -26,7 +26,7 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
  * Lists the rubric criteria that can be checked automatically, and whether each is met. `isGrading` adds counts of
  * correct answers.
  */
-export function RubricCounts({ work, isGrading = false }: { work: SheetWork; isGrading?: boolean }) {
+export function RubricChecklist({ work, isGrading = false }: { work: SheetWork; isGrading?: boolean }) {
   const { criteria } = getSheetText(work.sheet)
   return (
     <ul class="ws-counted" aria-label={texts.counted}>

@@ -1,7 +1,7 @@
 import './sheets.css'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { getSheetText } from '../../localized/sheets.ts'
-import { OriginContext } from './parts/origin.tsx'
+import { SheetOriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
 /**
@@ -11,7 +11,7 @@ import { sheetView } from './views.ts'
 export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work: SheetWork) => void }) {
   const { Form } = sheetView(work.sheet)
   return (
-    <OriginContext.Provider value={work.from}>
+    <SheetOriginContext.Provider value={work.from}>
       <div class="ws-form">
         <Form
           problem={work.given}
@@ -20,6 +20,6 @@ export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work
           onChange={answers => onChange({ ...work, answers })}
         />
       </div>
-    </OriginContext.Provider>
+    </SheetOriginContext.Provider>
   )
 }

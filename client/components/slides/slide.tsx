@@ -19,7 +19,7 @@ import './slides.css'
 const GLOSSARY_MISSIONS = ['quorum-store', 'election']
 
 /** A slide with the glossary terms that classes ask about most. */
-export function KeyTerms() {
+export function KeyTermsSlide() {
   const missionGlossaries = Object.fromEntries(
     GLOSSARY_MISSIONS.map(id => [id, getMissionIfLoaded(id)?.lesson.glossary ?? {}]),
   )
@@ -90,9 +90,9 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
         />
       )
     case 'sentences':
-      return <Sentences count={slide.count} />
+      return <SentencesSlide count={slide.count} />
     case 'terms':
-      return <KeyTerms />
+      return <KeyTermsSlide />
     case 'home':
       return (
         <div class="slide">
@@ -114,7 +114,7 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
   }
 }
 
-export function Sentences({ count }: { count: number }) {
+export function SentencesSlide({ count }: { count: number }) {
   return (
     <div class="slide">
       <h2>{texts.sentences.title}</h2>

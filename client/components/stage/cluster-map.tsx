@@ -32,7 +32,7 @@ function tearPathsFor(map: ClusterMap, id: NodeId, positions: NodePositions, wid
 }
 
 /** Draws a node's glyph with a given centre and radius. */
-export function NodeAt({ position: { x, y, r }, ...glyph }: NodeGlyphProps & { position: NodePosition }) {
+export function PositionedNodeGlyph({ position: { x, y, r }, ...glyph }: NodeGlyphProps & { position: NodePosition }) {
   const sizePx = (r * 102) / 28
   return (
     <g transform={`translate(${x - sizePx / 2} ${y - (sizePx * 54) / 102})`}>
@@ -108,7 +108,7 @@ export function ClusterMapPicture({
         return (
           position && (
             <g key={id} class={id === ownNode ? undefined : 'true-peer'}>
-              <NodeAt
+              <PositionedNodeGlyph
                 position={position}
                 glyph={id}
                 fill={fill}

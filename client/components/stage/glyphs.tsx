@@ -1,4 +1,4 @@
-import { isDotted } from '../../stage/paint-node.ts'
+import { hasDottedOutline } from '../../stage/paint-node.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { PartitionGlyph } from './partition-glyph.tsx'
 import type { StageNode, StagePacket } from '../../stage/scene.ts'
@@ -76,7 +76,7 @@ export interface NodeGlyphProps {
 /** Draws a node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
 export function NodeGlyph(props: NodeGlyphProps) {
   const { glyph: char, shape = 'circle', fill = 'empty', state = 'ok', isOwn = false, sizePx = 64 } = props
-  const dotted = isDotted({ state })
+  const dotted = hasDottedOutline({ state })
   const colour = isOwn
     ? 'var(--accent-ink)'
     : state === 'crashed'

@@ -6,7 +6,7 @@ import type { Json, InboxMessage, PendingRequest, Self } from '#shared/sim/model
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { stateClasses, BasicShape } from './basic-shape.tsx'
-import { computeFrame, layoutNodes } from '../../stage/layout.ts'
+import { computeDrawingFrame, layoutNodes } from '../../stage/layout.ts'
 import type { NodePosition } from '../../stage/scene.ts'
 
 /** Limits a drawing's size on large screens, relative to the surrounding text. */
@@ -31,7 +31,7 @@ interface Props {
 export function MissionDrawing({ mission, self, request, message, chartData }: Props) {
   const ref = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(ref)
-  const area = computeFrame(width, height).drawing
+  const area = computeDrawingFrame(width, height).drawing
   const canvas =
     CANVASES.find(candidate => candidate.width <= area.width && candidate.height <= area.height) ?? CANVASES[1]
   const scale = Math.min(SCALE_MAX, area.width / canvas.width, area.height / canvas.height)

@@ -6,7 +6,7 @@ import { Icon } from '../icon.tsx'
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
 /** Returns the message families that a mission uses, in a fixed order. */
-export const familiesOf = ({ protocol: { messages } }: Pick<Mission, 'protocol'>): (typeof families)[number][] =>
+export const messageFamiliesOf = ({ protocol: { messages } }: Pick<Mission, 'protocol'>): (typeof families)[number][] =>
   families.filter(family => Object.values(messages).some(spec => spec.family === family))
 
 /** The legend of the stage: the mission's message shapes and the bot icon. */
@@ -14,7 +14,7 @@ export function PacketLegend({ mission }: { mission: Pick<Mission, 'protocol'> |
   return (
     <>
       {mission !== null &&
-        familiesOf(mission).map(family => (
+        messageFamiliesOf(mission).map(family => (
           <span key={family}>
             <PacketGlyph family={family} glyph="" sizePx={14} />
             {texts.packets[family]}

@@ -1,6 +1,6 @@
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { heldColumns } from '../../model/cluster/held-columns.ts'
+import { recentItemColumns } from '../../model/cluster/held-columns.ts'
 import { texts } from '../../texts/instructor-view.ts'
 import './replica-table.css'
 
@@ -11,13 +11,13 @@ interface Props {
   missionId: string
   nodes: readonly NodeId[]
   /** The status summary of each node, in the same order as `nodes`. */
-  badges: readonly Badge[]
+  badges: readonly NodeBadge[]
 }
 
 /** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
 export function ReplicaTable({ missionId, nodes, badges }: Props) {
   if (badges.every(({ recentItems }) => recentItems === undefined)) return null
-  const columns = heldColumns(badges)
+  const columns = recentItemColumns(badges)
   const hasText = badges.some(({ recentItems = [] }) => recentItems.some(([, value]) => typeof value === 'string'))
   return (
     <figure

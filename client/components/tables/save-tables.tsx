@@ -5,7 +5,7 @@ import { tryOr } from '../../link/storage/safe-storage.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
 import { texts } from '../../texts/tables.ts'
-import { Button, Segmented } from '../controls.tsx'
+import { Button, SegmentedControl } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import './save-tables.css'
 
@@ -63,7 +63,7 @@ export function SaveTablesDialog({ tables, onClose }: { tables: readonly TableFi
           ))}
         </ul>
         <h3>{texts.numbers}</h3>
-        <Segmented
+        <SegmentedControl
           label={texts.numbers}
           value={dialectId}
           onChange={choose}

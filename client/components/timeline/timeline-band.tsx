@@ -2,11 +2,11 @@ import { useRef, useState } from 'preact/hooks'
 import type { TimeBand } from '../../model/timeline.ts'
 
 export interface TimelineBand extends TimeBand {
-  edit?: BandEdit
+  edit?: BandEditControls
 }
 
 /** The operations on an editable band. */
-export interface BandEdit {
+export interface BandEditControls {
   isSelected: boolean
   select(): void
   move(deltaMs: number): void
@@ -20,7 +20,7 @@ const DRAG_THRESHOLD_PX = 4
  * One fault on the timeline. A planned fault can be dragged, moved with the arrow keys (1 s, or 10 s with Shift) and
  * removed with Delete.
  */
-export function Band({
+export function FaultBand({
   band,
   style,
   msPerPx,

@@ -6,7 +6,7 @@ import { texts } from '../../texts/common.ts'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
 import { useSize } from '../hooks/use-size.ts'
-import { Band } from './timeline-band.tsx'
+import { FaultBand } from './timeline-band.tsx'
 
 export interface TimelineProps {
   durationMs: number
@@ -110,7 +110,7 @@ export function Timeline({
     >
       {children}
       {bands.map((band, index) => (
-        <Band
+        <FaultBand
           key={band.key}
           band={band}
           msPerPx={() => durationMs / Math.max(1, container.current?.clientWidth ?? 1)}

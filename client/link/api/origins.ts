@@ -3,10 +3,10 @@ import { basePath } from '../page/paths.ts'
 import { fetchJson } from './http.ts'
 
 /** The URLs at which students can reach this server, most likely first. Empty if only the page's own URL is known. */
-export const origins = signal<readonly string[]>([])
+export const publicBaseUrls = signal<readonly string[]>([])
 
 /** Returns the URL of the start page for sharing with others, without a trailing slash. */
-export const getPublicUrl = (): string => origins.value[0] ?? location.origin + basePath
+export const getPublicUrl = (): string => publicBaseUrls.value[0] ?? location.origin + basePath
 
 /** Tests whether a hostname refers to the local machine. */
 export const isLoopbackHost = (hostname: string): boolean =>
@@ -27,8 +27,8 @@ export function startPollingOrigins(): void {
     const result = await fetchJson<{ addresses: string[] }>('/api/addresses', { timeoutMs: POLL_INTERVAL_MS })
     const urls = result.ok
       ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
-      : origins.value
-    if (urls.join() !== origins.value.join()) origins.value = urls
+      : publicBaseUrls.value
+    if (urls.join() !== publicBaseUrls.value.join()) publicBaseUrls.value = urls
     setTimeout(() => void pollOnce(), POLL_INTERVAL_MS)
   }
   void pollOnce()

@@ -66,7 +66,7 @@ export function reloadForMissingFile(): void {
  * Reloads the page if a worker's script fails to load, which the browser reports only as an error event without a
  * message.
  */
-export function watchWorker(worker: Worker): Worker {
+export function reloadOnWorkerLoadFailure(worker: Worker): Worker {
   worker.addEventListener('error', ({ message }) => {
     if (message) return
     reloadForMissingFile()

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import type { JoinOptions, ToClient } from '#shared/wire/messages.ts'
+import type { JoinOptions, MessagesToClient } from '#shared/wire/messages.ts'
 import { dial as dialRoom, DialError, ProxyError } from './join-room.ts'
 import type { Dial, RoomSocket } from './join-room.ts'
 import { toLobbyView } from './lobby-view.ts'
@@ -127,7 +127,7 @@ const pingIntervalMs = 2_000
 /** A socket can look open for minutes after the network is gone. This many unanswered pings detect that sooner. */
 const pingsUnansweredMax = 3
 /**
- * Error server's is preloaded once this many pings have been sent and the latest is answered. By then the
+ * The error messages are preloaded once this many pings have been sent and the latest is answered. By then the
  * game has loaded, and the pong shows that the network works.
  */
 const ERROR_TEXT_AFTER_PINGS = 5
@@ -140,10 +140,10 @@ const BLOCKED_ATTEMPTS_MIN = 2
  * Connects a page to its class. Measures the round-trip time, reconnects after any interruption with the token from
  * `options`, and reports permanent refusals. Passes incoming messages to `handlers`.
  */
-export function connect(
+export function connectToRoom(
   code: string,
   options: () => JoinOptions,
-  handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
+  handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
   dial: Dial = dialRoom,
 ): RoomConnection {
   const state = signal<ConnectionState>('connecting')
@@ -215,7 +215,7 @@ export function connect(
     retryTimer = setTimeout(open, waitMs * (0.5 + Math.random() / 2))
   }
 
-  const dispatch = <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
+  const dispatch = <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
     handlers[type]?.(message)
   }
 
@@ -286,8 +286,8 @@ export function connect(
       )
   }
 
-  function receive<K extends keyof ToClient>(type: K, message: ToClient[K]): void
-  function receive(type: keyof ToClient, message: ToClient[keyof ToClient]): void {
+  function receive<K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void
+  function receive(type: keyof MessagesToClient, message: MessagesToClient[keyof MessagesToClient]): void {
     if ('nextSeq' in message) requests.onWelcome(message.nextSeq)
     if ('error' in message)
       void describeReason(message.error).then(reason => requests.onResponse(message.seq, { ok: false, reason }))

@@ -1,6 +1,6 @@
-import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import { connect } from './connection.ts'
+import { connectToRoom } from './connection.ts'
 import type { RoomConnection } from './connection.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 
@@ -19,11 +19,11 @@ export interface InstructorConnection extends RoomConnection {
 export function connectAsInstructor(
   code: string,
   secret: string,
-  handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
+  handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
 ): InstructorConnection {
   // A new id for each page load, so that a duplicated tab does not displace the original.
   const device = Math.random().toString(36).slice(2, 10)
-  const connection = connect(code, () => ({ role: 'instructor', secret, device }), handlers)
+  const connection = connectToRoom(code, () => ({ role: 'instructor', secret, device }), handlers)
   return {
     ...connection,
     async command(command) {

@@ -1,6 +1,6 @@
 import type { Room } from '@colyseus/sdk'
 import type { Lobby } from '#shared/wire/lobby.ts'
-import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
+import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import type { ErrorBody, ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { texts } from '../../texts/common.ts'
@@ -11,13 +11,13 @@ import { describeReason } from '../server-errors.ts'
 
 /** One open connection to a room. */
 export interface RoomSocket {
-  send<K extends keyof ToServer>(type: K, message: ToServer[K]): void
+  send<K extends keyof MessagesToServer>(type: K, message: MessagesToServer[K]): void
   close(): void
 }
 
 /** The events of a socket. None follows `closed`. */
 export interface RoomSocketEvents {
-  message<K extends keyof ToClient>(type: K, message: ToClient[K]): void
+  message<K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void
   lobby(state: Lobby): void
   /** `reason` is localised text, or '' if the server gave none. */
   closed(code: number, reason: string): void
@@ -48,8 +48,8 @@ export type Dial = (
   signal: AbortSignal,
 ) => Promise<RoomSocket>
 
-/** Every message type that a room may send. Must list all keys of `ToClient`. */
-const MESSAGE_TYPES: { readonly [K in keyof ToClient]: true } = {
+/** Every message type that a room may send. Must list all keys of `MessagesToClient`. */
+const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   ack: true,
   nack: true,
   pong: true,
@@ -79,7 +79,7 @@ const MESSAGE_TYPES: { readonly [K in keyof ToClient]: true } = {
   recordings: true,
   notice: true,
 }
-const isMessageType = (name: string): name is keyof ToClient => Object.hasOwn(MESSAGE_TYPES, name)
+const isMessageType = (name: string): name is keyof MessagesToClient => Object.hasOwn(MESSAGE_TYPES, name)
 
 const TIMEOUT_MS = 8_000
 /**
@@ -89,14 +89,14 @@ const TIMEOUT_MS = 8_000
 const SOCKET_STALL_MS = 3_000
 
 /** Returns the Colyseus endpoint: the page's own origin, behind Vite's proxy in development. */
-export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
+export const getColyseusEndpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
 
 /**
  * Creates a function that joins a class's room at the URL that its argument returns. That function loads the Colyseus
  * SDK on first use, and throws a `DialError` or a `ProxyError`.
  */
 export const createDialer =
-  (endpoint: () => string): Dial =>
+  (getColyseusEndpoint: () => string): Dial =>
   async (code, options, events, signal) => {
     const { Client } = await import('@colyseus/sdk')
     let hasSocketStarted = false
@@ -121,7 +121,7 @@ export const createDialer =
         timeoutTimer = setTimeout(closeSocket, TIMEOUT_MS)
         return room
       }
-    })(endpoint(), {
+    })(getColyseusEndpoint(), {
       async fetchFn(url, init) {
         // The oldest supported browsers lack `AbortSignal.any`.
         const controller = new AbortController()
@@ -196,4 +196,4 @@ export const createDialer =
   }
 
 /** Joins a room on the page's own server. */
-export const dial: Dial = createDialer(endpoint)
+export const dial: Dial = createDialer(getColyseusEndpoint)

@@ -18,7 +18,7 @@ import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { RoomConnection, LobbyView } from './connection.ts'
 import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
 import { SLEEP_GAP_MS } from './wake-events.ts'
@@ -69,7 +69,7 @@ const METRICS_INTERVAL_MS = 500
  */
 export function createLocalConnection(
   round: LocalRound,
-  on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
+  on: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
   onFact: (fact: Fact) => void,
 ): LocalConnection {
   const { mission, settings, seed, seat } = round
@@ -96,7 +96,7 @@ export function createLocalConnection(
   let metricsSentAtMs = -Infinity
   const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim }, seat)
   const page = {
-    send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
+    send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
       on[type]?.(message)
     },
   }

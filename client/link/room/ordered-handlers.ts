@@ -6,7 +6,7 @@ type Handlers = { [name: string]: (message: never) => void }
  * handled in arrival order. `getPrerequisite` returns a promise that never rejects, or null if there is nothing to wait
  * for.
  */
-export function orderHandlers<H extends Handlers>(
+export function withPrerequisites<H extends Handlers>(
   handlers: H,
   getPrerequisite: (name: keyof H, message: unknown) => Promise<unknown> | null,
 ): H {

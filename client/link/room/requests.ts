@@ -1,4 +1,4 @@
-import type { ToServer } from '#shared/wire/messages.ts'
+import type { MessagesToServer } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '../../texts/common.ts'
 
@@ -9,7 +9,7 @@ export type RequestResult = { ok: true } | { ok: false; reason: string | Rejecti
 export const PENDING_REQUESTS_MAX = 64
 
 /** Request bodies by type, without the sequence number. */
-export type RequestBodies = { [K in RequestType]: Omit<ToServer[K], 'seq'> }
+export type RequestBodies = { [K in RequestType]: Omit<MessagesToServer[K], 'seq'> }
 
 interface PendingRequest {
   type: RequestType
@@ -37,12 +37,14 @@ export interface RequestQueue {
  * Creates a queue of numbered requests. A request keeps its sequence number when resent, so the room applies it once. A
  * duplicate response is ignored.
  */
-export function createRequestQueue(send: (type: RequestType, message: ToServer[RequestType]) => void): RequestQueue {
+export function createRequestQueue(
+  send: (type: RequestType, message: MessagesToServer[RequestType]) => void,
+): RequestQueue {
   let pending: PendingRequest[] = []
   let seqCounter = 1
   let isConnected = false
   let failureReason: string | null = null
-  const withSeq = (request: PendingRequest): ToServer[RequestType] => {
+  const withSeq = (request: PendingRequest): MessagesToServer[RequestType] => {
     const seq = request.seq ?? seqCounter++
     request.seq = seq
     return { ...request.body, seq }

@@ -2,7 +2,7 @@
 // `/instructor#session=...`.
 
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { parseSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
+import { parseSessionPlan, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
 import { tryOr } from './safe-storage.ts'
 import { encodeFragment, decodeFragment } from './packed-fragment.ts'
@@ -13,7 +13,7 @@ const PREFIX = '#session='
 const loadLines = (): string[] => tryOr(() => localStorage.getItem(storageKey), null)?.split('\n') ?? []
 
 function parsePlanLine(line: string): SessionPlan | null {
-  const parsed = parseSession(line)
+  const parsed = parseSessionPlan(line)
   return parsed.ok ? parsed.plan : null
 }
 
@@ -44,7 +44,7 @@ export const encodeSessionFragment = (plan: SessionPlan): Promise<string | null>
 /** Parses the plan in a `#session=` fragment. Returns null if the fragment cannot be decoded. Never rejects. */
 export async function decodeSessionFragment(hash: string): Promise<SessionParseResult | null> {
   const text = await decodeFragment(PREFIX, hash)
-  return text === null ? null : parseSession(text)
+  return text === null ? null : parseSessionPlan(text)
 }
 
 /** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
@@ -54,5 +54,5 @@ export async function readSessionFile(file: Blob): Promise<SessionParseResult | 
     .slice(0, 4 * SESSION_TEXT_MAX + 1)
     .text()
     .catch(() => null)
-  return text === null ? null : parseSession(text)
+  return text === null ? null : parseSessionPlan(text)
 }

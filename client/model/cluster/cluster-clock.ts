@@ -1,7 +1,7 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
 
 /** Longest extrapolation past the last server update, in wall-clock ms. After that the displayed time stops. */
-export const AHEAD_MS_MAX = 1_500
+export const EXTRAPOLATION_MS_MAX = 1_500
 /** Backward steps smaller than this, in simulated ms, are treated as network jitter and ignored. */
 const JITTER_MS_MAX = 1_000
 
@@ -22,7 +22,7 @@ export function createClusterClock(simMs: SimMs, wallMs: number): ClusterClock {
   let speed = 0
   let displayedMs = simMs
   const extrapolate = (now: number): SimMs =>
-    base.simMs + Math.min(Math.max(0, now - base.wallMs), AHEAD_MS_MAX) * speed
+    base.simMs + Math.min(Math.max(0, now - base.wallMs), EXTRAPOLATION_MS_MAX) * speed
   return {
     sync(serverMs, now) {
       base = { simMs: serverMs, wallMs: now }

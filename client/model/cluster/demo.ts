@@ -1,5 +1,5 @@
 import { faults } from '#shared/faults/index.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -13,7 +13,7 @@ const DEMO_DURATION_MS = 180_000
 
 /** Simulates a round of bots under the mission's default faults. Returns a function from elapsed time to the scene. */
 export function createDemoPlayer(mission: Mission): (elapsedMs: number) => StageScene {
-  const { inputs, settings } = playRound(
+  const { inputs, settings } = playHeadlessRound(
     mission,
     {
       seed: SEED,

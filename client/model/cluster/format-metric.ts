@@ -1,7 +1,7 @@
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '../../texts/common.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import type { EarnedSum } from '#shared/analysis/public-results.ts'
+import type { EarnedBreakdown } from '#shared/analysis/public-results.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
 export function formatMetric(
@@ -29,7 +29,7 @@ export function formatOffset(ms: number): string {
 }
 
 /** Formats a result as a sum, e.g. `11 right − 20 for a mistake − 3 by bots`. */
-export const sumText = ({ right, wrong, wrongCosts, degraded = 0, forfeited }: EarnedSum): string =>
+export const formatEarnedSum = ({ right, wrong, wrongCosts, degraded = 0, forfeited }: EarnedBreakdown): string =>
   [
     texts.sum.right(right),
     ...(wrong === 0 ? [] : [texts.sum.wrong(wrong * wrongCosts, wrong)]),

@@ -10,7 +10,7 @@ export const formatSafety = (safety: number | null): string =>
   safety === null ? texts.invariantStatus.untried : String(safety)
 
 /** Returns whether safety was exercised in any cluster. If not, the absence of violations proves nothing. */
-export const isAnyExercised = (clusters: readonly { score(): { safety: number | null } }[]): boolean =>
+export const isSafetyExercisedInAnyCluster = (clusters: readonly { score(): { safety: number | null } }[]): boolean =>
   clusters.some(cluster => cluster.score().safety !== null)
 
 /** Formats an invariant's status. A deadline is shown relative to `nowMs`. */

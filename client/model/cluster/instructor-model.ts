@@ -5,23 +5,23 @@ import { watchLeaderless } from '#shared/chaos/leaderless.ts'
 import type { LeaderlessInterval } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
-import { foldMetrics, metricsOf, newMetrics } from '#shared/analysis/metrics.ts'
-import type { Metrics } from '#shared/analysis/metrics.ts'
+import { foldMetrics, metricsOf, createMetricsState } from '#shared/analysis/metrics.ts'
+import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { FactPacker } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
+import { foldScore, createScoreState, scoreOf } from '#shared/analysis/score.ts'
 import type { Score, ScoreState } from '#shared/analysis/score.ts'
 import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import type { StartPosition } from '#shared/sim/model/view/position.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
-import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
 import { createClusterObserver } from './observer.ts'
 import type { ClusterObserver, ObservedViolation } from './observer.ts'
 import { createClusterClock } from './cluster-clock.ts'
@@ -67,7 +67,7 @@ export interface ObservedCluster {
   readonly clockOffsetsMs: readonly number[]
   readonly observer: ClusterObserver
   /** Indexed by seat. The array is replaced whenever a badge changes. */
-  readonly badges: readonly Badge[]
+  readonly badges: readonly NodeBadge[]
   readonly clock: ClusterClock
   readonly ended: boolean
   /** Whether the mission has clients. */
@@ -95,7 +95,7 @@ export interface ObservedCluster {
   invariantStatuses(nowMs: SimMs): InvariantStatusView[]
   missionMetrics(nowMs: SimMs): MetricReading[]
   /** Returns latency, errors, queue lengths and similar over the last few minutes. */
-  metrics(): Metrics
+  metrics(): LoadTimeSeries
   /** Returns a recent fact by number, or null if it is no longer retained. */
   fact(n: number): Fact | null
 }
@@ -109,12 +109,12 @@ export interface InstructorModel {
   readonly round: number
   readonly clusters: readonly ObservedCluster[]
   /** Replaces all state. */
-  applySnapshot(message: Pick<ToClient['instructorView'], 'round' | 'clusters'>, wallMs: number): void
+  applySnapshot(message: Pick<MessagesToClient['instructorView'], 'round' | 'clusters'>, wallMs: number): void
   /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
-  applyFacts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
-  plans(message: ToClient['plans']): void
-  bookmarks(message: ToClient['marks']): void
-  applyTimes(message: ToClient['times'], wallMs: number): void
+  applyFacts(message: MessagesToClient['facts'], wallMs: number): 'taken' | 'gap'
+  plans(message: MessagesToClient['plans']): void
+  bookmarks(message: MessagesToClient['marks']): void
+  applyTimes(message: MessagesToClient['times'], wallMs: number): void
   setSpeed(speed: number, wallMs: number): void
   /** Returns up to `limit` violations from all clusters, most severe first. */
   feed(limit: number): ViolationFeedItem[]
@@ -124,7 +124,7 @@ export interface InstructorModel {
 
 interface MutableCluster extends ObservedCluster {
   leadersSinceMs: SimMs
-  badges: readonly Badge[]
+  badges: readonly NodeBadge[]
   ended: boolean
   plans: readonly ActivePlan[]
   bookmarks: readonly SimMs[]
@@ -211,11 +211,11 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
 function observeCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): MutableCluster {
   const { nodes, seed, clusterParams } = start
   const round = { seed, settings: { nodes: nodes.length, level, chosen: clusterParams } }
-  const score: ScoreState = newScore(nodes)
+  const score: ScoreState = createScoreState(nodes)
   const earned = watchEarned(mission, round)
   const coverage = watchCoverage(mission, round)
   const missionMetrics = createMetricFolds(mission, round)
-  const metrics = newMetrics(nodes)
+  const metrics = createMetricsState(nodes)
   const leaders = watchLeaders(mission)
   const leaderless = watchLeaderless(mission)
   const lastActionByNode = new Map<NodeId, SimMs>()

@@ -1,5 +1,5 @@
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
@@ -57,9 +57,9 @@ export interface ClusterObserver {
   /** Processes facts, which must be in order. */
   add(facts: readonly Fact[]): void
   /** Returns the scene, given each seat's badge at `nowMs`. Cheap enough to call on every frame. */
-  sceneAt(nowMs: SimMs, badges: readonly Badge[], options: SceneOptions): StageScene
+  sceneAt(nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageScene
   /** Returns only the nodes, for a cluster tile. */
-  nodesAt(nowMs: SimMs, badges: readonly Badge[], options: SceneOptions): StageNode[]
+  nodesAt(nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageNode[]
   faultsAt(nowMs: SimMs): ObservedFault[]
   /** Returns every packet or leg that was in flight or held back during the interval. */
   packetsBetween(fromMs: SimMs, toMs: SimMs): StagePacket[]
@@ -91,7 +91,7 @@ const POWER_BY_FACT_KIND: { readonly [kind: string]: Power } = {
   paused: 'paused',
   resumed: 'ok',
 }
-const EMPTY_BADGE: Badge = { fill: 'empty', isLeader: false, tab: '', summary: '' }
+const EMPTY_BADGE: NodeBadge = { fill: 'empty', isLeader: false, tab: '', summary: '' }
 
 /**
  * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
@@ -113,7 +113,7 @@ export function createClusterObserver(
   let cached: {
     slot: number
     version: number
-    badges: readonly Badge[]
+    badges: readonly NodeBadge[]
     options: SceneOptions
     nodes: StageNode[]
   } | null = null
@@ -156,7 +156,7 @@ export function createClusterObserver(
     }
   }
 
-  const describeNode = (id: NodeId, change: PowerChange, badge: Badge, nowMs: SimMs): string => {
+  const describeNode = (id: NodeId, change: PowerChange, badge: NodeBadge, nowMs: SimMs): string => {
     if (change.power === 'crashed') {
       const end = faultTracker.endOf(id, 'crash', nowMs)
       const crashText = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
@@ -172,7 +172,7 @@ export function createClusterObserver(
       : [badge.summary, texts.stage.slow(workMs / 1_000)].filter(part => part !== '').join(', ')
   }
 
-  const nodesAt = (nowMs: SimMs, badges: readonly Badge[], options: SceneOptions): StageNode[] =>
+  const nodesAt = (nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageNode[] =>
     nodes.map((id, seat): StageNode => {
       const change = powerAt(power.get(id) ?? [], nowMs)
       const badge = badges[seat] ?? EMPTY_BADGE

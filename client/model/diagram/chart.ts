@@ -82,9 +82,9 @@ export function placePartitions(
 }
 
 /** Most message lines drawn. More would be unreadable and slow. */
-export const LINES_MAX = 2_000
+export const DRAWN_LINES_MAX = 2_000
 /** Most events drawn. */
-export const EVENTS_MAX = 6_000
+export const DRAWN_EVENTS_MAX = 6_000
 
 /** A message line with the axis positions of its ends. */
 export interface PlacedLine {
@@ -114,7 +114,7 @@ export interface MessageFilter {
 }
 
 /** The space-time diagram of a round on one axis, queryable by visible range. */
-export interface Chart {
+export interface SpaceTimeChart {
   axis: Axis
   nodes: readonly NodeId[]
   downtimes: readonly PlacedDowntime[]
@@ -144,11 +144,11 @@ export function matchesFilter(filter: MessageFilter, line: MessageLine): boolean
 const isClientEvent = (fact: Fact): boolean => fact.kind === 'requested' || fact.kind === 'replied'
 
 /** Lays out a round on one axis, which takes tens of ms for 100,000 facts. Pass `lines` to share them between axes. */
-export function createChart(
+export function createSpaceTimeChart(
   round: ReplayRound,
   kind: AxisKind,
   lines: readonly MessageLine[] = buildMessageLines(round),
-): Chart {
+): SpaceTimeChart {
   const {
     facts,
     recording: {

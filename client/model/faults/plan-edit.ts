@@ -50,7 +50,7 @@ const qualifyId = (plan: string, id: string): string => (plan === '' ? id : `${p
  * Drops steps whose fault has started since `sinceMs`, whether the original fault plan started it or an edited plan
  * that replaced it.
  */
-export const dropStarted = (
+export const dropStartedSteps = (
   pending: readonly PendingStep[],
   faults: readonly ObservedFault[],
   sinceMs: SimMs,
@@ -62,13 +62,13 @@ export const dropStarted = (
   )
 
 /** Drops steps that have started or whose time has passed. A step with a condition remains past its time. */
-export const dropStartedOrPast = (
+export const dropStartedOrPastSteps = (
   pending: readonly PendingStep[],
   faults: readonly ObservedFault[],
   nowMs: SimMs,
   sinceMs: SimMs,
 ): PendingStep[] =>
-  dropStarted(pending, faults, sinceMs).filter(({ step, atMs }) => atMs > nowMs || step.when !== undefined)
+  dropStartedSteps(pending, faults, sinceMs).filter(({ step, atMs }) => atMs > nowMs || step.when !== undefined)
 
 /** Moves one step by `byMs`, to no earlier than now and no later than the round's last second. */
 export const withStepMoved = (

@@ -62,7 +62,7 @@ function faultDurationMs({ startedMs, endedMs, endsAtMs }: ObservedFault): numbe
  * Builds a plan that reproduces a cluster's faults: the past ones with their resolved nodes, then the upcoming steps as
  * written. Steps get new ids, and conditions are updated to match.
  */
-export function exportPlan(
+export function buildPlanFromRound(
   title: string,
   mission: string,
   faults: readonly ObservedFault[],

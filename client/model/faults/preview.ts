@@ -56,7 +56,7 @@ export function faultRefusalText(
 const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && value.length === 0
 
 /** Returns the two sides of a partition and all links between them. */
-export const partitionTarget = (side: readonly NodeId[], nodes: readonly NodeId[]): FaultPreview => ({
+export const previewPartition = (side: readonly NodeId[], nodes: readonly NodeId[]): FaultPreview => ({
   ...computeFaultScope(partition, { side: [...side] }, nodes),
   sides: [side, nodes.filter(node => !side.includes(node))],
 })

@@ -19,11 +19,14 @@ export function activityHistogram(
 
 /** A longer round is shown one part at a time, with an overview below. */
 export const LONG_ROUND_MS = 600_000
-export const PART_MS = 300_000
+export const TIMELINE_PART_MS = 300_000
 
 /** Returns the part of a long round that contains `nowMs`. Parts are fixed, so the timeline does not scroll. */
-export function partAt(nowMs: SimMs, endMs: SimMs): { fromMs: SimMs; toMs: SimMs } {
-  const last = Math.max(0, Math.ceil(endMs / PART_MS) - 1)
-  const part = Math.min(last, Math.floor(nowMs / PART_MS))
-  return { fromMs: part * PART_MS, toMs: Math.max(part * PART_MS + 1, Math.min(endMs, (part + 1) * PART_MS)) }
+export function timelinePartAt(nowMs: SimMs, endMs: SimMs): { fromMs: SimMs; toMs: SimMs } {
+  const last = Math.max(0, Math.ceil(endMs / TIMELINE_PART_MS) - 1)
+  const part = Math.min(last, Math.floor(nowMs / TIMELINE_PART_MS))
+  return {
+    fromMs: part * TIMELINE_PART_MS,
+    toMs: Math.max(part * TIMELINE_PART_MS + 1, Math.min(endMs, (part + 1) * TIMELINE_PART_MS)),
+  }
 }

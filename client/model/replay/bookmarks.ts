@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
+import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
 import { encodeLine, inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -37,7 +37,7 @@ export function recordedQuestions(recording: Recording): RecordedQuestion[] {
     { atMs: SimMs; question: string; answersBySeat: Map<number, { answer: string; confidence: number }> }
   >()
   for (const input of inputsOf(recording)) {
-    if (input.kind !== 'prediction' || input.n >= CRASH_QUESTIONS_FROM) continue
+    if (input.kind !== 'prediction' || input.n >= FIRST_CRASH_QUESTION_NUMBER) continue
     const entry = questions.get(input.n) ?? {
       atMs: input.atMs,
       question: input.question,

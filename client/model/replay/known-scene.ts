@@ -1,5 +1,5 @@
 import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
@@ -29,7 +29,7 @@ export class KnownScene {
   constructor(round: ReplayRound, knowledge: CausalHistory) {
     this.#round = round
     this.#knowledge = knowledge
-    this.#cursor = createCursor(round.replayed, round.mission)
+    this.#cursor = createReplayCursor(round.replayed, round.mission)
   }
 
   /** Returns `scene`, the true state at or shortly after fact `until`, as `node` could know it. */

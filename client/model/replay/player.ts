@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-export const PLAYER_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16]
+export const PLAYBACK_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16]
 
 /** A clock that can play, pause and seek. The caller passes in the wall-clock time. */
 export interface PlaybackClock {

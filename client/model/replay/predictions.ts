@@ -1,4 +1,4 @@
-import { CRASH_QUESTIONS_FROM, crashQuestionOf } from '#shared/seat/prediction.ts'
+import { FIRST_CRASH_QUESTION_NUMBER, crashQuestionOf } from '#shared/seat/prediction.ts'
 import type { CrashQuestion } from '#shared/seat/prediction.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { missionOf } from '#shared/recording/replay.ts'
@@ -31,7 +31,7 @@ export function crashPredictions({
   const { header } = replayed.recording
   const lastAnswers = new Map<number, Extract<Input, { kind: 'prediction' }>>()
   for (const input of inputsOf(replayed.recording))
-    if (input.kind === 'prediction' && input.n >= CRASH_QUESTIONS_FROM) lastAnswers.set(input.n, input)
+    if (input.kind === 'prediction' && input.n >= FIRST_CRASH_QUESTION_NUMBER) lastAnswers.set(input.n, input)
   return [...lastAnswers.values()]
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, seat, answer, confidence }) => {

@@ -1,6 +1,6 @@
 import { faultTitle } from '../../localized/fact-text.ts'
 import { isVerified, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/replay.ts'
-import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
+import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 
 /** Returns the label for a fault's band on the scrubber. */
@@ -20,7 +20,7 @@ export function describeDigest(
 }
 
 /** Describes the versions that made a recording, and those of this page. */
-export function describeVersions({ recorded, current }: Versions): [recorded: string, here: string] {
+export function describeVersions({ recorded, current }: RecordedAndCurrentVersions): [recorded: string, here: string] {
   return [texts.versions(recorded.simulation, recorded.mission), texts.versions(current.simulation, current.mission)]
 }
 

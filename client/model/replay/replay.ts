@@ -2,7 +2,7 @@ import { describeViolation, describeFact } from '../../localized/fact-text.ts'
 import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
@@ -65,7 +65,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     mission,
     observer,
     isExercised: coverage.isSafetyExercised(),
-    cursor: createCursor(replayed, mission),
+    cursor: createReplayCursor(replayed, mission),
     endMs: replayed.endMs,
     violations: replayed.violations.map(violation => buildWalkthrough(violation, replayed.facts, mission)),
     bands: buildFaultBands(observer, replayed.endMs),

@@ -1,4 +1,4 @@
-import { reportSteps } from '#shared/report/index.ts'
+import { buildReportInSteps } from '#shared/report/index.ts'
 import { totalQuality, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
@@ -37,8 +37,8 @@ export interface MetricComparison {
  */
 export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generator<void, MetricComparison[], void> {
   const reports = [
-    yield* reportSteps(round.replayed, round.mission, { describeViolation }),
-    yield* reportSteps(other.replayed, round.mission, { describeViolation }),
+    yield* buildReportInSteps(round.replayed, round.mission, { describeViolation }),
+    yield* buildReportInSteps(other.replayed, round.mission, { describeViolation }),
   ] as const
   const row = (key: string, label: string, valueOf: (report: Report) => string | null): MetricComparison => ({
     key,

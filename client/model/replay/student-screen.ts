@@ -6,7 +6,7 @@ import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
+import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
 import type { RoomConnection, LobbyView } from '../../link/room/connection.ts'
 import { createStudentSession } from '../student/game.ts'
 import type { StudentSession } from '../student/game.ts'
@@ -65,7 +65,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
       },
     ],
   })
-  const handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {}
+  const handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void } = {}
   const game = createStudentSession({
     code: '',
     ownName: () => '',
@@ -74,7 +74,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
     now: () => nowMs,
     link: gameHandlers => {
       Object.assign(handlers, gameHandlers)
-      return createNullLink(lobby)
+      return createNullConnection(lobby)
     },
   })
   game.theme.value = 'dark'
@@ -84,7 +84,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
       nowMs = ms
     },
     reset: moment => game.student.showMoment(moment),
-    send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
+    send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
       handlers[type]?.(message)
     },
   }
@@ -112,7 +112,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
 }
 
 /** Returns a connection that sends nothing and refuses every request. */
-function createNullLink(lobby: RoomConnection['lobby']): RoomConnection {
+function createNullConnection(lobby: RoomConnection['lobby']): RoomConnection {
   return {
     state: signal('live' as const),
     refusal: signal(null),

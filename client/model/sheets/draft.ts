@@ -6,7 +6,7 @@ import { checksumHex } from '#shared/sim/engine/hash.ts'
 import { upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
 
 /** Most unacknowledged writes that a draft tracks. */
-export const UNACKNOWLEDGED_MAX = 32
+export const UNACKNOWLEDGED_WRITES_MAX = 32
 
 /** Unsaved changes to a worksheet, as stored in the browser. */
 export interface Draft {
@@ -21,13 +21,14 @@ export interface Draft {
 }
 
 /** Parses an untrusted value as work on this sheet. Returns null if it is anything else. */
-export function workIn(value: unknown, sheet: SheetId): SheetWork | null {
+export function parseWorkForSheet(value: unknown, sheet: SheetId): SheetWork | null {
   const parsed = parseSheetWork(value)
   return parsed.ok && parsed.work.sheet === sheet ? parsed.work : null
 }
 
 /** Returns a hash of the work that does not depend on field order. */
-export const fingerprint = (work: SheetWork): string => checksumHex(JSON.stringify(workIn(work, work.sheet) ?? work))
+export const fingerprintWork = (work: SheetWork): string =>
+  checksumHex(JSON.stringify(parseWorkForSheet(work, work.sheet) ?? work))
 
 /** Parses a value from browser storage as a draft of this sheet. Returns null if it is anything else. */
 export function parseDraft(value: unknown, sheet: SheetId): Draft | null {
@@ -35,9 +36,9 @@ export function parseDraft(value: unknown, sheet: SheetId): Draft | null {
     .object({
       work: z.unknown(),
       baseRevision: z.number().int().min(0),
-      unacknowledged: z.array(z.string()).max(UNACKNOWLEDGED_MAX),
+      unacknowledged: z.array(z.string()).max(UNACKNOWLEDGED_WRITES_MAX),
     })
     .safeParse(value)
-  const work = workIn(upgradeSheetWork(data?.work), sheet)
+  const work = parseWorkForSheet(upgradeSheetWork(data?.work), sheet)
   return data === undefined || work === null ? null : { ...data, work }
 }

@@ -5,7 +5,7 @@ import type { OwnPieceSummary, OwnPiece, PieceWriteResult } from '#shared/wire/w
 import type { ApiResult } from '../../link/api/http.ts'
 import type { PieceWriter } from '../../link/api/work.ts'
 import type { DraftSlot } from '../../link/storage/drafts.ts'
-import { parseDraft, fingerprint, UNACKNOWLEDGED_MAX, workIn } from './draft.ts'
+import { parseDraft, fingerprintWork, UNACKNOWLEDGED_WRITES_MAX, parseWorkForSheet } from './draft.ts'
 import type { Draft } from './draft.ts'
 
 /** Delay between an edit and saving it to the server. */
@@ -159,19 +159,19 @@ export class SheetSync {
   private markSynced(work: SheetWork): void {
     // A draft that differs belongs to another tab.
     const stored = parseDraft(this.slot.read(), work.sheet)
-    if (stored !== null && fingerprint(stored.work) === fingerprint(this.work.value)) this.slot.write(null)
-    if (fingerprint(work) !== fingerprint(this.work.value)) this.work.value = work
+    if (stored !== null && fingerprintWork(stored.work) === fingerprintWork(this.work.value)) this.slot.write(null)
+    if (fingerprintWork(work) !== fingerprintWork(this.work.value)) this.work.value = work
     this.isDirty.value = false
     this.errorText.value = this.conflict.value = null
   }
 
   /** Reconciles the server's version with the local one. */
   private reconcile({ content, ...summary }: OwnPiece): void {
-    const theirs = workIn(content, this.work.value.sheet)
-    const workFingerprint = theirs === null ? null : fingerprint(theirs)
+    const theirs = parseWorkForSheet(content, this.work.value.sheet)
+    const workFingerprint = theirs === null ? null : fingerprintWork(theirs)
     batch(() => {
       this.summary.value = summary
-      if (theirs !== null && (!this.isDirty.value || workFingerprint === fingerprint(this.work.value))) {
+      if (theirs !== null && (!this.isDirty.value || workFingerprint === fingerprintWork(this.work.value))) {
         this.rebase(summary.revision)
         this.markSynced(theirs)
         // A submission may have succeeded even though its response was lost.
@@ -194,9 +194,9 @@ export class SheetSync {
   ): Promise<boolean> {
     if (this.remote === null || this.conflict.value !== null) return false
     const work = this.work.value
-    const workFingerprint = fingerprint(work)
+    const workFingerprint = fingerprintWork(work)
     this.unacknowledged = [...this.unacknowledged.filter(item => item !== workFingerprint), workFingerprint].slice(
-      -UNACKNOWLEDGED_MAX,
+      -UNACKNOWLEDGED_WRITES_MAX,
     )
     if (this.isDirty.value) this.store()
     const result = await write((this.writer ??= this.remote.writerFrom(this.baseRevision)), work)

@@ -73,7 +73,10 @@ export interface InputController {
 }
 
 /** A field of an action that the student must fill in. */
-export type OpenField = { name: string; field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }> }
+export type StudentFilledField = {
+  name: string
+  field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }>
+}
 
 export type Action = MissionTypes['action'] & { [field: string]: Json }
 
@@ -90,7 +93,7 @@ export interface ActionButton {
    */
   autoFilled: readonly string[]
   /** Fields that the student must fill in first. */
-  openFields: OpenField[]
+  openFields: StudentFilledField[]
   currentValues: { readonly [field: string]: number }
   refusal: string | null
   warning: string | null

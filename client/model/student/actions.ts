@@ -1,6 +1,6 @@
 import type {
   Action,
-  OpenField,
+  StudentFilledField,
   ActionButton,
   PanelSelection,
   ActionPanel,
@@ -53,7 +53,7 @@ function buildButtons(
 ): ActionButton[] {
   const filled = level === 'L0' ? {} : (spec.autofill?.(self, subject) ?? {})
   const action: Action = { kind, ...filled }
-  const openFields: OpenField[] = []
+  const openFields: StudentFilledField[] = []
   let isTargeted = false
   for (const [name, field] of Object.entries(spec.fields)) {
     switch (field.type) {

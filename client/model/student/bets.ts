@@ -3,7 +3,7 @@
 // may jump.
 
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
-import { QUIET_MS } from '#shared/seat/bet.ts'
+import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 
@@ -73,7 +73,7 @@ export function createBetScheduler(mission: Mission, fromMs: SimMs, endMs: () =>
       const isNew = questions.some(({ key }) => !openKeys.includes(key))
       const recentMs = promptTimesMs.filter(ms => nowMs - ms < 60_000)
       const isBusy = recentMs.length >= BUSY_PROMPT_COUNT || questions.some(({ action }) => action !== null)
-      const isQuiet = nowMs - (promptTimesMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_MS)
+      const isQuiet = nowMs - (promptTimesMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_BEFORE_BET_MS)
       openKeys = questions.map(({ key }) => key)
       const bet = !isNew && isQuiet && nowMs - stoppedMs >= RECOVERY_GRACE_MS ? nextBet(self, nowMs) : null
       if (!isNew && bet === null) return null

@@ -2,13 +2,13 @@ import type { LobbyCluster } from '../../link/room/lobby-view.ts'
 import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { connect } from '../../link/room/connection.ts'
+import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
 import { seatUrl, deleteSeat, saveSeat, saveTheme, loadSeat, loadTheme } from '../../link/storage/seats.ts'
 import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
-import { orderHandlers } from '../../link/room/ordered-handlers.ts'
+import { withPrerequisites } from '../../link/room/ordered-handlers.ts'
 import { waitForMission } from '../../localized/missions.ts'
 import { describeRequestFailure } from '../../localized/refusals.ts'
 import { createSliderController } from './sliders.ts'
@@ -178,7 +178,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   let seat = storedSeat
   // A mission is loaded when its round begins. Server messages are queued until then.
   const pendingLoad = (name: string, message: unknown): Promise<unknown> | null =>
-    name === 'self' ? waitForMission((message as ToClient['self']).mission) : null
+    name === 'self' ? waitForMission((message as MessagesToClient['self']).mission) : null
   const credentials = (): { token?: string; existingToken?: string } => {
     const existingToken = loadSeat(code)?.token ?? null
     return seat.token !== null ? { token: seat.token } : existingToken === null ? {} : { existingToken }
@@ -187,10 +187,10 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
     code,
     ownName: () => seat.name,
     link: handlers =>
-      connect(
+      connectToRoom(
         code,
         () => ({ role: 'student', name: seat.name, ...credentials() }),
-        orderHandlers(handlers, pendingLoad),
+        withPrerequisites(handlers, pendingLoad),
       ),
     onWelcome: token => {
       seat = { ...seat, token }

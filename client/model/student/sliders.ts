@@ -9,7 +9,7 @@ import type { Action, InputController, Slider } from './action-panel.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value is sent once its slider has not moved for this long. */
-export const DEBOUNCE_MS = 300
+export const SLIDER_DEBOUNCE_MS = 300
 /** Most sliders on screen at once; the same limit as for buttons. */
 const SLIDERS_MAX = 6
 
@@ -154,7 +154,7 @@ export function createSliderController({ controller, isLive, warn, metrics }: Sl
       clearTimeout(debounceTimers.get(group))
       debounceTimers.set(
         group,
-        setTimeout(() => send(group, action), DEBOUNCE_MS),
+        setTimeout(() => send(group, action), SLIDER_DEBOUNCE_MS),
       )
       localValues.value = { ...localValues.value, [group]: values }
     },

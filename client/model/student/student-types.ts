@@ -3,7 +3,7 @@ import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
-import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
+import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
@@ -60,7 +60,7 @@ export interface StudentModel {
   readonly announcement: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<QuestionView | null>
   /** The pre- or post-course survey, if there is one to answer or view. */
-  readonly survey: ReadonlySignal<ToClient['survey']['survey']>
+  readonly survey: ReadonlySignal<MessagesToClient['survey']['survey']>
   /** The cluster's score, if the student may see it. */
   readonly score: ReadonlySignal<Score | null>
   /** The cluster's mission metrics over the whole round, shown when it ends. */
@@ -88,7 +88,7 @@ export interface StudentModel {
         | 'score'
         | 'metrics'
         | 'quality'
-    ]: (message: ToClient[K]) => void
+    ]: (message: MessagesToClient[K]) => void
   }
   /** Shows another moment of a finished round. */
   showMoment(moment: PageState): void

@@ -24,7 +24,7 @@ import type {
 import { createNodeClock } from './node-clock.ts'
 import { describeReason } from '../../link/server-errors.ts'
 
-export const OUTCOMES_MAX = 6
+export const REQUEST_OUTCOMES_MAX = 6
 const OPERATIONS_MAX = 64
 const ANSWER_LABELS_MAX = 64
 
@@ -89,7 +89,7 @@ export function createStudentModel(
     outcomes.value = [
       { key: ++count, kind, command: operations.get(request) ?? texts.aRequest, text, clockMs },
       ...outcomes.value,
-    ].slice(0, OUTCOMES_MAX)
+    ].slice(0, REQUEST_OUTCOMES_MAX)
   }
 
   /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */

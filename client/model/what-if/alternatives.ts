@@ -24,14 +24,14 @@ export interface Alternative {
 }
 
 /** Returns a node's state at a time, or null if it is unknown. */
-export type SelfAt = (ms: SimMs, seat: number) => Self | null
+export type NodeStateLookup = (ms: SimMs, seat: number) => Self | null
 
 /** Most alternatives offered at once. */
 const ALTERNATIVES_MAX = 6
 const FAULTS_ACTIVE_MAX = 2
 const OTHER_ACTIONS_MAX = 2
-export const AS_PLAYED = 'as played'
-export const ALL_GOOD = 'good'
+export const AS_PLAYED_KEY = 'as played'
+export const ALL_CORRECT_BOTS_KEY = 'good'
 
 /** A recorded fault that is active at the fork time or starts later. */
 export interface RemovableFault {
@@ -61,7 +61,7 @@ export function removableFaults(round: ReplayRound, atMs: SimMs): RemovableFault
 }
 
 /** Returns the alternative in which the fault ends at the fork or never starts. */
-export const withoutFault = ({ inputNo, isActive, description }: RemovableFault): Alternative => ({
+export const removeFaultAlternative = ({ inputNo, isActive, description }: RemovableFault): Alternative => ({
   key: `drop ${inputNo}`,
   label: isActive ? texts.ends(description) : texts.never(description),
   changes: [{ kind: 'drop-fault', input: inputNo }],
@@ -75,25 +75,25 @@ export function alternativesAt(
   round: ReplayRound,
   atMs: SimMs,
   selectedNode: NodeId | null,
-  selfAt: SelfAt,
+  selfAt: NodeStateLookup,
 ): Alternative[] {
   const { recording } = round.replayed
   const { nodes } = recording.header
   const faults = removableFaults(round, atMs)
   const seat = selectedNode === null ? null : nodes.indexOf(selectedNode)
   return [
-    { key: AS_PLAYED, label: texts.asPlayed, changes: [] },
+    { key: AS_PLAYED_KEY, label: texts.asPlayed, changes: [] },
     ...[
       ...faults.filter(({ isActive }) => isActive).slice(-FAULTS_ACTIVE_MAX),
       ...faults.filter(({ isActive }) => !isActive).slice(0, 1),
-    ].map(withoutFault),
+    ].map(removeFaultAlternative),
     ...decisionsFrom(round, atMs, seat, selfAt, 1).flatMap(({ alternatives }) =>
       alternatives.slice(0, 1 + OTHER_ACTIONS_MAX),
     ),
     ...(seat === null
       ? [
           {
-            key: ALL_GOOD,
+            key: ALL_CORRECT_BOTS_KEY,
             label: texts.allGood,
             changes: nodes.map((_, index): ForkChange => ({ kind: 'play', seat: index, misconception: null })),
           },
@@ -127,7 +127,7 @@ export function decisionsFrom(
   round: ReplayRound,
   atMs: SimMs,
   seat: number | null,
-  selfAt: SelfAt,
+  selfAt: NodeStateLookup,
   limit: number,
 ): RecordedDecision[] {
   const { recording } = round.replayed
@@ -161,14 +161,14 @@ export function decisionsFrom(
         },
         ...others
           .filter(({ openFields }) => openFields.length === 0)
-          .map((other): Alternative => replaceDecision({ input: inputNo, node, actionLabel }, other, {})),
+          .map((other): Alternative => replaceDecisionAlternative({ input: inputNo, node, actionLabel }, other, {})),
       ],
     }
   })
 }
 
 /** Returns the alternative in which a decision is replaced by another action with these values. */
-export function replaceDecision(
+export function replaceDecisionAlternative(
   { input, node, actionLabel }: Pick<RecordedDecision, 'input' | 'node' | 'actionLabel'>,
   openAction: OpenAction,
   values: FieldValues,

@@ -4,7 +4,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
-import { withoutFault } from './alternatives.ts'
+import { removeFaultAlternative } from './alternatives.ts'
 import type { Alternative, RemovableFault } from './alternatives.ts'
 import { summarizeParams } from '../faults/form.ts'
 import { shortFaultName } from '../faults/groups.ts'
@@ -67,7 +67,7 @@ export function combineAlternatives(parts: readonly Alternative[]): Alternative 
 }
 
 /** Adds `part` to the alternatives that are to be combined, and removes those that conflict with it. */
-export function withPart(parts: readonly Alternative[], part: Alternative): Alternative[] {
+export function addAlternativePart(parts: readonly Alternative[], part: Alternative): Alternative[] {
   const targets = new Set(part.changes.map(changeTarget))
   return [...parts.filter(({ changes }) => !changes.some(change => targets.has(changeTarget(change)))), part]
 }
@@ -79,14 +79,14 @@ export const removedFaults = (parts: readonly Alternative[]): ReadonlySet<InputI
   )
 
 /** Updates the parts so that they remove exactly the faults in `removed`. `faults` lists all removable ones. */
-export function withoutFaults(
+export function withRemovedFaults(
   parts: readonly Alternative[],
   faults: readonly RemovableFault[],
   removed: ReadonlySet<InputIndex>,
 ): Alternative[] {
   const rest = parts.filter(part => removedFaults([part]).size === 0)
   const removedList = faults.filter(({ inputNo }) => removed.has(inputNo))
-  const combined = combineAlternatives(removedList.map(withoutFault))
+  const combined = combineAlternatives(removedList.map(removeFaultAlternative))
   return removedList.length === 0
     ? rest
     : [

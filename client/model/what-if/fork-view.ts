@@ -1,10 +1,10 @@
-import { forkSteps, forkOriginOf, forkToRecording } from '#shared/fork/run.ts'
+import { runForkIncrementally, forkOriginOf, forkToRecording } from '#shared/fork/run.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import type { ForkResult } from '#shared/fork/run.ts'
-import { comparisonKey } from '#shared/fork/divergence.ts'
+import { factComparisonKey } from '#shared/fork/divergence.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
-import { replaySteps } from '#shared/recording/replay.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
+import { replayIncrementally } from '#shared/recording/replay.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -18,11 +18,11 @@ const texts = all.fork
 type Act = Extract<Input, { kind: 'act' }>
 
 /** Another history that is shown beside the round: a fork, or another cluster's round. */
-export interface Comparison {
+export interface RoundComparison {
   title: string
   round: ReplayRound
   /** Null if the histories are the same. */
-  firstDifference: Difference | null
+  firstDifference: HistoryDivergence | null
   /** Null for another cluster's round. */
   fork: ForkSummary | null
   /** The first student decision that differs in another cluster's round. Null if there is none, and for a fork. */
@@ -48,7 +48,7 @@ interface ForkSummary {
 /**
  * Where two histories diverge: the first differing fact of each (null if it has ended), and the earlier of their times.
  */
-export interface Difference {
+export interface HistoryDivergence {
   own: FactNo | null
   other: FactNo | null
   atMs: SimMs
@@ -69,16 +69,16 @@ export function* buildForkComparison(
   round: ReplayRound,
   alternative: Alternative,
   atMs: SimMs,
-): Generator<void, Comparison | null, void> {
+): Generator<void, RoundComparison | null, void> {
   const plan = forkPlanAt(round, alternative, atMs)
   if (plan === null) return null
   const { nodes } = round.replayed.recording.header
   const inputs = inputsOf(round.replayed.recording)
   const origin = forkOriginOf(round.mission, round.replayed, atMs)
-  const forked = yield* discardProgress(forkSteps(origin, plan))
-  const replayed = yield* discardProgress(replaySteps(forkToRecording(origin, forked)))
+  const forked = yield* discardProgress(runForkIncrementally(origin, plan))
+  const replayed = yield* discardProgress(replayIncrementally(forkToRecording(origin, forked)))
   const other = yield* buildReplayRound(replayed)
-  const cursor = createCursor(replayed)
+  const cursor = createReplayCursor(replayed)
   const actionLabel = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
     const self = cursor.at(doneMs).selves[seat]
     return self === undefined ? action.kind : (round.mission.protocol.actions[action.kind]?.label(self) ?? action.kind)
@@ -123,7 +123,7 @@ function* discardProgress<R>(steps: Generator<unknown, R, void>): Generator<void
 export function compareRounds(
   round: ReplayRound,
   other: ReplayRound,
-): { ok: true; comparison: Comparison } | { ok: false; error: string } {
+): { ok: true; comparison: RoundComparison } | { ok: false; error: string } {
   const ownHeader = round.replayed.recording.header
   const otherHeader = other.replayed.recording.header
   if (ownHeader.missionId !== otherHeader.missionId)
@@ -143,7 +143,7 @@ export function compareRounds(
 }
 
 /** Returns the first student decision that differs between two rounds, or that only one of them has. */
-function firstDifferingDecision(round: ReplayRound, other: ReplayRound): Comparison['decision'] {
+function firstDifferingDecision(round: ReplayRound, other: ReplayRound): RoundComparison['decision'] {
   const [ours, theirs] = [round, other].map(({ replayed }) =>
     inputsOf(replayed.recording).filter(input => input.kind === 'act'),
   ) as [Act[], Act[]]
@@ -157,7 +157,7 @@ function firstDifferingDecision(round: ReplayRound, other: ReplayRound): Compari
     otherAct !== undefined && (ownAct === undefined || otherAct.atMs <= ownAct.atMs)
       ? [otherAct, other]
       : [ownAct as Act, round]
-  const self = createCursor(sourceRound.replayed).at(act.atMs).selves[act.seat]
+  const self = createReplayCursor(sourceRound.replayed).at(act.atMs).selves[act.seat]
   return {
     node: sourceRound.replayed.recording.header.nodes[act.seat] ?? '',
     atMs: act.atMs,
@@ -173,7 +173,7 @@ export function firstDifference(
   ownFacts: readonly Fact[],
   otherFacts: readonly Fact[],
   fromMs: SimMs,
-): Difference | null {
+): HistoryDivergence | null {
   const ours = comparableFacts(ownFacts, fromMs)
   const theirs = comparableFacts(otherFacts, fromMs)
   for (;;) {
@@ -195,7 +195,7 @@ function* comparableFacts(facts: readonly Fact[], fromMs: SimMs): Generator<Fact
 
 /** Returns a key for what happened, ignoring who decided it. A changed latency shows at the delivery, not the send. */
 function outcomeKey(fact: Fact): string {
-  return comparisonKey(
+  return factComparisonKey(
     fact.kind === 'sent' ? { ...fact, arrivals: [] } : fact.kind === 'acted' ? { ...fact, rule: null } : fact,
   )
 }

@@ -7,7 +7,7 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { Json, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
-import type { OpenField } from '../student/action-panel.ts'
+import type { StudentFilledField } from '../student/action-panel.ts'
 import { formatValueWithUnit } from '../student/sliders.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 
@@ -18,7 +18,7 @@ export type FieldValues = { readonly [name: string]: Json }
 export interface OpenAction {
   action: RecordedAction
   label: string
-  openFields: readonly OpenField[]
+  openFields: readonly StudentFilledField[]
   /** The form's initial values. */
   values: FieldValues
   /** Whether this is the action that the student performed. */
@@ -57,13 +57,13 @@ export function reopenAction(mission: Mission, self: Self, action: RecordedActio
 }
 
 /** Returns the fields that a form can edit, which excludes the message or request being answered. */
-function editableFields({ fields }: Spec): OpenField[] {
-  return Object.entries(fields).flatMap(([name, field]): OpenField[] =>
+function editableFields({ fields }: Spec): StudentFilledField[] {
+  return Object.entries(fields).flatMap(([name, field]): StudentFilledField[] =>
     field.type === 'message' || field.type === 'request' || field.type === 'durable' ? [] : [{ name, field }],
   )
 }
 
-function defaultFieldValue(field: OpenField['field'], self: Self): Json {
+function defaultFieldValue(field: StudentFilledField['field'], self: Self): Json {
   switch (field.type) {
     case 'integer':
       return field.defaultValue
@@ -84,7 +84,7 @@ export function describeAction({ label, openFields }: OpenAction, values: FieldV
   return valueTexts.length === 0 ? label : `${label} (${valueTexts.join(', ')})`
 }
 
-function formatActionValue(field: OpenField['field'], value: Json): string {
+function formatActionValue(field: StudentFilledField['field'], value: Json): string {
   switch (field.type) {
     case 'integer':
       return formatValueWithUnit(Number(value), field.unit)

@@ -20,7 +20,7 @@ export const CURVE_POINT_COUNT = 60
  */
 const PASSES: readonly number[] = [5, 30, FUTURE_COUNT]
 /** Futures of the chosen alternative that are simulated before the curve, for a quick estimate. */
-export const FIRST_FUTURES = 30
+export const QUICK_ESTIMATE_FUTURE_COUNT = 30
 /**
  * Job priorities, of which lower values run first: an estimate at the cursor, the curve's first pass, the rest of the
  * chosen alternative, the other alternatives, and the curve's later passes.
@@ -57,7 +57,7 @@ const futureNumbers = (from: number, to: number): number[] =>
   Array.from({ length: to - from }, (_, index) => from + index + 1)
 
 /** Returns the indices below `count` in bit-reversed order, so that each one halves the largest gap. */
-export function coarseToFine(count: number): number[] {
+export function coarseToFineIndices(count: number): number[] {
   const bits = Math.ceil(Math.log2(count))
   const reversed = (n: number): number =>
     [...n.toString(2).padStart(bits, '0')].toReversed().reduce((sum, bit) => sum * 2 + Number(bit), 0)
@@ -121,7 +121,7 @@ export class WhatIfRunner {
       this.#run(
         this.#workerPool.run(
           plan,
-          futureNumbers(0, FIRST_FUTURES),
+          futureNumbers(0, QUICK_ESTIMATE_FUTURE_COUNT),
           isChosen ? PRIORITY.chosen : PRIORITY.other,
           abortSignal,
           addResults,
@@ -130,7 +130,7 @@ export class WhatIfRunner {
       this.#run(
         this.#workerPool.run(
           plan,
-          futureNumbers(FIRST_FUTURES, FUTURE_COUNT),
+          futureNumbers(QUICK_ESTIMATE_FUTURE_COUNT, FUTURE_COUNT),
           isChosen ? PRIORITY.exact : PRIORITY.other,
           abortSignal,
           addResults,
@@ -143,7 +143,7 @@ export class WhatIfRunner {
   computeCurve(alternative: Alternative): void {
     if (this.#curveKey === alternative.key) return
     this.#curveKey = alternative.key
-    const times = coarseToFine(CURVE_POINT_COUNT)
+    const times = coarseToFineIndices(CURVE_POINT_COUNT)
       .map(n => Math.round((this.#round.endMs * n) / CURVE_POINT_COUNT))
       .flatMap(atMs => {
         const plan = forkPlanAt(this.#round, alternative, atMs)

@@ -10,7 +10,7 @@ import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { CARD_PARTS, cardsOfPart } from '#shared/lesson/cards/registry.ts'
 import { CardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
-import { partName, ReadingList, Readings } from './reading.tsx'
+import { lessonPartName, ReadingList, PartReadings } from './reading.tsx'
 import { printCards, theme, toggleTheme, urlFragment } from './state.ts'
 import { Glossary } from './glossary.tsx'
 import { SingleCard } from './single-card.tsx'
@@ -48,15 +48,15 @@ export function AllCards({ unknownId }: { unknownId: string | null }) {
           key={part}
           style={{ '--across': Math.min(CARD_COLUMNS_MAX, cardsOfPart(part).length) }}
         >
-          <h2>{partName(part)}</h2>
+          <h2>{lessonPartName(part)}</h2>
           <ul class="cards-grid">
             {cardsOfPart(part).map(id => (
               <CardThumbnail key={id} id={id} />
             ))}
           </ul>
-          <aside aria-label={texts.reading.ofPart(partName(part))}>
+          <aside aria-label={texts.reading.ofPart(lessonPartName(part))}>
             <h3>{texts.views.reading}</h3>
-            <Readings part={part} />
+            <PartReadings part={part} />
           </aside>
         </section>
       ))}

@@ -12,7 +12,7 @@ type MissionGlossaries = Parameters<typeof buildGlossary>[1]
 
 const missionNames = (ids: readonly string[]): string =>
   formatList(
-    courseEntries.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(getCourseEntryText(stop).name)),
+    courseEntries.filter(({ id }) => ids.includes(id)).map(entry => texts.notes.quoted(getCourseEntryText(entry).name)),
     language === 'es' ? 'y' : 'and',
   )
 

@@ -7,10 +7,10 @@ import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
 
-export const partName = (part: CardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
+export const lessonPartName = (part: CardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
 
 /** Lists the readings for one lesson part, each with its reading time and the question it answers. */
-export function Readings({ part }: { part: CardPart }) {
+export function PartReadings({ part }: { part: CardPart }) {
   return (
     <ul class="readings">
       {readings
@@ -36,8 +36,8 @@ export function ReadingList() {
       <p class="quiet">{texts.reading.lead}</p>
       {CARD_PARTS.map(part => (
         <section key={part}>
-          <h2>{partName(part)}</h2>
-          <Readings part={part} />
+          <h2>{lessonPartName(part)}</h2>
+          <PartReadings part={part} />
           <CardLinks ids={cardsOfPart(part)} isOnCardsPage />
         </section>
       ))}

@@ -8,8 +8,8 @@ import { Button, ShortcutButton } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { getCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
-import { Readings } from './reading.tsx'
-import { hasNotes, toggleNotes, navigateToCard } from './state.ts'
+import { PartReadings } from './reading.tsx'
+import { areNotesVisible, toggleNotes, navigateToCard } from './state.ts'
 
 /** Presentation remotes send Page Up and Page Down. */
 const STEP_BY_KEY: { readonly [key: string]: number } = {
@@ -59,20 +59,20 @@ export function SingleCard({ id }: { id: CardId }) {
     else if (key.toLowerCase() === 'f') toggleFullscreen()
   })
   return (
-    <main class={hasNotes.value ? 'cards-one has-notes' : 'cards-one'}>
+    <main class={areNotesVisible.value ? 'cards-one has-notes' : 'cards-one'}>
       <div class="cards-screen" ref={screen} aria-live="polite">
         <div class="cards-face">
           <ConceptCard id={id} />
         </div>
       </div>
-      {hasNotes.value && (
+      {areNotesVisible.value && (
         <aside key={id} aria-label={texts.notes.title} tabIndex={0}>
           <CardNotes id={id} />
           <h3>{texts.views.reading}</h3>
-          <Readings part={cardRegistry[id].part} />
+          <PartReadings part={cardRegistry[id].part} />
         </aside>
       )}
-      {!hasNotes.value && <Answer key={id} id={id} />}
+      {!areNotesVisible.value && <Answer key={id} id={id} />}
       <div class="cards-dock">
         <div>
           <h1>{title}</h1>
@@ -80,7 +80,7 @@ export function SingleCard({ id }: { id: CardId }) {
             {texts.one.place(index + 1, CARD_IDS.length)}, {texts.minutes(minutes)}. {texts.one.keys}
           </small>
         </div>
-        <Button icon="book" pressed={hasNotes.value} onClick={toggleNotes}>
+        <Button icon="book" pressed={areNotesVisible.value} onClick={toggleNotes}>
           {texts.one.notes}
         </Button>
         {document.fullscreenEnabled && (

@@ -18,12 +18,12 @@ export function navigateToCard(fragment: string): void {
  * Whether the instructor's notes are displayed beside the card. Mirrored in the URL as `?notes` so that it can be
  * bookmarked.
  */
-export const hasNotes = signal(new URLSearchParams(location.search).has('notes'))
+export const areNotesVisible = signal(new URLSearchParams(location.search).has('notes'))
 
 export function toggleNotes(): void {
-  hasNotes.value = !hasNotes.value
+  areNotesVisible.value = !areNotesVisible.value
   const url = new URL(location.href)
-  if (hasNotes.value) url.searchParams.set('notes', '')
+  if (areNotesVisible.value) url.searchParams.set('notes', '')
   else url.searchParams.delete('notes')
   replaceUrl(url)
 }

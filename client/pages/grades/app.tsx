@@ -4,7 +4,7 @@ import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
-import { Notice, Segmented, TopBar, formatClassCode } from '../../components/index.ts'
+import { Notice, SegmentedControl, TopBar, formatClassCode } from '../../components/index.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchClassWork } from '../../link/api/work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
@@ -12,12 +12,12 @@ import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '../../texts/grades.ts'
 import { clearPieceFromUrl } from './piece-url.ts'
-import type { Tab, TabProps } from './tab.ts'
+import type { GradesTab, GradesTabProps } from './tab.ts'
 import { tabs } from './tabs.ts'
 
 const POLL_INTERVAL_MS = 3_000
 
-const allTabs: Readonly<Record<string, Tab>> = tabs
+const allTabs: Readonly<Record<string, GradesTab>> = tabs
 const tabIds = Object.keys(allTabs)
 
 /**
@@ -77,7 +77,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
           </>
         }
         right={
-          <Segmented
+          <SegmentedControl
             label={texts.tabs.label}
             value={tabId}
             onChange={id => {
@@ -100,7 +100,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
   )
 }
 
-function LazyTab({ id, ...props }: TabProps & { id: string }) {
+function LazyTab({ id, ...props }: GradesTabProps & { id: string }) {
   // Wrap the component in an object: a state setter would call a bare function.
   const loaded = useLoaded(() => allTabs[id]?.load().then(Component => ({ Component })), [id])
   return loaded === null ? null : <loaded.Component {...props} />

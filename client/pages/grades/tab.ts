@@ -2,7 +2,7 @@ import type { ComponentType } from 'preact'
 import type { ClassWork } from '#shared/wire/work.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 
-export interface TabProps {
+export interface GradesTabProps {
   /** The class code and the instructor's secret. */
   access: ClassAccess
   /** Polled every few seconds. The object's identity changes only when its content does. */
@@ -12,7 +12,7 @@ export interface TabProps {
 }
 
 /** A tab's label and its lazily loaded component. */
-export interface Tab {
+export interface GradesTab {
   label: string
-  load: () => Promise<ComponentType<TabProps>>
+  load: () => Promise<ComponentType<GradesTabProps>>
 }

@@ -1,5 +1,5 @@
 import { texts } from '../../texts/grades.ts'
-import type { Tab } from './tab.ts'
+import type { GradesTab } from './tab.ts'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
 export const tabs = {
@@ -8,4 +8,4 @@ export const tabs = {
   term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
   students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
   survey: { label: texts.tabs.survey, load: async () => (await import('./survey/survey-tab.tsx')).SurveyTab },
-} as const satisfies Record<string, Tab>
+} as const satisfies Record<string, GradesTab>

@@ -7,7 +7,7 @@ import { startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/homework.ts'
 import { SoloRound } from '../solo/solo-round.tsx'
-import { Workspace } from './workspace.tsx'
+import { HomeworkWorkspace } from './workspace.tsx'
 import type { Homework } from './homework.ts'
 
 /** A running round is saved periodically, because no unload event fires when a laptop loses power. */
@@ -33,7 +33,9 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
   }, [solo, isOver])
 
   if (solo === null)
-    return <Workspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
+    return (
+      <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
+    )
   const leaveRound = (): void => {
     homework.save({ chosen: homework.saveAttempt(solo), round: null })
     setPlayed(true)

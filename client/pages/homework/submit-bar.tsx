@@ -5,7 +5,7 @@ import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { serializeAnswers } from '#shared/lesson/homework/sheets.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
-import { CopyText } from '../../components/class/copy-link.tsx'
+import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { Dialog } from '../../components/dialog.tsx'
@@ -132,11 +132,11 @@ function CodeDialog({
         </Notice>
       )}
       <p>{t.send}</p>
-      <CopyText label={t.label(code.length)} text={code} buttonLabel={t.copy} rows={5}>
+      <CopyableText label={t.label(code.length)} text={code} buttonLabel={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
           {t.save}
         </Button>
-      </CopyText>
+      </CopyableText>
       <p class="quiet">
         {hasSheets && t.longer} {code.length > CHAT_LENGTH_MAX && t.tooLongForChats} {t.private}
       </p>

@@ -1,10 +1,10 @@
-import { playSteps } from '#shared/lesson/homework/play.ts'
-import { serializeAnswers, blankSheetSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
+import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { serializeAnswers, createBlankSheetsInSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { useSteps } from '../../components/hooks/use-steps.ts'
+import { useTimeSliced } from '../../components/hooks/use-steps.ts'
 import type { Homework, Attempt } from './homework.ts'
 
 /**
@@ -15,10 +15,10 @@ import type { Homework, Attempt } from './homework.ts'
 const formKey = ({ sheet, given: sheetData }: SheetWork): string =>
   `${sheet} ${checksumHex(JSON.stringify(sheetOf(sheet).blank(sheetData)))}`
 
-function* blankSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
-  const played = yield* playSteps(task.mission, task.exercise, solution.moves)
+function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
+  const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
   assert(played.ok, 'a try that was played here can be played again')
-  return yield* blankSheetSteps(task, played.outcome)
+  return yield* createBlankSheetsInSteps(task, played.outcome)
 }
 
 /**
@@ -28,7 +28,10 @@ function* blankSteps({ task }: Homework, { solution }: Attempt): Generator<unkno
 export function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
   const selectedAttempt = homework.selectedAttempt.value
   const { answers } = homework.stored.value
-  const blanks = useSteps(() => selectedAttempt && blankSteps(homework, selectedAttempt), [selectedAttempt?.code])
+  const blanks = useTimeSliced(
+    () => selectedAttempt && prepareBlankSheetsInSteps(homework, selectedAttempt),
+    [selectedAttempt?.code],
+  )
   return {
     sheets: blanks?.map(blank => withAnswers(blank, answers[formKey(blank)] ?? '') ?? blank) ?? null,
     write: work =>

@@ -2,14 +2,14 @@ import { useState } from 'preact/hooks'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import type { OwnPieceSummary } from '#shared/wire/work.ts'
-import { Segmented } from '../../components/controls.tsx'
+import { SegmentedControl } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-text.ts'
 import { TopBar } from '../../components/panels.tsx'
-import { Example } from '../../components/sheets/editor/example.tsx'
+import { ExampleSheetButton } from '../../components/sheets/editor/example.tsx'
 import { OwnGrade } from '../../components/sheets/editor/notes.tsx'
 import '../../components/sheets/editor/sheet-editor.css'
 import { ExampleBadge } from '../../components/sheets/parts/origin.tsx'
-import { RubricCounts, Rubric } from '../../components/sheets/rubric.tsx'
+import { RubricChecklist, Rubric } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { getSheetText } from '../../localized/sheets.ts'
@@ -28,7 +28,7 @@ interface Props {
 }
 
 /** The homework screen outside a round: the exercise, its worksheets and the submit bar. */
-export function Workspace({ homework, startsAtSheets, onPlay }: Props) {
+export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
   const { exercise } = homework.task
   const titles = sheetTitles(exercise)
   const selectedAttempt = homework.selectedAttempt.value
@@ -48,7 +48,7 @@ export function Workspace({ homework, startsAtSheets, onPlay }: Props) {
         right={
           selectedAttempt !== null &&
           titles.length > 0 && (
-            <Segmented
+            <SegmentedControl
               label={texts.steps}
               value={step}
               onChange={setStep}
@@ -86,13 +86,13 @@ function Worksheet({ title, work, submission, onChange }: WorksheetProps) {
     <div class="homework-sheet">
       <header>
         <h1>{title}</h1>
-        <Example sheet={work.sheet} />
+        <ExampleSheetButton sheet={work.sheet} />
       </header>
       <p>{getSheetText(work.sheet).task}</p>
       {work.from === null && <ExampleBadge />}
       {submission !== undefined && <OwnGrade head={submission} />}
       <SheetForm work={work} onChange={onChange} />
-      <RubricCounts work={work} />
+      <RubricChecklist work={work} />
       <Rubric sheet={work.sheet} />
     </div>
   )

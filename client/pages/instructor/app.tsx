@@ -16,15 +16,15 @@ import { CloseClassSheet, RetentionControls, classTitleOf } from './class/end.ts
 import { PeopleSheet } from './class/people.tsx'
 import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { SessionFrame } from './session/frame.tsx'
-import { linkedSession, takeSessionLink } from './session/session-link.ts'
+import { linkedSessionFragment, takeSessionFragmentFromUrl } from './session/session-link.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
 import { LobbyPage } from './class/lobby.tsx'
-import { NoSecret, OpenClass } from './class/open.tsx'
+import { MissingSecretPage, OpenClassPage } from './class/open.tsx'
 import { RoundView } from './round/round.tsx'
 import { PlayedRounds, RoundsSheet } from './class/rounds.tsx'
-import { openSession } from './state/session.ts'
+import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
@@ -46,11 +46,11 @@ export function App() {
   useEffect(() => {
     const syncWithUrl = (): void => {
       void takePlanFromUrl()
-      takeSessionLink()
+      takeSessionFragmentFromUrl()
       address.value = takeClassFromUrl()
     }
     void takePlanFromUrl()
-    takeSessionLink()
+    takeSessionFragmentFromUrl()
     addEventListener('hashchange', syncWithUrl)
     return () => removeEventListener('hashchange', syncWithUrl)
   }, [])
@@ -58,8 +58,8 @@ export function App() {
     document.documentElement.dataset['theme'] = theme.value
   }, [theme.value])
   const current = address.value
-  if (current === null) return <OpenClass />
-  if (current.secret === null) return <NoSecret code={current.code} />
+  if (current === null) return <OpenClassPage />
+  if (current.secret === null) return <MissingSecretPage code={current.code} />
   return <InClass key={`${current.code}.${current.secret}`} code={current.code} secret={current.secret} />
 }
 
@@ -70,15 +70,15 @@ const isLoadingMission = (session: InstructorSession, lobby: LobbyView): boolean
 function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<InstructorSession | null>(null)
   useEffect(() => {
-    const newSession = openSession(code, secret)
-    if (linkedSession.peek() !== null) newSession.sheet.value = 'session'
+    const newSession = openInstructorSession(code, secret)
+    if (linkedSessionFragment.peek() !== null) newSession.sheet.value = 'session'
     setSession(newSession)
     return () => newSession.close()
   }, [])
   if (session === null) return null
   const { link } = session
   const lobby = link.lobby.value
-  if (link.state.value === 'refused') return <Refused session={session} />
+  if (link.state.value === 'refused') return <ConnectionRefusedPage session={session} />
   if (lobby === null || isLoadingMission(session, lobby))
     return (
       <Waiting blocked={link.blocked.value}>
@@ -91,7 +91,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
         )}
       </Waiting>
     )
-  if (lobby.phase === 'closed') return <Ended session={session} />
+  if (lobby.phase === 'closed') return <ClassEndedPage session={session} />
   return (
     <div class="instructor" onClick={releaseFocus}>
       <SessionFrame session={session} lobby={lobby}>
@@ -149,7 +149,7 @@ function LazyPlansSheet(props: SessionProps) {
   return module && <module.PlansSheet {...props} />
 }
 
-function Refused({ session }: { session: InstructorSession }) {
+function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
   const refusalCode = session.link.refusedBy.value
   const [canRestore, setCanRestore] = useState(false)
   const [isGone, setIsGone] = useState(false)
@@ -167,9 +167,9 @@ function Refused({ session }: { session: InstructorSession }) {
       })
   }, [refusalCode])
   if (canRestore) return <ExpiredClass session={session} />
-  if (refusalCode === 'badSecret') return <NoSecret code={session.code} />
+  if (refusalCode === 'badSecret') return <MissingSecretPage code={session.code} />
   const isOpenElsewhere = refusalCode === 'replaced'
-  if (refusalCode === 'ended') return <Ended session={session} />
+  if (refusalCode === 'ended') return <ClassEndedPage session={session} />
   return (
     <div class="instructor-wait">
       <TopBar />
@@ -180,7 +180,7 @@ function Refused({ session }: { session: InstructorSession }) {
           <Button kind="primary" onClick={() => location.reload()}>
             {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
           </Button>
-          <OpenAnother codeToForget={isGone ? session.code : undefined} />
+          <OpenAnotherClassButton codeToForget={isGone ? session.code : undefined} />
         </div>
       </main>
     </div>
@@ -195,7 +195,7 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
       <main>
         <h1>{classTitleOf(session)}</h1>
         <RetentionControls session={session} onRestored={() => location.reload()} />
-        <OpenAnother />
+        <OpenAnotherClassButton />
       </main>
     </div>
   )
@@ -205,7 +205,7 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
  * Button that leaves this class. `codeToForget` names a deleted class to remove from browser storage. The current URL
  * stays in the history because it may hold the only copy of the secret.
  */
-function OpenAnother({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: string | undefined }) {
+function OpenAnotherClassButton({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: string | undefined }) {
   const leave = (): void => {
     if (codeToForget !== undefined) removeSavedClass(codeToForget)
     history.pushState(null, '', location.pathname + location.search)
@@ -218,7 +218,7 @@ function OpenAnother({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: 
   )
 }
 
-function Ended({ session }: { session: InstructorSession }) {
+function ClassEndedPage({ session }: { session: InstructorSession }) {
   return (
     <div class="instructor-wait">
       <TopBar />
@@ -232,7 +232,7 @@ function Ended({ session }: { session: InstructorSession }) {
           <GradesLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
         </p>
         <RetentionControls session={session} />
-        <OpenAnother kind="primary" />
+        <OpenAnotherClassButton kind="primary" />
       </main>
     </div>
   )

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { allowedSpeeds } from '#shared/wire/messages.ts'
-import { Button, Icon, QrCode, Segmented, Wordmark, formatClassCode } from '../../components/index.ts'
+import { Button, Icon, QrCode, SegmentedControl, Wordmark, formatClassCode } from '../../components/index.ts'
 import { remainingMsAt } from '../../link/room/connection.ts'
 import { joinUrl } from '../../link/api/origins.ts'
 import { soundOn, toggleSound } from '../../sound/index.ts'
@@ -60,7 +60,7 @@ export function RoundBar({ session, lobby }: SessionProps) {
         <Button kind="quiet" label={texts.extendLabel} title={texts.extendLabel} onClick={() => extendRound(session)}>
           {texts.extend}
         </Button>
-        <Segmented
+        <SegmentedControl
           label={texts.speed}
           value={lobby.speed}
           onChange={speed => {
@@ -84,7 +84,7 @@ export function RoundBar({ session, lobby }: SessionProps) {
         >
           {lobby.paused ? texts.goOn : texts.pause}
         </Button>
-        <EndRound session={session} />
+        <EndRoundButton session={session} />
         <Button
           kind="halt"
           icon="halt"
@@ -109,7 +109,7 @@ export function extendRound(session: InstructorSession): void {
   void session.command({ kind: 'extend' })
 }
 
-function EndRound({ session }: { session: InstructorSession }) {
+function EndRoundButton({ session }: { session: InstructorSession }) {
   const [isConfirming, setIsConfirming] = useState(false)
   useEffect(() => {
     if (!isConfirming) return

@@ -3,7 +3,7 @@ import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { CODE_LENGTH } from '#shared/classroom/limits.ts'
 import type { ClassSummary } from '#shared/wire/messages.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
-import { CodeBoxes } from '../../components/class/code-boxes.tsx'
+import { ClassCodeInput } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { fetchClassSummary } from '../../link/api/classes.ts'
@@ -12,7 +12,7 @@ import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/join.ts'
-import { Illustration } from './illustration.tsx'
+import { JoinIllustration } from './illustration.tsx'
 import { OpenClassForm } from './open-class-form.tsx'
 import { texts as errorTexts } from '../../texts/errors.ts'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
@@ -171,7 +171,7 @@ function StudentForm({ start: initialCode }: { start: string }) {
 
   return (
     <form class="join-form" ref={form} onSubmit={submit} noValidate>
-      <CodeBoxes
+      <ClassCodeInput
         value={code}
         onChange={(next, dropped) => {
           if (next !== code || dropped !== null) setDroppedInput(dropped)
@@ -274,7 +274,7 @@ export function JoinPage({ code }: { code: string }) {
             ))}
         </p>
       </main>
-      <Illustration />
+      <JoinIllustration />
     </div>
   )
 }

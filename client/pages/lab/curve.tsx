@@ -1,4 +1,4 @@
-export interface CurveProps {
+export interface LineChartProps {
   /** Description for screen readers. */
   label: string
   points: readonly { x: number; y: number }[]
@@ -27,7 +27,7 @@ function computeTicks(max: number): number[] {
 }
 
 /** Line chart with axes and a marked point. */
-export function Curve({ label, points, marker, formatX, formatY }: CurveProps) {
+export function LineChart({ label, points, marker, formatX, formatY }: LineChartProps) {
   const from = points[0]?.x ?? 0
   const to = points.at(-1)?.x ?? 1
   const yTicks = computeTicks(Math.max(1e-6, ...points.map(({ y }) => y)))

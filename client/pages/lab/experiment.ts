@@ -1,22 +1,27 @@
-import { expectedSuspicionRate, measureTimeouts, labStrips, LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
-import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
+import {
+  expectedSuspicionRate,
+  measureTimeouts,
+  heartbeatTimelines,
+  LESSON_LAB_SETTINGS,
+} from '#shared/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings, HeartbeatTimeline } from '#shared/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
 /** Bounds on the number of simulated runs behind the charts. Small enough to recompute while a slider is dragged. */
 const RUNS_MAX = 200
 const RUNS_MIN = 30
-export const RUN_S = 30
+export const RUN_DURATION_S = 30
 /** Duration covered by the heartbeat timeline chart, in seconds. */
-export const STRIP_S = 20
+export const TIMELINE_DURATION_S = 20
 /** Number of equal steps into which a chart's x axis (the timeout) is divided. */
 const TIMEOUT_STEPS = 40
 
 export interface LabResults {
   settings: LabSettings
-  curve: LabPoint[]
-  current: LabPoint
+  curve: TimeoutMeasurement[]
+  current: TimeoutMeasurement
   expectedSuspectedShare: number
-  strips: LabStrip[]
+  strips: HeartbeatTimeline[]
   runs: number
 }
 
@@ -30,8 +35,8 @@ export function runExperiment(settings: LabSettings, seed: Seed): LabResults {
   } = settings
   const meanS = intervalS + (slowShare * (min + max)) / 2
   const lessonMeanS =
-    LESSON_SETTINGS.intervalS +
-    (LESSON_SETTINGS.slowShare * (LESSON_SETTINGS.extraS[0] + LESSON_SETTINGS.extraS[1])) / 2
+    LESSON_LAB_SETTINGS.intervalS +
+    (LESSON_LAB_SETTINGS.slowShare * (LESSON_LAB_SETTINGS.extraS[0] + LESSON_LAB_SETTINGS.extraS[1])) / 2
   // Shorter intervals cost more per run, so scale the runs to simulate about as many heartbeats as the lesson's
   // settings do.
   const runs = Math.max(RUNS_MIN, Math.min(RUNS_MAX, Math.round((RUNS_MAX * meanS) / lessonMeanS)))
@@ -41,13 +46,13 @@ export function runExperiment(settings: LabSettings, seed: Seed): LabResults {
     { length: TIMEOUT_STEPS + 1 },
     (_, index) => Math.round((from + ((to - from) * index) / TIMEOUT_STEPS) * 1_000) / 1_000,
   )
-  const points = measureTimeouts(settings, [...timeouts, timeoutS], runs, RUN_S, seed)
+  const points = measureTimeouts(settings, [...timeouts, timeoutS], runs, RUN_DURATION_S, seed)
   return {
     settings,
     curve: points.slice(0, -1),
-    current: points.at(-1) as LabPoint,
+    current: points.at(-1) as TimeoutMeasurement,
     expectedSuspectedShare: expectedSuspicionRate(settings),
-    strips: labStrips(settings, seed, STRIP_S),
+    strips: heartbeatTimelines(settings, seed, TIMELINE_DURATION_S),
     runs,
   }
 }

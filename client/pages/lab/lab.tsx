@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'preact/hooks'
-import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
-import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
+import { LESSON_LAB_SETTINGS } from '#shared/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
-import { runExperiment, RUN_S, STRIP_S } from './experiment.ts'
+import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'
 import { texts } from '../../texts/lab.ts'
-import { Curve } from './curve.tsx'
-import { Strips } from './strips.tsx'
+import { LineChart } from './curve.tsx'
+import { HeartbeatTimelineChart } from './strips.tsx'
 import { formatPercent, formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
@@ -15,13 +15,13 @@ const percentLabel = (share: number, decimals = 1): string => texts.percent(form
 
 /** `/lab`: the failure-detector timeout experiment. The charts are recomputed as the sliders move. */
 export function LabPage() {
-  const [settings, setSettings] = useState<LabSettings>(LESSON_SETTINGS)
+  const [settings, setSettings] = useState<LabSettings>(LESSON_LAB_SETTINGS)
   const [seed, setSeed] = useState(1)
   const results = useMemo(() => runExperiment(settings, seed), [settings, seed])
   const { curve, current, expectedSuspectedShare, strips, runs } = results
   const change = (next: Partial<LabSettings>): void => setSettings({ ...settings, ...next })
   const [minExtraS, maxExtraS] = settings.extraS
-  const describeChart = (template: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
+  const describeChart = (template: typeof texts.shareSpoken, value: (point: TimeoutMeasurement) => string): string => {
     const [first, last] = [curve[0] ?? current, curve.at(-1) ?? current]
     return template(
       secondsLabel(first.timeoutS),
@@ -92,7 +92,7 @@ export function LabPage() {
         <div class="lab-buttons">
           <Button
             onClick={() => {
-              setSettings(LESSON_SETTINGS)
+              setSettings(LESSON_LAB_SETTINGS)
               setSeed(1)
             }}
           >
@@ -124,7 +124,7 @@ export function LabPage() {
             <h2>
               {texts.shareTitle} <small>{texts.shareNote}</small>
             </h2>
-            <Curve
+            <LineChart
               label={describeChart(texts.shareSpoken, point => percentLabel(point.suspectedShare))}
               points={curve.map(point => ({ x: point.timeoutS, y: point.suspectedShare * 100 }))}
               marker={{
@@ -140,7 +140,7 @@ export function LabPage() {
             <h2>
               {texts.delayTitle} <small>{texts.delayNote}</small>
             </h2>
-            <Curve
+            <LineChart
               label={describeChart(texts.delaySpoken, point => secondsLabel(point.detectionS))}
               points={curve.map(point => ({ x: point.timeoutS, y: point.detectionS }))}
               marker={{ x: current.timeoutS, y: current.detectionS, text: secondsLabel(current.detectionS) }}
@@ -151,10 +151,10 @@ export function LabPage() {
         </div>
         <section class="lab-strips">
           <h2>
-            {texts.stripTitle} <small>{texts.stripNote(STRIP_S)}</small>
+            {texts.stripTitle} <small>{texts.stripNote(TIMELINE_DURATION_S)}</small>
           </h2>
-          <Strips strips={strips} seconds={STRIP_S} />
-          <p class="quiet">{texts.runs(runs, RUN_S)}</p>
+          <HeartbeatTimelineChart strips={strips} seconds={TIMELINE_DURATION_S} />
+          <p class="quiet">{texts.runs(runs, RUN_DURATION_S)}</p>
         </section>
       </main>
     </div>

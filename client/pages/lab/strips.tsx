@@ -1,4 +1,4 @@
-import type { LabStrip } from '#shared/lab/heartbeat.ts'
+import type { HeartbeatTimeline } from '#shared/lab/heartbeat.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { texts } from '../../texts/lab.ts'
 
@@ -13,7 +13,7 @@ const tickS = 5
 /**
  * Timeline of one run: a row per node, a tick per heartbeat and a bar for each period in which the node was suspected.
  */
-export function Strips({ strips, seconds }: { strips: readonly LabStrip[]; seconds: number }) {
+export function HeartbeatTimelineChart({ strips, seconds }: { strips: readonly HeartbeatTimeline[]; seconds: number }) {
   const ids = nodeIds(strips.length)
   const x = (atS: number): number => left + (atS / seconds) * (width - left - right)
   const ticks = Array.from({ length: Math.floor(seconds / tickS) + 1 }, (_, index) => index * tickS)

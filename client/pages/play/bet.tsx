@@ -25,14 +25,14 @@ export function BetCard({ game, lobby, seat }: { game: StudentSession; lobby: Lo
   useTick(POLL_INTERVAL_MS)
   const { student } = game
   const nowMs = Math.round(elapsedMsAt(lobby, game.now()))
-  const watcher = useMemo(
+  const scheduler = useMemo(
     () => createBetScheduler(seat.mission, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
     [game, seat.round, seat.self.id],
   )
   const [placed, setPlaced] = useState<{ promptedAtMs: SimMs; answer: string } | null>(null)
   const isRunning = student.crash.value === null && !student.isPaused.value && game.link.state.value === 'live'
-  watcher.update(seat.level, isRunning ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
-  const prompt = watcher.currentPrompt()
+  scheduler.update(seat.level, isRunning ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
+  const prompt = scheduler.currentPrompt()
   const displayedAtMs = useMemo(() => game.now(), [prompt?.promptedAtMs])
   const bet = seat.mission.debrief.bets?.[prompt?.bet ?? '']
   if (prompt === null || bet === undefined) return null

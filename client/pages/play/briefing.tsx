@@ -6,16 +6,16 @@ import type { StudentSession } from '../../model/student/game.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './round/glossary-text.tsx'
 import { usePreloadStage } from './lobby.tsx'
 import { ClusterRoster } from './cluster-roster.tsx'
-import { HowTo, Rules } from './round/rule-card.tsx'
+import { ScreenGuide, RuleList } from './round/rule-card.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { missionHasClients, nodeHasClients } from '../../model/cluster/has-clients.ts'
 import { missionForRole } from '#shared/missions/text.ts'
-import { missionChoices } from '../../model/cluster/mission-choices.ts'
+import { missionSpecificParameters } from '../../model/cluster/mission-choices.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '../../texts/common.ts'
-import { wrongCostsIn } from '#shared/analysis/earned.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { wrongAnswerPenaltyOf } from '#shared/analysis/earned.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 /**
  * For a mission in which the points for a response depend on the round's parameters, shows those parameters and the
@@ -26,7 +26,7 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
   const round = initialTimings(mission, level, clusterSize, chosen)
   return (
     <p class="quiet">
-      {missionChoices(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
+      {missionSpecificParameters(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
       {common.leaving(mission.scoring.pay.priceOf(null, round))}
     </p>
   )
@@ -40,7 +40,7 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
   const ownNode = place?.node ?? ''
   const fullMission = getMissionIfLoaded(lobby.missionId)
   const mission = fullMission && missionForRole(fullMission, roles[ownNode])
-  const position = findPosition(fullMission, lobby.position)
+  const position = findStartPosition(fullMission, lobby.position)
   const role = mission?.lesson.roles?.[roles[ownNode] ?? '']
   return (
     <div class="play">
@@ -61,7 +61,7 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
           )}
           {mission && (
             <p class="quiet">
-              {common.pays(missionHasClients(mission, lobby.clusterSize), wrongCostsIn(mission, lobby))}
+              {common.pays(missionHasClients(mission, lobby.clusterSize), wrongAnswerPenaltyOf(mission, lobby))}
             </p>
           )}
           {mission && <Prices mission={mission} lobby={lobby} />}
@@ -83,9 +83,12 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
           {mission && (
             <>
               <GlossaryRegion label={mission.lesson.ruleCard.title}>
-                <Rules mission={mission} level={lobby.level} />
+                <RuleList mission={mission} level={lobby.level} />
               </GlossaryRegion>
-              <HowTo level={lobby.level} hasClients={nodeHasClients(mission, lobby.clusterSize, ownNode, roles)} />
+              <ScreenGuide
+                level={lobby.level}
+                hasClients={nodeHasClients(mission, lobby.clusterSize, ownNode, roles)}
+              />
             </>
           )}
         </section>

@@ -6,7 +6,7 @@ import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { describeLoadState } from '../../texts/common.ts'
 import { texts } from '../../texts/play.ts'
-import { Decisions } from './decisions.tsx'
+import { DecisionReview } from './decisions.tsx'
 import type { StudentSession } from '../../model/student/game.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './round/glossary-text.tsx'
 import { ClusterRoster } from './cluster-roster.tsx'
@@ -14,12 +14,12 @@ import { MissionMetrics } from './round/policy.tsx'
 import { StandaloneQuestion } from './round/question.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from './own-rounds.tsx'
-import { Scores } from './round/scores.tsx'
+import { ScoreMeters } from './round/scores.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
-import { AgainstPar } from './against-par.tsx'
+import { ParComparison } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { getDebriefModule } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -89,14 +89,14 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
             {score !== null && (
               <>
                 <p>
-                  <Scores
+                  <ScoreMeters
                     par={par}
                     score={score}
                     hasClients={mission === undefined || missionHasClients(mission, lobby.clusterSize)}
                     isFinal
                   />
                 </p>
-                <AgainstPar score={score} par={par} />
+                <ParComparison score={score} par={par} />
               </>
             )}
             {recording === null ? (
@@ -121,7 +121,7 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
             )}
             {recording !== null && <ClassSheetLinks code={game.code} mission={playedMissionId} />}
             {quality !== null && seat !== null && (
-              <Decisions
+              <DecisionReview
                 quality={hasSummary ? { ...quality, mistakes: [] } : quality}
                 mission={seat.mission}
                 level={seat.level}
@@ -153,7 +153,7 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
                   </ol>
                 </GlossaryRegion>
               )}
-              {cards && <cards.MissionCards mission={playedMissionId} />}
+              {cards && <cards.MissionCardLinks mission={playedMissionId} />}
               {mission !== undefined && game.student.metrics.value !== null && (
                 <MissionMetrics mission={mission} values={game.student.metrics.value} isFinal />
               )}

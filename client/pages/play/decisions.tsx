@@ -6,7 +6,7 @@ import { texts } from '../../texts/play.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** Maximum number of questionable decisions listed, earliest first. */
-export const MISSED_DECISIONS_MAX = 3
+export const LISTED_MISTAKES_MAX = 3
 
 /**
  * Describes briefly what prompted a decision. Timers are not named, because the chosen action identifies them better.
@@ -22,7 +22,7 @@ function describeTrigger(mission: Mission, about: string): string {
  * Shows the student's decision quality and the first questionable decisions, each with a rule that applied. `selfAt`
  * returns the node's state at that time, or its last known state.
  */
-export function Decisions({
+export function DecisionReview({
   quality: { decisionCount, soundCount, mistakes },
   mission,
   level,
@@ -41,7 +41,7 @@ export function Decisions({
         <>
           <h3>{texts.lookAgain}</h3>
           <ul>
-            {mistakes.slice(0, MISSED_DECISIONS_MAX).map(({ atMs, fact, about, choice, applicableRules }) => {
+            {mistakes.slice(0, LISTED_MISTAKES_MAX).map(({ atMs, fact, about, choice, applicableRules }) => {
               const rule = applicableRules
                 .map(id => mission.protocol.rules[id]?.sentence)
                 .find(sentence => sentence !== undefined)

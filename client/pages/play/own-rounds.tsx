@@ -52,7 +52,7 @@ function useWorkModule(isWanted: boolean): typeof Work | null {
 /** Shows the student's open homework and latest grades. */
 export function OwnHomework({ work }: { work: SeatWork | null }) {
   const module = useWorkModule(work !== null && work.ownWork.exercises.length + work.ownWork.pieces.length > 0)
-  return module === null || work === null ? null : <module.OpenHomework {...work} />
+  return module === null || work === null ? null : <module.OpenHomeworkList {...work} />
 }
 
 /** Shortcuts to the student's work after a round of `mission`. */

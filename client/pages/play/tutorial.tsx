@@ -8,7 +8,7 @@ import type { TutorialCue, TutorialProgress } from '../../solo/tutorial-steps.ts
 import { createLocalGame } from '../../solo/local-game.ts'
 import type { LocalGame } from '../../solo/local-game.ts'
 import { tutorialMission } from '../../solo/tutorial-mission.ts'
-import type { HelloSelf } from '../../solo/tutorial-mission.ts'
+import type { TutorialSelf } from '../../solo/tutorial-mission.ts'
 import { texts } from '../../texts/solo.ts'
 import { RoundScreen } from './round/round.tsx'
 import './tutorial.css'
@@ -67,7 +67,7 @@ export function Tutorial({ name, onClose }: { name: string; onClose: (done: bool
       const { progress, cue } = advanceTutorial(progressRef.current, {
         ...self,
         clockMs: game.student.clockMs(),
-      } as HelloSelf)
+      } as TutorialSelf)
       if (progress !== progressRef.current) {
         progressRef.current = progress
         setProgress(progress)

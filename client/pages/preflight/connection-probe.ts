@@ -1,6 +1,6 @@
 import { CLOSE_CODE_BUSY, decodeProbeNumber, PREFLIGHT_PATH, encodeProbe } from '#shared/wire/preflight.ts'
 import type { ConnectionMeasurement } from './findings.ts'
-import { endpoint } from '../../link/room/join-room.ts'
+import { getColyseusEndpoint } from '../../link/room/join-room.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** An endpoint that needs no authentication and is not logged. */
@@ -71,7 +71,7 @@ export function probeConnection(): { measurement(): ConnectionMeasurement; stop(
     socket?.send(encodeProbe(pingCount))
   }
   const open = (): void => {
-    socket = new WebSocket(endpoint().replace(/^http/, 'ws') + PREFLIGHT_PATH)
+    socket = new WebSocket(getColyseusEndpoint().replace(/^http/, 'ws') + PREFLIGHT_PATH)
     socket.binaryType = 'arraybuffer'
     openTimer = setTimeout(() => end(droppedAfterMs === null ? 'shut' : 'cut'), OPEN_TIMEOUT_MS)
     socket.onopen = () => {

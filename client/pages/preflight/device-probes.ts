@@ -1,6 +1,6 @@
 import { fetchServerClock } from './connection-probe.ts'
 import type { ClockMeasurement, RenderingMeasurement } from './findings.ts'
-import { globalScene } from '../../stage/sample.ts'
+import { sampleGlobalScene } from '../../stage/sample.ts'
 import type { StageHandle, StageScene } from '../../stage/scene.ts'
 
 const TICK_MS = 100
@@ -39,7 +39,7 @@ export function probeClock(): { measurement(): ClockMeasurement; stop(): void } 
 
 /** Returns a sample scene without faults, so that the user does not mistake them for test results. */
 function faultFreeScene(): StageScene {
-  const scene = globalScene()
+  const scene = sampleGlobalScene()
   return {
     ...scene,
     nodes: scene.nodes.map(node => ({ ...node, state: 'ok' as const, selected: false })),

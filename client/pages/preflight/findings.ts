@@ -52,10 +52,10 @@ export interface Measurements {
 }
 
 /** `untested` means that the test was inconclusive. */
-export type Verdict = 'good' | 'fair' | 'untested' | 'bad'
+export type PreflightVerdict = 'good' | 'fair' | 'untested' | 'bad'
 /** The result of one check. `advice` says what to do or whom to ask, and is null if nothing is wrong. */
 export interface Finding {
-  readonly verdict: Verdict | 'measuring'
+  readonly verdict: PreflightVerdict | 'measuring'
   readonly summary: string
   readonly details: string | null
   readonly advice: string | null
@@ -203,7 +203,7 @@ export function assessClock(
 
 export type Findings = { readonly [Part in keyof Measurements]: Finding }
 
-export function assessAll(measurements: Measurements, serverAddress: string, done: boolean): Findings {
+export function assessMeasurements(measurements: Measurements, serverAddress: string, done: boolean): Findings {
   // A proxy that breaks the join also blocks the WebSocket, so do not blame the network.
   const line =
     measurements.join.state === 'proxy' && measurements.line.state === 'shut'
@@ -218,7 +218,7 @@ export function assessAll(measurements: Measurements, serverAddress: string, don
 }
 
 /** Returns the worst verdict, or null if a check is still running and none is bad. */
-export function overallVerdict(findings: Findings): Verdict | null {
+export function overallVerdict(findings: Findings): PreflightVerdict | null {
   const verdicts = Object.values(findings).map(({ verdict }) => verdict)
   return verdicts.includes('bad')
     ? 'bad'

@@ -17,14 +17,14 @@ const JOIN_TIMEOUT_MS = 20_000
 async function join(signal: AbortSignal): Promise<void> {
   const cleanedName = cleanName(suggestName(0, language))
   if (!cleanedName.ok) throw new Error(cleanedName.reason.code)
-  let wire: Promise<RoomSocket> | undefined
+  let socketPromise: Promise<RoomSocket> | undefined
   await new Promise<void>((resolve, reject) => {
     const closed = (code: number | null): void => reject(new DialError(common.link.noAnswer, code, true))
     signal.addEventListener('abort', () => closed(null))
     // The room sends its state before its first message, so a browser that cannot decode the state has thrown by the
     // time the message arrives.
     let hasLobby = false
-    wire = dial(
+    socketPromise = dial(
       PREFLIGHT_RESERVATION.roomId,
       { role: 'student', name: cleanedName.name },
       {
@@ -35,10 +35,10 @@ async function join(signal: AbortSignal): Promise<void> {
       },
       signal,
     )
-    wire.catch(reject)
+    socketPromise.catch(reject)
   }).finally(
     () =>
-      void wire?.then(
+      void socketPromise?.then(
         opened => opened.close(),
         () => undefined,
       ),

@@ -1,12 +1,18 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
-import { CopyText } from '../../components/class/copy-link.tsx'
+import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { probeConnection } from './connection-probe.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { assessAll, remainingWatchMs, INITIAL_MEASUREMENTS, overallVerdict, formatPreflightReport } from './findings.ts'
+import {
+  assessMeasurements,
+  remainingWatchMs,
+  INITIAL_MEASUREMENTS,
+  overallVerdict,
+  formatPreflightReport,
+} from './findings.ts'
 import type { Finding, Measurements } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
 import { probeClock, probeRendering } from './device-probes.ts'
@@ -77,7 +83,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
     return stop
   }, [])
   const done = remainingMs === 0
-  const findings = assessAll(measurements, location.host, done)
+  const findings = assessMeasurements(measurements, location.host, done)
   const overall = overallVerdict(findings)
   return (
     <main class="preflight-main">
@@ -112,7 +118,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
         <FindingItem title={texts.parts.clock} finding={findings.clock} />
       </ul>
       {done ? (
-        <CopyText
+        <CopyableText
           label={texts.report}
           buttonLabel={texts.copy}
           text={formatPreflightReport(findings, location.host, navigator.userAgent, new Date())}

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 // Imported through the index: a module shared only by this page and the start page would become an extra chunk for the
 // start page to load.
 import { formatClassCode, Wordmark } from '../../components/index.ts'
-import { ClassRetention } from '../../components/class/class-retention.tsx'
+import { ClassRetentionPanel } from '../../components/class/class-retention.tsx'
 import { fetchRetentionPolicy } from '../../link/api/retention.ts'
 import { removeSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
@@ -125,7 +125,7 @@ function SavedClasses() {
             {title !== code && <b>{title}</b>} <span class="mono">{formatClassCode(code)}</span>
           </summary>
           {openCode === code && (
-            <ClassRetention
+            <ClassRetentionPanel
               code={code}
               secret={secret}
               onDeleted={() => {
@@ -135,7 +135,7 @@ function SavedClasses() {
               }}
             >
               <p role="status">{common.rounds.deleted}</p>
-            </ClassRetention>
+            </ClassRetentionPanel>
           )}
         </details>
       ))}

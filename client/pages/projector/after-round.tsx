@@ -12,15 +12,15 @@ import type { ProjectorView } from '#shared/wire/messages.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { highlightSteps } from '#shared/debrief/highlight.ts'
+import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
-import { useSteps } from '../../components/hooks/use-steps.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { useTimeSliced } from '../../components/hooks/use-steps.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { ClosingQuestion } from '#shared/sim/model/view/position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
+import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
 
 /**
  * Illustrates the closing question of a start position (a prepared situation that the round begins in): first the
@@ -37,7 +37,7 @@ export function PositionClosing({
   recordings: readonly Recording[] | null
   isAnswered: boolean
 }) {
-  const endings = useEndings(mission, closing, recordings)
+  const endings = usePositionOutcomes(mission, closing, recordings)
   const soleEnding = isAnswered && endings?.length === 1 ? endings[0] : undefined
   return (
     <section class="closing projector-closing">
@@ -45,7 +45,7 @@ export function PositionClosing({
       {isAnswered && (
         <div class="closing-words" role="status">
           <p>{closing.answer}</p>
-          {endings !== null && <Verdicts endings={endings} />}
+          {endings !== null && <VerdictCounts endings={endings} />}
         </div>
       )}
     </section>
@@ -67,7 +67,7 @@ const KEY_DIRECTIONS: { readonly [key: string]: number } = {
  * The projector view after a round. `renderClusters` draws the last step, which is the only step if no recording can be
  * replayed.
  */
-export function AfterRound({
+export function ProjectorDebrief({
   view,
   part,
   renderClusters,
@@ -79,13 +79,13 @@ export function AfterRound({
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = allMissions[view.mission]
-  const position = findPosition(mission, view.position)
+  const position = findStartPosition(mission, view.position)
   const recordings = useRecordings(ids)
-  const highlight = useSteps(
+  const highlight = useTimeSliced(
     () =>
       mission === undefined || recordings === null || position !== undefined
         ? null
-        : highlightSteps(mission, recordings),
+        : findHighlightInSteps(mission, recordings),
     [recordings],
   )
   const pars = usePars(ids)

@@ -6,16 +6,16 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/projector.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { Icon } from '../../components/icon.tsx'
-import { formatMetric, formatObjective, sumText } from '../../model/cluster/format-metric.ts'
+import { formatMetric, formatObjective, formatEarnedSum } from '../../model/cluster/format-metric.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { hasRoomForDetails, countFittingSentences, fontSizePx, layOutArc, cellScale } from './layout.ts'
-import type { Cell } from './layout.ts'
+import type { GridCell } from './layout.ts'
 
-type Outcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
+type ClientRequestOutcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
 
 /** Draws a client request as a ticket: filled if answered, hollow if it timed out, torn if the answer was wrong. */
-export function OutcomeIcon({ outcome }: { outcome: Outcome }) {
+export function OutcomeIcon({ outcome }: { outcome: ClientRequestOutcome }) {
   const label = outcome === 'answered' ? texts.answered : outcome === 'ran-out' ? texts.ranOut : texts.wrong
   const path = 'M-12-8H12V-2.4A2.4 2.4 0 0 0 12 2.4V8H-12V2.4A2.4 2.4 0 0 0-12-2.4z'
   return (
@@ -69,7 +69,7 @@ export function ProblemList({
   mission,
 }: {
   cluster: ProjectorCluster
-  cell: Cell
+  cell: GridCell
   mission: Mission | undefined
 }) {
   const problems = listProblems(cluster, mission)
@@ -100,7 +100,7 @@ export function ClusterCard({
   mission,
 }: {
   cluster: ProjectorCluster
-  cell: Cell
+  cell: GridCell
   showsScore: boolean
   isOver: boolean
   /** Score of correct bots. Absent until the round is over and it has been computed. */
@@ -157,7 +157,7 @@ export function ClusterCard({
             <b>{play.onTimePercent}%</b> <span>{texts.inTime}</span>
           </p>
         ))}
-      {showsDetails && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
+      {showsDetails && score?.sum !== undefined && <p>{formatEarnedSum(score.sum)}</p>}
       {showsDetails && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
         <p>{(score.hasFewSamples ? texts.slowest : texts.p99)(formatSeconds(score.p99Ms, 'tenths'))}</p>
       )}

@@ -3,7 +3,7 @@ import { useMemo, useRef } from 'preact/hooks'
 import { useSize } from '../../components/hooks/use-size.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { layOutGrid } from './layout.ts'
-import type { Cell } from './layout.ts'
+import type { GridCell } from './layout.ts'
 
 /**
  * Radius of the clearing in the fog around a cluster, as a fraction of its cell's shorter side, and the fraction of
@@ -23,7 +23,7 @@ export function ClusterGrid({
   fog?: boolean
   /** A cluster's width divided by its height. */
   aspectRatio?: number
-  children: (cells: readonly Cell[]) => ComponentChildren
+  children: (cells: readonly GridCell[]) => ComponentChildren
 }) {
   const element = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(element)

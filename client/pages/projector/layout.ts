@@ -9,7 +9,7 @@ export interface Point {
   y: number
 }
 /** The centre and size of the area assigned to one cluster. */
-export interface Cell extends Point, Size {}
+export interface GridCell extends Point, Size {}
 
 /** Size of a cluster's card at scale 1, as with six clusters at 1366x768. */
 const CARD_SIZE: Size = { width: 400, height: 262 }
@@ -25,7 +25,7 @@ const ROW_GAIN = 1.1
  * Divides an area into `count` cells, choosing the number of rows that makes them largest. `aspectRatio` is a cluster's
  * width divided by its height.
  */
-export function layOutGrid(count: number, area: Size, aspectRatio = CARD_SIZE.width / CARD_SIZE.height): Cell[] {
+export function layOutGrid(count: number, area: Size, aspectRatio = CARD_SIZE.width / CARD_SIZE.height): GridCell[] {
   const columnsIn = (rows: number): number => Math.ceil(count / rows)
   const cellHeight = (rows: number): number => Math.min(area.width / columnsIn(rows) / aspectRatio, area.height / rows)
   let rows = 1

@@ -3,7 +3,7 @@ import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/projector.ts'
 import { layOutRing } from './layout.ts'
-import type { Cell } from './layout.ts'
+import type { GridCell } from './layout.ts'
 import { ClusterGrid } from './cluster-grid.tsx'
 
 /**
@@ -52,7 +52,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
 const GLYPH_WIDTH_PER_RADIUS = 102 / 28
 
 /** Draws a cluster's seats in a ring, with empty seats dotted. */
-function SeatRing({ name, seats, cell }: { name: string; seats: ProjectorCluster['seats']; cell: Cell }) {
+function SeatRing({ name, seats, cell }: { name: string; seats: ProjectorCluster['seats']; cell: GridCell }) {
   const { radiusPx, points, nameY } = layOutRing(seats.length, cell)
   return (
     <section class="projector-crowd" aria-label={name} style={{ left: `${cell.x}px`, top: `${cell.y}px` }}>

@@ -17,9 +17,9 @@ import { ProjectorSlide } from './shown.tsx'
 import { ClusterGrid } from './cluster-grid.tsx'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { ProjectorPoll } from './poll.tsx'
-import { AfterRound } from './after-round.tsx'
+import { ProjectorDebrief } from './after-round.tsx'
 import type { Par } from '#shared/report/par.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 const BLANK = { kind: 'blank' } as const
 
@@ -78,7 +78,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
       ) : view.phase === 'briefing' ? (
         <Briefing view={view} />
       ) : view.phase === 'debrief' ? (
-        <AfterRound
+        <ProjectorDebrief
           key={view.round}
           part={slide?.part ?? null}
           view={view}
@@ -126,7 +126,7 @@ function Header({ view, showsMission = true, children }: HeaderProps) {
 /** Shows the mission and its rules during the briefing. */
 function Briefing({ view }: { view: ProjectorView }) {
   const mission = allMissions[view.mission]
-  const position = findPosition(mission, view.position)
+  const position = findStartPosition(mission, view.position)
   return (
     <main class={position === undefined ? 'projector projector-briefing' : 'projector projector-briefing has-position'}>
       <Header view={view} />

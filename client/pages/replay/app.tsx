@@ -3,7 +3,7 @@ import { Button, FilePicker, FogPanel, Notice, TopBar } from '../../components/i
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/replay.ts'
 import { HAND_OVER_QUERY, loadHandedOverRecording } from '../../link/storage/hand-over.ts'
-import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdOf } from './load.ts'
+import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFromPath } from './load.ts'
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round/round.tsx'
@@ -36,7 +36,7 @@ const PROGRESS_DELAY_MS = 400
 
 /** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
-  const id = recordingIdOf(currentPath())
+  const id = recordingIdFromPath(currentPath())
   const [loading, setLoading] = useState<LoadState>({ state: 'idle' })
   const running = useRef<AbortController | null>(null)
   const startLoading = (load: (onState: (next: LoadState) => void, signal: AbortSignal) => Promise<void>): void => {

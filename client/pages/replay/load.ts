@@ -2,7 +2,7 @@ import { config } from 'zod'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
-import { isVerified, parseRecording, replaySteps, compareVersion } from '#shared/recording/replay.ts'
+import { isVerified, parseRecording, replayIncrementally, compareVersion } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { isGzip, gunzip } from '../../link/storage/gzip.ts'
 import { getKeyHeadersFor } from '../../link/api/recording-info.ts'
@@ -38,7 +38,7 @@ const BYTES_MAX = RECORDING_CHARS_MAX
 let loadCount = 0
 
 /** Returns the id in a path such as `/replay/ID`, or null. */
-export function recordingIdOf(path: string): string | null {
+export function recordingIdFromPath(path: string): string | null {
   const id = path.split('/')[2] ?? ''
   return id === '' ? null : id
 }
@@ -191,7 +191,7 @@ async function replayOrUseStoredFacts(
   signal: AbortSignal,
 ): Promise<ReplayResult> {
   const isSameVersion = compareVersion(recording.header) === 'same'
-  const simulated = await runInSlices(replaySteps(recording, damage), signal, share =>
+  const simulated = await runInSlices(replayIncrementally(recording, damage), signal, share =>
     onState({ state: 'replaying', statusText: texts.replaying(share) }),
   ).catch((error: unknown) => {
     // If another version's inputs fail to replay, its stored facts may still be available.

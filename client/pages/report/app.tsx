@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button, FilePicker, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/report.ts'
-import { recordingIdOf } from '../replay/load.ts'
+import { recordingIdFromPath } from '../replay/load.ts'
 import { ReportDocument } from './document.tsx'
 import { loadReport } from './load-report.ts'
 import type { ReportLoadState } from './load-report.ts'
@@ -10,7 +10,7 @@ import { currentPath } from '../../link/page/paths.ts'
 
 /** The report page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
-  const id = recordingIdOf(currentPath())
+  const id = recordingIdFromPath(currentPath())
   const [loadState, setLoadState] = useState<ReportLoadState | null>(null)
   const running = useRef<AbortController | null>(null)
   const startLoading = (source: string | File): void => {

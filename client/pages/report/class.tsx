@@ -5,7 +5,7 @@ import type { Report } from '#shared/report/report.ts'
 import { Notice } from '../../components/index.ts'
 import { reportText } from '../../localized/report-text.ts'
 import { texts as all } from '../../texts/report.ts'
-import { KeyMetrics, Heading } from './cluster.tsx'
+import { KeyMetrics, ReportHeading } from './cluster.tsx'
 import { MetricCards } from './metrics.tsx'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { LoadedReport } from './load-report.ts'
@@ -60,7 +60,7 @@ function classRowValues(reports: readonly Report[]): (string | null)[] {
 }
 
 /** The report for all clusters of a round. */
-export function ClassView({
+export function ClassReportView({
   loaded,
   progress,
   failed,
@@ -87,7 +87,7 @@ export function ClassView({
   const clientMetrics = aggregateMetrics(reports).clients
   return (
     <>
-      <Heading
+      <ReportHeading
         title={first.mission.title}
         heading={texts.heading(first.report.round)}
         details={texts.facts(loaded.length)}

@@ -22,13 +22,13 @@ import { pathTo } from '../../link/page/paths.ts'
 const VIOLATIONS_MAX = 60
 
 /** The report for one cluster. */
-export function ClusterView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: (node: NodeId) => void }) {
+export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: (node: NodeId) => void }) {
   const { report, id, mission, par } = loaded
   const { nodes, level, seed, endMs } = report
   const seats = visibleSeats(loaded)
   return (
     <>
-      <Heading
+      <ReportHeading
         title={mission.title}
         heading={texts.heading(report.cluster, report.round)}
         details={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
@@ -38,8 +38,8 @@ export function ClusterView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: 
             {texts.watch}
           </a>
         )}
-      </Heading>
-      <Warnings report={report} />
+      </ReportHeading>
+      <RecordingWarnings report={report} />
       <KeyMetrics reports={[report]} par={par} />
       <HowEarned report={report} mission={mission} withPar={par !== null} />
       {report.metrics.clients !== null && <LatencyStrip clients={report.metrics.clients} />}
@@ -80,7 +80,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: 
   )
 }
 
-export function Heading({
+export function ReportHeading({
   title,
   heading,
   details,
@@ -103,7 +103,7 @@ export function Heading({
 }
 
 /** Warns about a damaged, unverified or unfinished recording. */
-export function Warnings({ report }: { report: Report }) {
+export function RecordingWarnings({ report }: { report: Report }) {
   const warnings = [
     report.damage !== null ? texts.damaged(report.damage) : !report.isVerified ? texts.untrusted : null,
     report.factsOnly ? texts.factsOnly(...describeVersions(report.versions)) : null,

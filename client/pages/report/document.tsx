@@ -1,16 +1,16 @@
 import { useRef, useState } from 'preact/hooks'
 import { classReportJson, visibleSeats, reportJson } from '#shared/report/names.ts'
-import type { NamedSeat } from '#shared/report/names.ts'
+import type { VisibleSeat } from '#shared/report/names.ts'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { Button, Segmented, TopBar } from '../../components/index.ts'
+import { Button, SegmentedControl, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
-import { ClusterView } from './cluster.tsx'
+import { ClusterReportView } from './cluster.tsx'
 import { useClassReports } from './use-class-reports.ts'
-import { ClassView } from './class.tsx'
+import { ClassReportView } from './class.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { SeatReportView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
@@ -20,7 +20,7 @@ import { SaveTablesDialog } from '../../components/tables/save-tables.tsx'
 export type ReportView = 'cluster' | 'class' | { node: NodeId }
 
 /** Returns the student's own seat if the URL's hash asks for it, otherwise the cluster. */
-export function initialView(hash: string, seats: readonly NamedSeat[]): ReportView {
+export function initialView(hash: string, seats: readonly VisibleSeat[]): ReportView {
   const own = hash === OWN_SEAT_HASH ? seats.find(seat => seat.isOwn) : undefined
   return own === undefined ? 'cluster' : { node: own.seat.node }
 }
@@ -111,7 +111,7 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
             ))}
           </nav>
         )}
-        <Segmented
+        <SegmentedControl
           label={texts.views}
           value={viewKey}
           onChange={next => show(next === 'cluster' || next === 'class' ? next : { node: next })}
@@ -127,9 +127,9 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
       </div>
       <main class="report-paper" ref={paper} tabIndex={-1}>
         {view === 'class' ? (
-          <ClassView loaded={classReports.loaded} progress={classReports.progress} failed={classReports.failed} />
+          <ClassReportView loaded={classReports.loaded} progress={classReports.progress} failed={classReports.failed} />
         ) : selectedSeat === undefined ? (
-          <ClusterView loaded={loaded} onSeat={open} />
+          <ClusterReportView loaded={loaded} onSeat={open} />
         ) : (
           <SeatReportView loaded={loaded} own={selectedSeat} />
         )}

@@ -1,7 +1,7 @@
 import { forkOriginOf } from '#shared/fork/run.ts'
-import { reportSteps } from '#shared/report/index.ts'
-import type { NamedReport } from '#shared/report/names.ts'
-import { parSteps } from '#shared/report/par.ts'
+import { buildReportInSteps } from '#shared/report/index.ts'
+import type { ReportWithViewerInfo } from '#shared/report/names.ts'
+import { computeParInSteps } from '#shared/report/par.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
@@ -11,7 +11,7 @@ import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts as replayTexts } from '../../texts/replay.ts'
 import { texts } from '../../texts/report.ts'
-import { MISSED_DECISIONS_MAX } from '../play/decisions.tsx'
+import { LISTED_MISTAKES_MAX } from '../play/decisions.tsx'
 import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
 import type { LoadState } from '../replay/load.ts'
 
@@ -19,7 +19,7 @@ import type { LoadState } from '../replay/load.ts'
  * A report ready to be shown. It keeps no reference to the replayed round, to save memory when the reports of a whole
  * class are loaded.
  */
-export interface LoadedReport extends NamedReport {
+export interface LoadedReport extends ReportWithViewerInfo {
   /** The recording's id on the server; null for a local file. */
   id: string | null
   mission: Mission
@@ -65,19 +65,19 @@ export async function loadReport(
     onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
     const report = await runInSlices(
-      reportSteps(round.replayed, round.mission, { describeViolation }),
+      buildReportInSteps(round.replayed, round.mission, { describeViolation }),
       signal,
       () => undefined,
     )
     const { replayed, mission } = round
     const par =
       withPar && !replayed.fromCache
-        ? await runInSlices(parSteps(forkOriginOf(mission, replayed, 0)), signal, () => undefined)
+        ? await runInSlices(computeParInSteps(forkOriginOf(mission, replayed, 0)), signal, () => undefined)
         : null
     const selfAt = snapshotNodeStates(
       round,
       report.seats.flatMap(({ seat, node, quality }) =>
-        (quality?.mistakes ?? []).slice(0, MISSED_DECISIONS_MAX).map(({ atMs }) => ({ seat, node, atMs })),
+        (quality?.mistakes ?? []).slice(0, LISTED_MISTAKES_MAX).map(({ atMs }) => ({ seat, node, atMs })),
       ),
     )
     onState({

@@ -2,7 +2,7 @@ import { metricGroups, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { capitalize } from '#shared/i18n/format.ts'
-import { Verdict } from '../../components/verdict.tsx'
+import { ObjectiveVerdict } from '../../components/verdict.tsx'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
 import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
@@ -60,7 +60,7 @@ export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] 
             <td>{metric.value === null ? <i class="quiet">{texts.none}</i> : <b>{formatMetric(metric, '')}</b>}</td>
             <td>{formatObjective(metric) ?? <span class="quiet">{texts.noObjective}</span>}</td>
             <td>
-              <Verdict objective={metric.objective} value={metric.value} showText />
+              <ObjectiveVerdict objective={metric.objective} value={metric.value} showText />
             </td>
           </tr>
         ))}

@@ -1,10 +1,10 @@
 import { seatMetricRows } from '#shared/report/metric-rows.ts'
-import type { NamedSeat } from '#shared/report/names.ts'
+import type { VisibleSeat } from '#shared/report/names.ts'
 import { NodeGlyph } from '../../components/index.ts'
 import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
-import { Decisions } from '../play/decisions.tsx'
-import { ViolationList, Warnings } from './cluster.tsx'
+import { DecisionReview } from '../play/decisions.tsx'
+import { ViolationList, RecordingWarnings } from './cluster.tsx'
 import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -13,7 +13,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 const VIOLATIONS_MAX = 8
 
 /** The report for one seat, to hand to its student. */
-export function SeatReportView({ loaded, own: { seat, name } }: { loaded: LoadedReport; own: NamedSeat }) {
+export function SeatReportView({ loaded, own: { seat, name } }: { loaded: LoadedReport; own: VisibleSeat }) {
   const { report, id, mission, selfAt, par } = loaded
   const { node, quality, spans } = seat
   const earned = report.metrics.earned.seats[seat.seat]
@@ -40,7 +40,7 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
           .
         </p>
       </header>
-      <Warnings report={report} />
+      <RecordingWarnings report={report} />
       {earned !== undefined && (
         <p>
           {texts.earnedHere(node, earned)}{' '}
@@ -61,7 +61,12 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
               </p>
             </section>
           ) : (
-            <Decisions quality={quality} mission={mission} level={report.level} selfAt={atMs => selfAt(node, atMs)} />
+            <DecisionReview
+              quality={quality}
+              mission={mission}
+              level={report.level}
+              selfAt={atMs => selfAt(node, atMs)}
+            />
           )}
           <section>
             <h2>{texts.part}</h2>

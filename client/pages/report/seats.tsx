@@ -1,5 +1,5 @@
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
-import type { NamedSeat } from '#shared/report/names.ts'
+import type { VisibleSeat } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../components/index.ts'
@@ -14,7 +14,7 @@ export function SeatTable({
   showsCluster = false,
   onSeat,
 }: {
-  rows: readonly (NamedSeat & { report: Report })[]
+  rows: readonly (VisibleSeat & { report: Report })[]
   showsCluster?: boolean
   onSeat?: (node: NodeId) => void
 }) {

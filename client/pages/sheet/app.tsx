@@ -7,17 +7,17 @@ import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { texts } from '../../texts/sheet.ts'
 import type { ParsedSheetAddress } from './address.ts'
-import { Frame } from './frame.tsx'
+import { SheetPageFrame } from './frame.tsx'
 import { SheetList } from './list.tsx'
 import { identifyUser, openSheet } from './open.ts'
-import type { OpenSheet, SheetUser, NoResponse } from './open.ts'
+import type { OpenedSheet, SheetUser, NoResponse } from './open.ts'
 import { SheetPage } from './sheet-page.tsx'
 
 const RETRY_DELAY_MS = 5_000
 
 async function loadPage(
   address: ParsedSheetAddress,
-): Promise<{ kind: 'ready'; user: SheetUser; sheet: OpenSheet | null } | NoResponse> {
+): Promise<{ kind: 'ready'; user: SheetUser; sheet: OpenedSheet | null } | NoResponse> {
   const user = await identifyUser(address.code)
   if (user.kind === 'unanswered') return user
   const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, user)
@@ -52,14 +52,14 @@ export function App({ address }: { address: ParsedSheetAddress }) {
   }, [loaded])
   if (loaded?.kind !== 'ready')
     return (
-      <Frame left={<b>{texts.sheet}</b>}>
+      <SheetPageFrame left={<b>{texts.sheet}</b>}>
         <div class="sheet-list">
           <h1>{texts.sheet}</h1>
           <Notice kind={loaded === null ? 'info' : 'error'} action={loaded !== null && retryButton}>
             {loaded?.reason ?? texts.loading}
           </Notice>
         </div>
-      </Frame>
+      </SheetPageFrame>
     )
   const { user, sheet } = loaded
   const notice = <NotInClassNotice user={user} code={address.code} />

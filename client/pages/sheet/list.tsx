@@ -19,7 +19,7 @@ import { parseDraft } from '../../model/sheets/draft.ts'
 import { piecesForSheet } from '../../model/sheets/occasion.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
-import { Frame } from './frame.tsx'
+import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open.ts'
 
 const t = texts.list
@@ -32,7 +32,7 @@ const submissionPath = (code: string, sheet: SheetId, occasion: Occasion): strin
  * Shows the user's progress on a worksheet. In a class, there is one line for each round or homework in which the
  * student worked on it.
  */
-function Progress({ sheet, user }: { sheet: SheetId; user: SheetUser }) {
+function SheetProgress({ sheet, user }: { sheet: SheetId; user: SheetUser }) {
   if (user.kind === 'alone') {
     const draft = parseDraft(draftSlot('', sheet).read(), sheet)
     return <p class="quiet">{draft === null || isBlank(draft.work) ? t.notBegun : t.begun}</p>
@@ -80,7 +80,7 @@ export function SheetList({
   }, [printing])
   return (
     <>
-      <Frame
+      <SheetPageFrame
         left={user.kind === 'student' && <span class="sheet-aside">{user.own.title}</span>}
         right={
           <>
@@ -104,7 +104,7 @@ export function SheetList({
                   <small>{describeSourceMissions(sheet)}</small>
                 </div>
                 <div>
-                  <Progress sheet={sheet} user={user} />
+                  <SheetProgress sheet={sheet} user={user} />
                 </div>
                 <Button
                   label={t.printBlankOf(sheetTitle(sheet, language))}
@@ -116,7 +116,7 @@ export function SheetList({
             ))}
           </ul>
         </div>
-      </Frame>
+      </SheetPageFrame>
       {(printing?.sheets ?? SHEET_IDS).map(sheet => (
         <PrintedSheet key={sheet} work={createSheetWork(sheet)} />
       ))}

@@ -16,7 +16,7 @@ import { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import type { RemoteSheet } from '../../model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '../../model/sheets/occasion.ts'
 import { canPrefillFrom } from '#shared/lesson/sheets/ids.ts'
-import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
@@ -25,9 +25,9 @@ import type { LoadState } from '../replay/load.ts'
 
 /** Limited because each candidate round is replayed in the browser. */
 const CANDIDATE_ROUNDS_MAX = 3
-const answerMsMax = 8_000
+const RESPONSE_TIMEOUT_MS = 8_000
 
-type Replayed = Omit<OwnRound, 'node'>
+type Replayed = Omit<StudentRound, 'node'>
 
 /** Replays a recording, or returns null on failure. Loads the missions and the simulation lazily. */
 async function replayRecording(source: { id: string } | { text: string }): Promise<Replayed | null> {
@@ -62,7 +62,7 @@ export async function createSheetFromClassRound(
       // Send only this key. If the browser also sent an instructor's key, no seat would be marked as the student's own.
       const about = await fetchJson<RecordingInfo>(`/api/recordings/${encodeURIComponent(id)}/about`, {
         headers: { [KEYS_HEADER]: `Bearer ${code}.${key}` },
-        timeoutMs: answerMsMax,
+        timeoutMs: RESPONSE_TIMEOUT_MS,
       })
       if (!about.ok) return null
       const node = about.value.seats.find(seat => seat.isOwn)?.node
@@ -108,7 +108,7 @@ export async function identifyUser(code: string | undefined): Promise<SheetUser 
   return { kind: 'alone', reason: result.isNotFound ? 'gone' : 'no-seat' }
 }
 
-export interface OpenSheet {
+export interface OpenedSheet {
   kind: 'open'
   store: SheetSync
   /** The sheet's initial state if it were started now. */
@@ -123,7 +123,7 @@ function createBlankWork(
   sheet: SheetId,
   initialWork: SheetWork | null,
   question?: number,
-): Pick<OpenSheet, 'blankWork' | 'isRoundUnavailable'> {
+): Pick<OpenedSheet, 'blankWork' | 'isRoundUnavailable'> {
   const work = initialWork ?? createSheetWork(sheet)
   return {
     blankWork: { ...work, answers: sheetOf(sheet).blank(work.given, question) },
@@ -136,7 +136,7 @@ export async function openSheet(
   sheet: SheetId,
   address: SheetAddress,
   user: SheetUser,
-): Promise<OpenSheet | NoResponse> {
+): Promise<OpenedSheet | NoResponse> {
   const soloRecording = address.isHandedOver === true ? loadHandedOverRecording() : null
   if (user.kind === 'alone') {
     const blank = createBlankWork(

@@ -13,8 +13,8 @@ import { useEffect, useState } from 'preact/hooks'
 import { subscribeToClass } from '../../link/page/class-tab.ts'
 import type { ClassStatus } from '../../link/page/class-tab.ts'
 import type { SheetSync } from '../../model/sheets/sheet-sync.ts'
-import { Frame } from './frame.tsx'
-import type { OpenSheet } from './open.ts'
+import { SheetPageFrame } from './frame.tsx'
+import type { OpenedSheet } from './open.ts'
 
 /** Longest wait for the server to store the draft before returning to the class. */
 const SAVE_WAIT_MS_MAX = 1_500
@@ -107,7 +107,7 @@ function TimeLeft({ untilMs }: { untilMs: number }) {
 }
 
 export interface SheetPageProps {
-  sheet: OpenSheet
+  sheet: OpenedSheet
   address: SheetAddress
   /** The student's name, or empty without a class. */
   name: string
@@ -122,7 +122,7 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, children
   const classState = useClassState(address)
   return (
     <>
-      <Frame
+      <SheetPageFrame
         notice={code !== undefined && <BackToClass code={code} classState={classState} store={store} />}
         left={
           <>
@@ -145,7 +145,7 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, children
         <SheetEditor store={store} initialWork={blankWork}>
           {children}
         </SheetEditor>
-      </Frame>
+      </SheetPageFrame>
       <PrintedSheet work={work} name={name} />
     </>
   )

@@ -25,10 +25,10 @@ export const localProgress = (): CourseProgress => ({ course: selectedCourse.val
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadInitialMission(): Promise<Mission> {
   const requested = findCourseEntry(new URLSearchParams(location.search).get('mission') ?? '')
-  const stop = requested ?? nextMission(courseEntries, localProgress()) ?? courseEntries[0]
+  const entry = requested ?? nextMission(courseEntries, localProgress()) ?? courseEntries[0]
   // A round saved in this tab resumes immediately, so it needs the round module now.
   const [mission] = await Promise.all([
-    loadMission(stop?.id ?? ''),
+    loadMission(entry?.id ?? ''),
     getTabItem('practice') !== null && loadRoundModule(),
   ])
   assert(mission !== null, 'the course has a mission')

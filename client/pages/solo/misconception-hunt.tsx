@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { texts } from '../../texts/solo.ts'
-import { Button, Segmented } from '../../components/controls.tsx'
+import { Button, SegmentedControl } from '../../components/controls.tsx'
 import { CLUES_MIN, listHideableMisconceptions } from '../../solo/hidden-misconception.ts'
 import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
 import type { HiddenMisconception } from '../../solo/hidden-misconception.ts'
@@ -78,7 +78,7 @@ function GuessForm({ solo, hidden, onDone }: MisconceptionHuntProps) {
   return (
     <section class="solo-hunt">
       <h2>{texts.whoTitle}</h2>
-      <Segmented
+      <SegmentedControl
         label={texts.whoTitle}
         value={node}
         onChange={setNode}

@@ -3,8 +3,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
-import { MissionCards } from '../../components/cards/card-links.tsx'
-import { Button, Segmented } from '../../components/controls.tsx'
+import { MissionCardLinks } from '../../components/cards/card-links.tsx'
+import { Button, SegmentedControl } from '../../components/controls.tsx'
 import { CourseMap, SelectedMissionSummary } from '../../components/course/course-map.tsx'
 import { selectCourse } from '../../components/course/selected-course.ts'
 import { findCourseEntry } from '../../localized/course.ts'
@@ -19,7 +19,7 @@ import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { localProgress } from './load.ts'
 import './setup.css'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
 
 type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>
@@ -38,7 +38,7 @@ export function RolePicker({ choice, onChange }: { choice: RoleSelection; onChan
   return (
     <div class="solo-short">
       <span>{texts.role}</span>
-      <Segmented
+      <SegmentedControl
         label={texts.role}
         value={role}
         onChange={onChange}
@@ -79,8 +79,8 @@ export function SoloSetup({
   const seed = Number(seedText)
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const { mission } = choice
-  const stop = findCourseEntry(mission.id)
-  const position = findPosition(mission, choice.position)
+  const entry = findCourseEntry(mission.id)
+  const position = findStartPosition(mission, choice.position)
   const sizes = Array.from(
     { length: mission.setup.nodes.max - mission.setup.nodes.min + 1 },
     (_, index) => mission.setup.nodes.min + index,
@@ -125,7 +125,7 @@ export function SoloSetup({
           <section class="solo-course" aria-label={texts.mission}>
             <div class="solo-course-head">
               <p class="solo-lead">{texts.lead}</p>
-              <Segmented
+              <SegmentedControl
                 label={courseTexts.ready}
                 value={progress.course}
                 onChange={selectCourse}
@@ -139,9 +139,9 @@ export function SoloSetup({
               onChoose={({ id }) => void selectMission(id)}
             />
             <div class="solo-brief">
-              {stop !== undefined && <SelectedMissionSummary entry={stop} progress={progress} />}
+              {entry !== undefined && <SelectedMissionSummary entry={entry} progress={progress} />}
               <p class="quiet">{(position ?? mission.lesson).brief}</p>
-              <MissionCards mission={mission.id} />
+              <MissionCardLinks mission={mission.id} />
             </div>
           </section>
           <section class="solo-dials">
@@ -157,7 +157,7 @@ export function SoloSetup({
             <RolePicker choice={choice} onChange={role => change({ role })} />
             <div>
               <span>{texts.level}</span>
-              <Segmented
+              <SegmentedControl
                 label={texts.level}
                 value={choice.level}
                 onChange={(level: Level) => change({ level })}
@@ -171,7 +171,7 @@ export function SoloSetup({
             <div class="solo-short">
               <span>{texts.size}</span>
               {position === undefined ? (
-                <Segmented
+                <SegmentedControl
                   label={texts.size}
                   value={choice.nodes}
                   onChange={nodes => change({ nodes })}
@@ -183,7 +183,7 @@ export function SoloSetup({
             </div>
             <div class="solo-short">
               <span>{texts.minutes}</span>
-              <Segmented
+              <SegmentedControl
                 label={texts.minutes}
                 value={choice.minutes}
                 onChange={minutes => change({ minutes })}

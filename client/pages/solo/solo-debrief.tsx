@@ -3,7 +3,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
-import { MissionCards } from '../../components/cards/card-links.tsx'
+import { MissionCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { describeViolation } from '../../localized/fact-text.ts'
 import { handOverRecording } from '../../link/storage/hand-over.ts'
@@ -12,19 +12,19 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
-import { Decisions } from '../play/decisions.tsx'
-import { Scores } from '../play/round/scores.tsx'
-import { AgainstPar } from '../play/against-par.tsx'
-import { parStepsOf } from '#shared/report/par.ts'
+import { DecisionReview } from '../play/decisions.tsx'
+import { ScoreMeters } from '../play/round/scores.tsx'
+import { ParComparison } from '../play/against-par.tsx'
+import { computeRecordingParInSteps } from '#shared/report/par.ts'
 import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/debrief/round-summary.tsx'
 import { MisconceptionHunt } from './misconception-hunt.tsx'
 import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { useSteps } from '../../components/hooks/use-steps.ts'
+import { useTimeSliced } from '../../components/hooks/use-steps.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 export interface SoloDebriefProps {
   solo: SoloGame
@@ -47,7 +47,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
   const debrief = useDebrief(mission, recording, solo.seat, () => setFailed(true))
   const metrics = solo.game.student.metrics.value
   // Computed on the main thread, because a worker's script would need the network.
-  const par = useSteps(() => (debrief === null ? null : parStepsOf(mission, recording)), [debrief])
+  const par = useTimeSliced(() => (debrief === null ? null : computeRecordingParInSteps(mission, recording)), [debrief])
   const [isGuessed, setGuessed] = useState(solo.choice.previousScore !== undefined)
   const [errorText, setErrorText] = useState<string | null>(null)
   const watchReplay = async (hash: string): Promise<void> => {
@@ -66,7 +66,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
         </a>
         <div class="topbar-left">
           <h1>{texts.over}</h1>
-          <b>{(findPosition(mission, solo.choice.position) ?? mission).title}</b>
+          <b>{(findStartPosition(mission, solo.choice.position) ?? mission).title}</b>
         </div>
         <div class="topbar-right">{navButtons}</div>
       </header>
@@ -111,13 +111,13 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
                     )
                   })}
                 </ul>
-                <AgainstPar score={solo.score()} par={par} />
-                <MissionCards mission={mission.id} />
+                <ParComparison score={solo.score()} par={par} />
+                <MissionCardLinks mission={mission.id} />
               </section>
               <section class="solo-next">
-                <Scores score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} isFinal />
+                <ScoreMeters score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} isFinal />
                 {quality !== null && seat !== null && (
-                  <Decisions
+                  <DecisionReview
                     quality={{ ...quality, mistakes: [] }}
                     mission={mission}
                     level={solo.choice.level}

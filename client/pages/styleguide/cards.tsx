@@ -7,7 +7,7 @@ import {
   Notice,
   RequestTicket,
   PartitionGlyph,
-  Tally,
+  TallyChart,
 } from '../../components/index.ts'
 
 const noop = () => undefined
@@ -98,7 +98,7 @@ export function CardSamples() {
         <h3>Partition</h3>
         <PartitionGlyph label="a partition" />
         <h3>Tally</h3>
-        <Tally
+        <TallyChart
           label="What the class thinks"
           options={[
             { label: 'It cannot know', count: 9, note: 'your answer', own: true },

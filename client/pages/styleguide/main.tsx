@@ -4,7 +4,7 @@ import { signal } from '@preact/signals'
 import {
   Button,
   ClockDigits,
-  CodeBoxes,
+  ClassCodeInput,
   ConnectionBadge,
   FogPanel,
   InvariantStatus,
@@ -13,7 +13,7 @@ import {
   NodeGlyph,
   PacketGlyph,
   QrCode,
-  Segmented,
+  SegmentedControl,
   ShortcutButton,
   Slider,
   Stage,
@@ -25,7 +25,7 @@ import { mount } from '../../components/mount.ts'
 import { CardSamples } from './cards.tsx'
 import type { Panel } from '#shared/sim/model/view/screen.ts'
 import { ViewPanels } from '../../components/view-panels.tsx'
-import { globalScene, studentScene } from '../../stage/sample.ts'
+import { sampleGlobalScene, sampleStudentScene } from '../../stage/sample.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'
 
 const code = signal('K7M')
@@ -65,7 +65,7 @@ export function ControlSamples() {
         <Button disabledReason="No cluster is chosen.">Crash one</Button>
       </div>
       <h3>Inputs</h3>
-      <Segmented
+      <SegmentedControl
         label="Speed"
         value={speed.value}
         onChange={value => {
@@ -83,7 +83,7 @@ export function ControlSamples() {
           loss.value = value
         }}
       />
-      <CodeBoxes
+      <ClassCodeInput
         label="Code on the projector"
         value={code.value}
         onChange={value => {
@@ -148,9 +148,9 @@ export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
   return (
     <>
       <div class="guide-stages">
-        <Stage scene={studentScene} theme={theme} label="What C knows" />
+        <Stage scene={sampleStudentScene} theme={theme} label="What C knows" />
         <Stage
-          scene={globalScene}
+          scene={sampleGlobalScene}
           theme={theme}
           isDrawingPartition={isDrawingPartition.value}
           onDrawPartition={sides => {

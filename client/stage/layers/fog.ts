@@ -1,6 +1,6 @@
 import { quantizeFreshness, paintFog } from '../fog.ts'
 import type { Clearing } from '../fog.ts'
-import { computeFrame } from '../layout.ts'
+import { computeDrawingFrame } from '../layout.ts'
 import type { StageNode, StageScene } from '../scene.ts'
 import type { SceneLayout } from './scene-layout.ts'
 import { hideOverlay, showOverlay } from './surface.ts'
@@ -25,7 +25,7 @@ export function drawFog(surface: Surface, scene: StageScene, layout: SceneLayout
 }
 
 function clearingAroundDrawing({ width, height }: Surface['size']): Clearing {
-  const { drawing } = computeFrame(width, height)
+  const { drawing } = computeDrawingFrame(width, height)
   const innerPx = Math.max(1, drawing.height * 0.55)
   return {
     x: width / 2,

@@ -12,7 +12,7 @@ import type { Surface } from './surface.ts'
 export type PartitionTear = Tear & Pick<StagePartition, 'oneWay'>
 
 /** Quantises a tear's opening animation to steps from 0 to 9, where 9 is fully open. */
-export const tearStep = (progress: number): number => (progress >= 1 ? 9 : Math.round(progress * 8))
+export const tearAnimationStep = (progress: number): number => (progress >= 1 ? 9 : Math.round(progress * 8))
 
 const overlayKeyOf = (partition: StagePartition): string => `tear ${partition.key}`
 
@@ -30,7 +30,12 @@ export function drawPartitions(
   return partitions.flatMap(partition => {
     const tears = computeTears(partition, positions, size.width, size.height)
     const progress = isReducedMotion ? Math.round(partition.progress) : partition.progress
-    const cacheKey = JSON.stringify([size, tears.map(({ line }) => line), partition.oneWay, tearStep(progress)])
+    const cacheKey = JSON.stringify([
+      size,
+      tears.map(({ line }) => line),
+      partition.oneWay,
+      tearAnimationStep(progress),
+    ])
     showOverlay(surface, { key: overlayKeyOf(partition), cacheKey, depth: 3 }, context => {
       for (const { line } of tears) paintTear(context, ...line, progress, partition.oneWay, palette)
     }).setAlpha(partition.unknown === true ? unknownAlpha : 1)

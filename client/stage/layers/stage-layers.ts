@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import { paintFaultPreview } from '../paint-fault-preview.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
-import { drawPartitions, tearStep } from './partitions.ts'
+import { drawPartitions, tearAnimationStep } from './partitions.ts'
 import type { PartitionTear } from './partitions.ts'
 import { drawFog } from './fog.ts'
 import { drawLinks } from './links.ts'
@@ -75,12 +75,12 @@ function staticCacheKey(
       ring: node.ring && Math.round(node.ring.fraction * 120),
     })),
     faultPreview,
-    partitions.map(cut => [cut.key, cut.sides, tearStep(cut.progress), cut.unknown === true]),
+    partitions.map(cut => [cut.key, cut.sides, tearAnimationStep(cut.progress), cut.unknown === true]),
   ])
 }
 
 /** Redraws the static layers if they have changed, and returns whether they had. */
-export function drawStatic(layers: StageLayers, scene: StageScene, layout: SceneLayout): boolean {
+export function drawStaticLayers(layers: StageLayers, scene: StageScene, layout: SceneLayout): boolean {
   const { surface, links, nodes, rings } = layers
   const cacheKey = staticCacheKey(scene, surface.size)
   const hasChanged = cacheKey !== layers.cacheKey
@@ -97,7 +97,7 @@ export function drawStatic(layers: StageLayers, scene: StageScene, layout: Scene
 }
 
 /** Draws the animated layers. Returns how many packets are visible. */
-export function drawMoving(
+export function drawMovingLayers(
   { surface, packets, tears, isReducedMotion }: StageLayers,
   scene: StageScene,
   layout: SceneLayout,

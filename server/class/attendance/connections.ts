@@ -1,5 +1,5 @@
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
 import type { Page } from '../../round/page.ts'
@@ -20,7 +20,7 @@ export class Connections {
   readonly #students = new Map<string, Page>()
   readonly #graceTimers = new Map<string, NodeJS.Timeout>()
   readonly #instructors = new Map<string, Page>()
-  #bufferedNotices: ToClient['notice'][] = []
+  #bufferedNotices: MessagesToClient['notice'][] = []
 
   /** The instructors' pages, by device name. */
   get instructors(): ReadonlyMap<string, Page> {
@@ -113,14 +113,14 @@ export class Connections {
   }
 
   /** Sends a notice to all instructors, or buffers it until one connects. */
-  notifyInstructors(notice: ToClient['notice']): void {
+  notifyInstructors(notice: MessagesToClient['notice']): void {
     if (this.#instructors.size === 0)
       this.#bufferedNotices = [...this.#bufferedNotices, notice].slice(-BUFFERED_NOTICES_MAX)
     else this.sendToInstructors('notice', notice)
   }
 
   /** Sends a message to all instructor pages. */
-  sendToInstructors<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
+  sendToInstructors<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
     for (const page of this.#instructors.values()) page.send(type, body)
   }
 
@@ -131,7 +131,7 @@ export class Connections {
     for (const notice of bufferedNotices) this.notifyInstructors(notice)
   }
 
-  notifyStudents(notice: ToClient['notice']): void {
+  notifyStudents(notice: MessagesToClient['notice']): void {
     for (const page of this.#students.values()) page.send('notice', notice)
   }
 

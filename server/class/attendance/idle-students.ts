@@ -3,7 +3,7 @@ import type { Backlog } from '#shared/analysis/decisions/backlog.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
-import type { IdleSeat, ToClient } from '#shared/wire/messages.ts'
+import type { IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { ClassContext } from '../context.ts'
 import type { Seats } from './seats.ts'
@@ -122,7 +122,7 @@ export class IdleStudents {
   }
 
   /** The list of idle seats that is sent to instructors. */
-  get report(): ToClient['idle'] {
+  get report(): MessagesToClient['idle'] {
     const seats = [...this.#idle].flatMap(([student, { forMs, waits, nothingPendingMs, isStoodIn }]): IdleSeat[] => {
       const place = seatOf(this.#context.record, student)
       return place === null || forMs < REPORT_AFTER_MS || nothingPendingMs > STAY_LISTED_MS

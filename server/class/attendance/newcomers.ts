@@ -16,7 +16,7 @@ import { joinClass, addToRoster, removeStudent } from '#shared/classroom/student
 import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 import { hashSecret, newSeatToken } from '../../infra/secrets.ts'
@@ -98,7 +98,7 @@ export class Newcomers {
   }
 
   /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */
-  countAlike(student: string): ToClient['alike'] {
+  countAlike(student: string): MessagesToClient['alike'] {
     const { record, connectedIds } = this.#context
     const all = this.findAlike(record, student)
     return { student, names: all.length, connectedCount: all.filter(id => connectedIds.has(id)).length }

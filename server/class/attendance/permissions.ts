@@ -1,4 +1,4 @@
-import type { ToServer } from '#shared/wire/messages.ts'
+import type { MessagesToServer } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
 
@@ -21,7 +21,7 @@ const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
     survey: RESPONDENT_ONLY,
     ping: null,
     resync: null,
-  } satisfies Record<keyof ToServer, RoleRequirement | null>),
+  } satisfies Record<keyof MessagesToServer, RoleRequirement | null>),
 )
 
 /**

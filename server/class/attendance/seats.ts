@@ -1,7 +1,7 @@
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
 import type { PlayedBy, SeatReason } from '#shared/sim/model/types.ts'
-import { NotStored } from '../../round/class-log.ts'
+import { NotStoredError } from '../../round/class-log.ts'
 import type { ClassContext } from '../context.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 
@@ -112,7 +112,7 @@ export class Seats {
         }
       },
       (error: unknown) => {
-        if (!(error instanceof NotStored)) this.#onError(error)
+        if (!(error instanceof NotStoredError)) this.#onError(error)
         // The write was refused. A handover to the bot is retried by the next idle check or after another grace period.
         else if (reason === 'idle') this.standIns.delete(student)
         else if (to === 'bot') this.startGracePeriod(student)

@@ -8,7 +8,7 @@ import type { ServerError } from '#shared/wire/errors.ts'
  * Returns the unique part of the id of the fault or fault plan that a command starts. It includes the instructor's
  * device name, because each device has its own sequence numbers.
  */
-export const commandName = ({ author, seq }: CommandOrigin): string =>
+export const faultIdSuffix = ({ author, seq }: CommandOrigin): string =>
   author === DEFAULT_AUTHOR ? String(seq) : `${seq}-${author.slice(DEFAULT_AUTHOR.length + 1)}`
 
 /**

@@ -3,15 +3,15 @@ import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
-import { NO_PLAN } from '../../round/cluster/cluster-plans.ts'
-import type { InitialPlan } from '../../round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '../../round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '../../round/cluster/cluster-plans.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { commandName } from './command-deduplicator.ts'
+import { faultIdSuffix } from './command-deduplicator.ts'
 
 /**
  * Prefix of the ids of faults from a class's custom fault plan. Faults from the mission's own fault plan have no
@@ -26,9 +26,9 @@ const PLANS_MAX = 16
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
  * on the class record, so a restored round runs the same plan.
  */
-export function initialPlanOf({ chaos, plan, setup, durationMs }: RoundRecord): InitialPlan {
+export function initialPlanOf({ chaos, plan, setup, durationMs }: RoundRecord): InitialFaultPlan {
   const mission = missions[setup.missionId]
-  if (!chaos || mission === undefined) return NO_PLAN
+  if (!chaos || mission === undefined) return NO_FAULT_PLAN
   return plan === undefined
     ? { steps: fitStepsToRound(mission, durationMs, setup.position), name: '', seed: null }
     : {
@@ -55,7 +55,7 @@ export function validateCustomPlan({ plan, setup }: ClassRecord): Rejection | nu
  * Starts a fault plan in the given clusters, alongside the running plans or, with `replace`, replacing them. Resolves
  * to null once persisted, or to the reason for refusal.
  */
-export async function runPlan(
+export async function startFaultPlan(
   round: Round,
   clusters: readonly Cluster[],
   { plan, replace }: { plan: FaultPlan; replace?: true },
@@ -77,7 +77,7 @@ export async function runPlan(
     atMs => ({
       kind: 'plan',
       atMs,
-      id: `p${commandName(commandId)}`,
+      id: `p${faultIdSuffix(commandId)}`,
       steps,
       seed,
       ...(replace === true ? { instead: replace } : {}),

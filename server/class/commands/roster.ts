@@ -24,7 +24,7 @@ export interface RemovedStudent {
   place: SeatLocation | null
 }
 
-export const withPlaces = (record: ClassRecord, ids: readonly string[]): RemovedStudent[] =>
+export const withSeatLocations = (record: ClassRecord, ids: readonly string[]): RemovedStudent[] =>
   ids.map(id => ({ id, place: seatOf(record, id) }))
 
 /**
@@ -39,7 +39,7 @@ export async function removeFromRoster(
 ): Promise<ServerError | null> {
   let removed: readonly RemovedStudent[] = []
   const refusal = await applyChange(context, commandId, record => {
-    removed = withPlaces(record, alike ? context.newcomers.findAlike(record, student) : [student])
+    removed = withSeatLocations(record, alike ? context.newcomers.findAlike(record, student) : [student])
     return removed.reduce<ClassChange>(
       (change, { id }) => (change.ok ? removeStudent(change.record, id) : change),
       removed.length === 0 ? removeStudent(record, student) : { ok: true, record },

@@ -10,11 +10,11 @@ import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
-import { commandName } from './command-deduplicator.ts'
-import { maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
-import { hasRoomFor } from '../../round/cluster/fact-budget.ts'
+import { faultIdSuffix } from './command-deduplicator.ts'
+import { maxRoundMinutes, minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { hasRoomForFacts } from '../../round/cluster/fact-budget.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
-import { runPlan } from './plan-commands.ts'
+import { startFaultPlan } from './plan-commands.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
@@ -32,9 +32,9 @@ export async function extendRound(round: Round, commandId: IdempotencyKey): Prom
   if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return { code: 'round-over' }
   const { level } = first.header.settings
   const toMs = round.durationMs + Math.round(60_000 * round.speed)
-  if (toMs > simulatedMs(first.mission, level, maxRoundMinutes(first.mission, level)))
+  if (toMs > minutesToSimulatedMs(first.mission, level, maxRoundMinutes(first.mission, level)))
     return { code: 'round-at-max-length', level }
-  if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))
+  if (!clusters.every(({ facts, nowMs }) => hasRoomForFacts({ facts: facts.length, leftMs: toMs - nowMs })))
     return { code: 'recording-full' }
   await round.submit(clusters, atMs => ({ kind: 'extend', atMs, toMs }), commandId)
   return null
@@ -132,7 +132,7 @@ async function dispatchRoundCommand(
       await round.halt(targets, commandId)
       return null
     case 'run-plan':
-      return runPlan(round, targets, command, commandId)
+      return startFaultPlan(round, targets, command, commandId)
     case 'bookmark':
       if (targets.some(({ bookmarks }) => bookmarks.length >= BOOKMARKS_MAX))
         return { code: 'too-many-bookmarks', max: BOOKMARKS_MAX }
@@ -160,7 +160,7 @@ async function dispatchRoundCommand(
       const { type, params, durationMs } = command
       await round.submit(
         targets,
-        atMs => ({ kind: 'fault', atMs, id: `h${commandName(commandId)}`, type, params, durationMs }),
+        atMs => ({ kind: 'fault', atMs, id: `h${faultIdSuffix(commandId)}`, type, params, durationMs }),
         commandId,
       )
       return null

@@ -1,6 +1,6 @@
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
-import { WindowCounter } from '../../infra/rate-limits.ts'
+import { FixedWindowLimiter } from '../../infra/rate-limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
 const MB = 1_000_000
@@ -29,12 +29,12 @@ const STORED_FACT_BYTES = 16
 export interface DiskLimits {
   readonly classBytesMax: number
   /** MB of fault plans written, by network. */
-  readonly plansMb: WindowCounter
+  readonly plansMb: FixedWindowLimiter
 }
 
 export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({
   classBytesMax,
-  plansMb: new WindowCounter(NETWORK_PLANS_MB_MAX, HOUR_MS),
+  plansMb: new FixedWindowLimiter(NETWORK_PLANS_MB_MAX, HOUR_MS),
 })
 
 export interface QuotaEvents {
@@ -45,9 +45,9 @@ export interface QuotaEvents {
 }
 
 // The cast is safe because only this program writes the log.
-const entryOf = ({ body }: NewRecord): Entry => body as Entry
+const entryOf = ({ body }: NewRecord): RecordingEntry => body as RecordingEntry
 
-const isPlan = (entry: Entry): boolean => entry.t === 'input' && entry.input.kind === 'plan'
+const isPlan = (entry: RecordingEntry): boolean => entry.t === 'input' && entry.input.kind === 'plan'
 
 /** Estimates the stored size of a log record, in bytes. */
 export const estimateRecordBytes = ({ body }: NewRecord): number => ROW_BYTES + Buffer.byteLength(JSON.stringify(body))

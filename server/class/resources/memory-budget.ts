@@ -8,7 +8,7 @@ const ROUNDS_SHARE = 0.5
 const CHECK_INTERVAL_MS = 250
 
 /** A round that occupies memory or is waiting for some. */
-export interface Tenant {
+export interface MemoryTenant {
   readonly network: string
   /** The memory that `evict` would free, in bytes. */
   readonly heapBytes: number
@@ -27,7 +27,7 @@ export interface Tenant {
  */
 export class MemoryBudget {
   readonly #bytesMax: number
-  readonly #tenants = new Set<Tenant>()
+  readonly #tenants = new Set<MemoryTenant>()
   #timer: NodeJS.Timeout | undefined
 
   /** `bytesMax` defaults to a share of the process's heap limit. */
@@ -39,12 +39,12 @@ export class MemoryBudget {
     return [...this.#tenants].reduce((free, { heapBytes }) => free - heapBytes, this.#bytesMax)
   }
 
-  add(tenant: Tenant): void {
+  add(tenant: MemoryTenant): void {
     if (this.#tenants.size === 0) this.#timer = setInterval(() => this.check(), CHECK_INTERVAL_MS).unref()
     this.#tenants.add(tenant)
   }
 
-  delete(tenant: Tenant): void {
+  delete(tenant: MemoryTenant): void {
     this.#tenants.delete(tenant)
     if (this.#tenants.size === 0) clearInterval(this.#timer)
   }

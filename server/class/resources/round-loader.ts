@@ -1,11 +1,11 @@
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import type { RoundLoadState } from '#shared/classroom/phase.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import type { Entry, SimVersions } from '#shared/recording/format.ts'
+import type { RecordingEntry, SimVersions } from '#shared/recording/format.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { logger } from '../../infra/logger.ts'
 import { runInSlices } from '../../infra/time-slices.ts'
-import { NotStored } from '../../round/class-log.ts'
+import { NotStoredError } from '../../round/class-log.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import type { Round } from '../../round/round.ts'
 import { StoreError } from '../../store/types.ts'
@@ -14,14 +14,14 @@ import type { FailureHandler } from '../failures.ts'
 import type { RoundLifecycle } from '../round-lifecycle.ts'
 import type { Scores } from '../scores.ts'
 import { estimateRecordBytes } from './disk-quota.ts'
-import type { MemoryBudget, Tenant } from './memory-budget.ts'
+import type { MemoryBudget, MemoryTenant } from './memory-budget.ts'
 import { endStoredRound, entriesOf, isCurrentVersion, readStoredHeaders, readRoundBatches } from './stored-round.ts'
 import { simVersionMismatch } from '#shared/recording/header.ts'
 
 /** Time without viewers before a round is paused and unloaded, in wall-clock ms. Outlasts a one-minute Wi-Fi outage. */
-export const UNWATCHED_MS = 90_000
+export const UNLOAD_UNWATCHED_AFTER_MS = 90_000
 /** Time a finished round stays in memory so that instructor views can receive the rest of it, in wall-clock ms. */
-export const LINGER_MS = 10_000
+export const FINISHED_ROUND_LINGER_MS = 10_000
 /** Delay before retrying a load that failed with a store error, in wall-clock ms. */
 const RETRY_MS = 1_000
 /** An evicted round is reloaded once this multiple of its former size is free, because it will keep growing. */
@@ -53,7 +53,7 @@ type LoadState =
   | { readonly is: 'ending' }
   | { readonly is: 'unreadable'; readonly simVersions: SimVersions | null }
 
-const READBACK: { readonly [Is in LoadState['is']]: RoundLoadState } = {
+const PUBLIC_LOAD_STATES: { readonly [Is in LoadState['is']]: RoundLoadState } = {
   held: '',
   stored: '',
   reading: 'reading',
@@ -76,7 +76,7 @@ interface Dependencies extends ClassContext, OwnedClass {
  * when it has finished, has no viewers or is evicted, and it is replayed from the log on demand, just as after a
  * restart.
  */
-export class RoundLoader implements Tenant {
+export class RoundLoader implements MemoryTenant {
   readonly #class: Dependencies
   readonly #rounds: RoundLifecycle
   readonly #budget: MemoryBudget
@@ -95,7 +95,7 @@ export class RoundLoader implements Tenant {
   }
 
   get loadState(): RoundLoadState {
-    return this.#displayedRound === null ? '' : READBACK[this.#state.is]
+    return this.#displayedRound === null ? '' : PUBLIC_LOAD_STATES[this.#state.is]
   }
   /** Both versions if the displayed round is unreadable because another simulation version recorded it, or null. */
   get simVersions(): SimVersions | null {
@@ -149,9 +149,15 @@ export class RoundLoader implements Tenant {
     if (this.isInUse || this.#rounds.isClosing) this.#lastUsedMs = nowMs
     const unusedMs = nowMs - this.#lastUsedMs
     if (state.is !== 'held' && this.#displayedRound === null) this.#setState({ is: 'stored' })
-    else if (unusedMs >= (this.#isFinished ? LINGER_MS : UNWATCHED_MS)) this.#unload({ is: 'stored' }, 'deserted')
+    else if (unusedMs >= (this.#isFinished ? FINISHED_ROUND_LINGER_MS : UNLOAD_UNWATCHED_AFTER_MS))
+      this.#unload({ is: 'stored' }, 'deserted')
     else if (state.is === 'retrying' && nowMs >= state.atMs) this.#load()
-    else if (state.is === 'no-room' && unusedMs < LINGER_MS && state.neededBytes <= this.#budget.freeBytes) this.#load()
+    else if (
+      state.is === 'no-room' &&
+      unusedMs < FINISHED_ROUND_LINGER_MS &&
+      state.neededBytes <= this.#budget.freeBytes
+    )
+      this.#load()
   }
 
   evict(): void {
@@ -201,7 +207,7 @@ export class RoundLoader implements Tenant {
     this.#state = next
     if (!isServed || next.is === 'stored' || next.is === 'ending' || next.is === 'unreadable') this.#budget.delete(this)
     else this.#budget.add(this)
-    if (isServed && READBACK[next.is] !== READBACK[before.is]) this.#class.changed()
+    if (isServed && PUBLIC_LOAD_STATES[next.is] !== PUBLIC_LOAD_STATES[before.is]) this.#class.changed()
   }
 
   #unload(next: LoadState, why: keyof typeof WHY_PAUSED): void {
@@ -217,7 +223,7 @@ export class RoundLoader implements Tenant {
     this.#setState(loading)
     this.#loading = this.#replay(playing, loading)
       .catch((error: unknown) => {
-        if (this.#state !== loading || error instanceof StoreError || error instanceof NotStored) throw error
+        if (this.#state !== loading || error instanceof StoreError || error instanceof NotStoredError) throw error
         // This is a bug that would recur on every retry, so the class continues without the round.
         logger.error({ class: this.#class.id, err: error }, 'Failed to restore the round.')
         this.#rounds.unload()
@@ -239,7 +245,7 @@ export class RoundLoader implements Tenant {
     signal.throwIfAborted()
     if (!headers.every(isCurrentVersion))
       return this.#markUnreadable(playing, loading, 'round-closed-by-update', simVersionMismatch(headers[0]))
-    const logged = headers.map(header => ({ header, entries: [] as Entry[] }))
+    const logged = headers.map(header => ({ header, entries: [] as RecordingEntry[] }))
     for await (const batch of readRoundBatches(context, playing)) {
       signal.throwIfAborted()
       for (const record of batch) loading.entriesBytes += estimateRecordBytes(record) * PARSED_PER_STORED

@@ -3,12 +3,12 @@
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
-import type { Entry, Header } from '#shared/recording/format.ts'
+import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
-import { NotStored } from '../../round/class-log.ts'
-import { createRecordings, headersOf } from '../../round/recordings.ts'
+import { NotStoredError } from '../../round/class-log.ts'
+import { createRecordings, recordingHeadersOf } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import { RoundLog } from '../../round/round-log.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
@@ -19,15 +19,17 @@ import type { ClassContext } from '../context.ts'
  * Returns the recording headers that were stored when the round began. They define what was played, even if this
  * version of the server would generate different ones.
  */
-export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord): Promise<Header[]> {
+export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord): Promise<RecordingHeader[]> {
   await createRecordings(owned, playing)
   const stored = new Map(
-    (await owned.store.listRecordings(owned.id)).map(row => [row.recordingId, row.header as Header]),
+    (await owned.store.listRecordings(owned.id)).map(row => [row.recordingId, row.header as RecordingHeader]),
   )
-  return headersOf(playing).map((header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header)
+  return recordingHeadersOf(playing).map(
+    (header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header,
+  )
 }
 
-export const isCurrentVersion = ({ simVersion, missionId: mission, missionVersion }: Header): boolean =>
+export const isCurrentVersion = ({ simVersion, missionId: mission, missionVersion }: RecordingHeader): boolean =>
   simVersion === SIM_VERSION && missionVersion === missions[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */
@@ -35,10 +37,10 @@ export const readRoundBatches = ({ id, store }: OwnedClass, { round }: RoundReco
   readInBatches(part => store.read(id, { round, ...part }))
 
 /** Returns the entries that apply to one cluster of a round, in order. */
-export function entriesOf(stored: readonly StoredRecord[], round: number, cluster: number): Entry[] {
+export function entriesOf(stored: readonly StoredRecord[], round: number, cluster: number): RecordingEntry[] {
   return stored
     .filter(row => row.round === round && (row.cluster === null || row.cluster === cluster))
-    .map(row => row.body as Entry)
+    .map(row => row.body as RecordingEntry)
 }
 
 /**
@@ -64,6 +66,6 @@ export async function endStoredRound(
       .map(({ cluster, atMs }) => ({ cluster, entry: { t: 'input', input: { kind: 'end', atMs } } })),
   )
   const result = await context.recordStore.change(startDebrief)
-  if (!result.ok) throw new NotStored(result.reason)
+  if (!result.ok) throw new NotStoredError(result.reason)
   return Math.max(0, ...ends.map(({ atMs }) => atMs))
 }

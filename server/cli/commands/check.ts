@@ -2,9 +2,9 @@ import { basename } from 'node:path'
 import { drawWitness } from '#shared/consistency/diagram/index.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import type { ReadOptions } from '#shared/consistency/parse/index.ts'
+import type { HistoryParseOptions } from '#shared/consistency/parse/index.ts'
 import { validateInitText } from '#shared/consistency/parse/init.ts'
-import type { Check } from '#shared/consistency/verdict.ts'
+import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
 import { checkFile, formatFileReport } from './check/report.ts'
 import type { FileReport, CheckedFile } from './check/report.ts'
 import { readHistorySource } from './check/source.ts'
@@ -103,11 +103,11 @@ export async function runCheck(
   if (files.filter(file => file === '-').length > 1)
     throw new UsageError('- is given twice, but stdin can be read only once.')
   const name = parseChoice('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
-  const check = checks[name] as Check
+  const check = checks[name] as ConsistencyCheck
   const model = values.model === undefined ? null : parseChoice('model', values.model, Object.keys(models))
   const initError = values.init === undefined ? null : validateInitText(values.init)
   if (initError !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${initError}`)
-  const options: ReadOptions = {
+  const options: HistoryParseOptions = {
     model,
     init: values.init,
     nil: parseChoice('nil', values.nil ?? 'unknown', ['unknown', 'absent'] as const),

@@ -1,14 +1,14 @@
-import { formats } from '#shared/export/index.ts'
-import type { FormatName } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import type { ExportFormatName } from '#shared/export/index.ts'
 import type { ExportFormat } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
-import { resolveUserPath, readText, writeParts } from '../files.ts'
+import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { replayWarnings } from '../replay-output.ts'
 import { formatCount, indented, formatTable } from '../print.ts'
 import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
 
-const names = Object.keys(formats) as FormatName[]
+const names = Object.keys(exportFormats) as ExportFormatName[]
 
 const exportHelp = `netsplit export FILE --format FORMAT [--key KEY] [--out FILE] [--locale TAG]
 
@@ -16,7 +16,7 @@ Replays a recording and converts it for other tools. The output contains no stud
 
   FILE            a recording, as \`sim --out\` or the replay page saves it
   --format        one of these:
-${indented(indented(formatTable(names.map(name => [name, formats[name].title])))).join('\n')}
+${indented(indented(formatTable(names.map(name => [name, exportFormats[name].title])))).join('\n')}
   --key KEY       only the operations on this key, as a single object, because Knossos has no keys (jepsen)
   --out FILE      the output file (stdout)
   --locale TAG    for csv: en uses commas, es uses semicolons and decimal commas (the system's locale)
@@ -56,9 +56,9 @@ export function runExport(
   const [file] = positionals
   if (file === undefined) throw new UsageError('No recording given. Usage: netsplit export FILE --format FORMAT')
   if (values.format === undefined) throw new UsageError(`No format given. --format must be one of ${names.join(', ')}.`)
-  const format: ExportFormat = formats[parseChoice('format', values.format, names)]
+  const format: ExportFormat = exportFormats[parseChoice('format', values.format, names)]
   if (values.key !== undefined && !format.supportsKey)
-    throw new UsageError(`--key is for ${names.filter(name => formats[name].supportsKey).join(', ')}.`)
+    throw new UsageError(`--key is for ${names.filter(name => exportFormats[name].supportsKey).join(', ')}.`)
   if (values.out !== undefined && resolveUserPath(values.out) === resolveUserPath(file))
     throw new UsageError('--out names the recording itself, which would be overwritten.')
   const locale = parseLocale(values.locale)
@@ -74,7 +74,7 @@ export function runExport(
   const notes = replayWarnings(replayed)
   const status = replayed.damage !== null || !replayed.digestOk ? 1 : 0
   if (values.out === undefined) return { parts: written.chunks, notes, status }
-  writeParts(values.out, written.chunks)
+  writeChunks(values.out, written.chunks)
   return {
     lines: [`${formatCount(replayed.facts.length, 'fact')}, as ${values.format}, to ${values.out}`],
     notes,

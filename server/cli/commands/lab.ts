@@ -2,10 +2,10 @@ import {
   expectedSuspicionRate,
   LAB_LIMITS,
   measureTimeouts,
-  LESSON_SETTINGS,
+  LESSON_LAB_SETTINGS,
   validateLabSettings,
 } from '#shared/lab/heartbeat.ts'
-import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
 import { formatTable } from '../print.ts'
 import { parseOptions, UsageError, parseInteger } from '../usage.ts'
 import { formatPercent } from '#shared/i18n/format.ts'
@@ -20,12 +20,12 @@ Simulates a failure detector. Nodes send heartbeats, some of them late. An obser
 been silent for longer than the timeout. Prints how often a live node is suspected, the analytical value for comparison, the
 time to detect a crash, and a table for other timeouts. All times are in seconds.
 
-  --interval S     the heartbeat interval, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON_SETTINGS.intervalS})
-  --slow P         the probability that a heartbeat is late, 0 to 1 (${LESSON_SETTINGS.slowShare})
-  --extra A..B     the extra delay of a late heartbeat, uniformly distributed (${LESSON_SETTINGS.extraS.join('..')})
-  --timeout S      the silence after which a node is suspected (${LESSON_SETTINGS.timeoutS})
-  --poll S         the polling interval (${LESSON_SETTINGS.pollS})
-  --nodes N        the number of nodes, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON_SETTINGS.nodes})
+  --interval S     the heartbeat interval, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON_LAB_SETTINGS.intervalS})
+  --slow P         the probability that a heartbeat is late, 0 to 1 (${LESSON_LAB_SETTINGS.slowShare})
+  --extra A..B     the extra delay of a late heartbeat, uniformly distributed (${LESSON_LAB_SETTINGS.extraS.join('..')})
+  --timeout S      the silence after which a node is suspected (${LESSON_LAB_SETTINGS.timeoutS})
+  --poll S         the polling interval (${LESSON_LAB_SETTINGS.pollS})
+  --nodes N        the number of nodes, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON_LAB_SETTINGS.nodes})
   --seconds N      simulated seconds, 1 to ${SECONDS_MAX.toLocaleString('en')} (10,000,000)
   --seed N         the seed of the run (1)
   --json           one JSON object instead of tables; suspectedShare is the share of polls that suspect a live node
@@ -39,16 +39,16 @@ function parseSeconds(option: string, text: string | undefined, defaultValue: nu
   throw new UsageError(`--${option} must be a number such as ${defaultValue}, not ${JSON.stringify(text)}.`)
 }
 
-function extra(text: string | undefined): LabSettings['extraS'] {
-  if (text === undefined) return LESSON_SETTINGS.extraS
+function parseExtraDelay(text: string | undefined): LabSettings['extraS'] {
+  if (text === undefined) return LESSON_LAB_SETTINGS.extraS
   const parts = text.split('..')
   if (parts.length !== 2)
     throw new UsageError(
-      `--extra must be two times such as ${LESSON_SETTINGS.extraS.join('..')}, not ${JSON.stringify(text)}.`,
+      `--extra must be two times such as ${LESSON_LAB_SETTINGS.extraS.join('..')}, not ${JSON.stringify(text)}.`,
     )
   return [
-    parseSeconds('extra', parts[0], LESSON_SETTINGS.extraS[0]),
-    parseSeconds('extra', parts[1], LESSON_SETTINGS.extraS[1]),
+    parseSeconds('extra', parts[0], LESSON_LAB_SETTINGS.extraS[0]),
+    parseSeconds('extra', parts[1], LESSON_LAB_SETTINGS.extraS[1]),
   ]
 }
 
@@ -78,19 +78,19 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
         : `There is no experiment ${JSON.stringify(positionals[0])}; the only one is heartbeat.`,
     )
   const settings: LabSettings = {
-    intervalS: parseSeconds('interval', values.interval, LESSON_SETTINGS.intervalS),
-    slowShare: parseSeconds('slow', values.slow, LESSON_SETTINGS.slowShare),
-    extraS: extra(values.extra),
-    timeoutS: parseSeconds('timeout', values.timeout, LESSON_SETTINGS.timeoutS),
-    pollS: parseSeconds('poll', values.poll, LESSON_SETTINGS.pollS),
+    intervalS: parseSeconds('interval', values.interval, LESSON_LAB_SETTINGS.intervalS),
+    slowShare: parseSeconds('slow', values.slow, LESSON_LAB_SETTINGS.slowShare),
+    extraS: parseExtraDelay(values.extra),
+    timeoutS: parseSeconds('timeout', values.timeout, LESSON_LAB_SETTINGS.timeoutS),
+    pollS: parseSeconds('poll', values.poll, LESSON_LAB_SETTINGS.pollS),
     nodes:
-      values.nodes === undefined ? LESSON_SETTINGS.nodes : parseInteger('nodes', values.nodes, ...LAB_LIMITS.nodes),
+      values.nodes === undefined ? LESSON_LAB_SETTINGS.nodes : parseInteger('nodes', values.nodes, ...LAB_LIMITS.nodes),
   }
   const settingsError = validateLabSettings(settings)
   if (settingsError !== null) throw new UsageError(settingsError)
   const durationS = parseInteger('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX)
   const seed = parseInteger('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
-  const [point] = measureTimeouts(settings, [settings.timeoutS], 1, durationS, seed) as [LabPoint]
+  const [point] = measureTimeouts(settings, [settings.timeoutS], 1, durationS, seed) as [TimeoutMeasurement]
   const curve = measureTimeouts(settings, timeoutsAround(settings), 1, Math.min(durationS, CURVE_SECONDS), seed)
   const expected = expectedSuspicionRate(settings)
   if (values.json === true)

@@ -1,6 +1,6 @@
 import { toSingleLine } from '#shared/export/format.ts'
 import { missionOf, parseRecording, replay, versionsOf } from '#shared/recording/replay.ts'
-import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
+import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import { createMetricFolds, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { readText } from '../files.ts'
@@ -30,7 +30,7 @@ interface ReplayReport {
   seed: number
   nodes: number
   version: ReplayResult['version']
-  versions: Versions
+  versions: RecordedAndCurrentVersions
   closed: boolean
   endMs: number
   facts: number

@@ -8,7 +8,7 @@ import { reportJson } from '#shared/report/names.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { reportText as words } from '#shared/report/text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { resolveUserPath, readText, writeParts } from '../files.ts'
+import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { replayWarnings, formatObjective } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
 import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
@@ -79,7 +79,7 @@ export function runReport(
         ? [`${reportJson(named)}\n`]
         : formatReport(report, mission).map(line => `${line}\n`)
   if (outputFile !== undefined) {
-    writeParts(outputFile, parts)
+    writeChunks(outputFile, parts)
     return {
       lines: [
         `Report on ${formatCount(report.nodes.length, 'node')} and ${formatCount(report.violations.length, 'violation', 'violations')}, as ${outputFormat}, to ${outputFile}`,

@@ -1,6 +1,6 @@
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
-import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { foldScore, createScoreState, scoreOf } from '#shared/analysis/score.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -12,7 +12,7 @@ import {
   describeReportedViolation,
 } from '../replay-output.ts'
 import { formatCount, formatMetric, formatTable } from '../print.ts'
-import { recordingText, parseSimRequest, simHelp, titleOf } from '../sim-request.ts'
+import { runAndEncodeRecording, parseSimRequest, simHelp, summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import { runSwarm } from '../swarm/swarm.ts'
@@ -32,9 +32,9 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
   const folds = createMetricFolds(mission, roundStartOf(plan))
-  const score = newScore(nodeIds(plan.nodes))
+  const score = createScoreState(nodeIds(plan.nodes))
   const coverage = watchCoverage(mission, roundStartOf(plan))
-  const { sim, settings, inputs } = playRound(mission, plan, fact => {
+  const { sim, settings, inputs } = playHeadlessRound(mission, plan, fact => {
     facts.push(fact)
     foldScore(score, fact, mission)
     coverage.onFact(fact)
@@ -44,7 +44,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
   const violations = violationFacts.map(violation => describeReportedViolation(violation, facts, mission))
   const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
   const { safety, onTimePercent, p99Ms, served, missed, excused } = scoreOf(score, coverage.isSafetyExercised())
-  if (out !== null) writeText(out, recordingText(mission, plan))
+  if (out !== null) writeText(out, runAndEncodeRecording(mission, plan))
   const exposed = findExposingMetric(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
   const status = violations.length > 0 || exposed !== null ? 1 : 0
   if (json) {
@@ -79,7 +79,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
   return {
     status,
     lines: [
-      titleOf(request),
+      summarizeSimRequest(request),
       `${formatCount(facts.length, 'fact')}, digest ${sim.digest()}, ${formatCount(faultFacts.length, 'fault')}`,
       '',
       violations.length === 0

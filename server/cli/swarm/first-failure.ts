@@ -6,9 +6,9 @@ import type { WorkerPool } from './worker-pool.ts'
 import { writeText } from '../files.ts'
 import { describeMissedObjective } from '../replay-output.ts'
 import { formatMetric, formatInteger } from '../print.ts'
-import { commandFor, planForRules, recordingText } from '../sim-request.ts'
+import { reproductionCommand, headlessOptionsForRules, runAndEncodeRecording } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
-import type { FirstFailure, Totals } from './tally.ts'
+import type { FirstFailure, SwarmTotals } from './tally.ts'
 import { UsageError } from '../usage.ts'
 
 /** The first failure among many seeds, with the result of shrinking it and the path of its recording. */
@@ -29,13 +29,13 @@ export interface FailureReport extends FirstFailure {
 export async function shrinkAndSaveFirstFailure(
   pool: WorkerPool,
   request: SimRequest,
-  totals: Totals,
+  totals: SwarmTotals,
   runsMax: number,
 ): Promise<FailureReport | null> {
   const { first, rules } = totals
   if (first === null) return null
   const { mission, shouldShrink, out } = request
-  const plan = { ...planForRules(request, rules), seed: first.seed }
+  const plan = { ...headlessOptionsForRules(request, rules), seed: first.seed }
   const problems: string[] = []
   const shrunk = shouldShrink
     ? await pool
@@ -50,7 +50,7 @@ export async function shrinkAndSaveFirstFailure(
   if (out !== 'nowhere') {
     const name = out.file ?? `netsplit-${mission.id}-${rules}-${first.failure.id}-${first.seed}.jsonl`
     try {
-      writeText(name, shrunk?.text ?? recordingText(mission, plan))
+      writeText(name, shrunk?.text ?? runAndEncodeRecording(mission, plan))
       file = name
     } catch (error) {
       // Finding the failure may have taken minutes, so report it even if the file cannot be written.
@@ -62,7 +62,7 @@ export async function shrinkAndSaveFirstFailure(
     ...first,
     file,
     sentence: describeFailure(totals, first),
-    command: commandFor(request, first.seed, rules),
+    command: reproductionCommand(request, first.seed, rules),
     shrunk:
       shrunk === null
         ? null
@@ -71,7 +71,7 @@ export async function shrinkAndSaveFirstFailure(
   }
 }
 
-function describeFailure({ mission, invariants }: Totals, { failure }: FirstFailure): string {
+function describeFailure({ mission, invariants }: SwarmTotals, { failure }: FirstFailure): string {
   if (failure.kind === 'invariant') {
     const violation = invariants.get(failure.id)?.first?.violation
     assert(violation !== undefined, `the violated invariant ${failure.id} has no first violation`)

@@ -1,8 +1,8 @@
 import { formatCount, formatInteger } from '../print.ts'
-import type { Totals } from './tally.ts'
+import type { SwarmTotals } from './tally.ts'
 
 /** The interval between redraws of the progress line on a terminal. */
-export const TERMINAL_EVERY_MS = 200
+export const TERMINAL_REDRAW_INTERVAL_MS = 200
 
 /**
  * The destination of progress output. `everyMs` is the minimum interval between updates, and `write` writes to stderr.
@@ -15,7 +15,7 @@ export interface ProgressTarget {
 }
 
 /** Reports progress. On a terminal it redraws one line; otherwise it prints a new line periodically. */
-export class Progress {
+export class ProgressReporter {
   readonly #target: ProgressTarget | null
   readonly #seeds: number
   readonly #startMs: number
@@ -32,7 +32,7 @@ export class Progress {
     this.#lastMs = this.#startMs
   }
 
-  show(totals: Totals): void {
+  show(totals: SwarmTotals): void {
     const nowMs = this.#nowMs()
     if (this.#target === null || nowMs - this.#lastMs < this.#target.everyMs) return
     this.#lastMs = nowMs
@@ -51,7 +51,7 @@ export class Progress {
 }
 
 /** Formats a progress line, e.g. `eager: 3,200 of 10,000 seeds, 163 a second, quorum-to-lead 12, 42 s left`. */
-export function progressLine(totals: Totals, seeds: number, elapsedMs: number): string {
+export function progressLine(totals: SwarmTotals, seeds: number, elapsedMs: number): string {
   const perSecond = elapsedMs === 0 ? 0 : totals.seeds / (elapsedMs / 1_000)
   const violated = [...totals.invariants]
     .filter(([, total]) => total.violations > 0)

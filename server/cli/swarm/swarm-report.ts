@@ -1,16 +1,16 @@
 import type { FailureReport } from './first-failure.ts'
 import { formatShrinkResult } from './first-failure.ts'
 import { formatObjective } from '../replay-output.ts'
-import { formatCount, formatMetric, formatInteger, percent, formatTable } from '../print.ts'
-import { commandFor, titleOf } from '../sim-request.ts'
+import { formatCount, formatMetric, formatInteger, formatShareAsPercent, formatTable } from '../print.ts'
+import { reproductionCommand, summarizeSimRequest } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import type { SimRequest } from '../sim-request.ts'
-import type { Totals } from './tally.ts'
+import type { SwarmTotals } from './tally.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** The result of running many seeds with one rule set. */
 export interface SwarmResult {
-  totals: Totals
+  totals: SwarmTotals
   failureReport: FailureReport | null
   elapsedMs: number
 }
@@ -32,7 +32,7 @@ interface ShareObjective {
 }
 
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
-function evaluateShareObjectives({ mission, metrics, seeds }: Totals): ShareObjective[] {
+function evaluateShareObjectives({ mission, metrics, seeds }: SwarmTotals): ShareObjective[] {
   return [...metrics].flatMap(([id, { values }]) =>
     (mission.scoring.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
@@ -42,7 +42,7 @@ function evaluateShareObjectives({ mission, metrics, seeds }: Totals): ShareObje
   )
 }
 
-const stopText = ({ seeds }: SimRequest, totals: Totals): string =>
+const stopText = ({ seeds }: SimRequest, totals: SwarmTotals): string =>
   totals.seeds < seeds ? `Stopped after ${formatInteger(totals.seeds)} of ${formatCount(seeds, 'seed')}.` : ''
 
 /** Formats the throughput, e.g. `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
@@ -98,7 +98,7 @@ function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: Swa
     errors: totals.errors.map(({ seed, message }) => ({
       seed,
       message,
-      command: commandFor(request, seed, totals.rules),
+      command: reproductionCommand(request, seed, totals.rules),
     })),
     first:
       failureReport === null
@@ -128,7 +128,7 @@ export function swarmJson(request: SimRequest, results: readonly SwarmResult[]):
   )
 }
 
-function errorLines(request: SimRequest, { errors, rules }: Totals): string[] {
+function errorLines(request: SimRequest, { errors, rules }: SwarmTotals): string[] {
   return errors.length === 0
     ? []
     : [
@@ -136,7 +136,10 @@ function errorLines(request: SimRequest, { errors, rules }: Totals): string[] {
         `${formatCount(errors.length, 'seed')} could not be played, because of a bug in the simulation:`,
         ...errors
           .slice(0, LISTED_ERRORS_MAX)
-          .flatMap(({ seed, message }) => [`  seed ${seed}: ${message}`, `    ${commandFor(request, seed, rules)}`]),
+          .flatMap(({ seed, message }) => [
+            `  seed ${seed}: ${message}`,
+            `    ${reproductionCommand(request, seed, rules)}`,
+          ]),
       ]
 }
 
@@ -160,7 +163,7 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
     id,
     total.severity,
     formatInteger(total.seeds),
-    percent(total.seeds, seeds),
+    formatShareAsPercent(total.seeds, seeds),
     formatInteger(total.violations),
     total.first === null ? '-' : String(total.first.seed),
   ])
@@ -175,14 +178,14 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
       formatQuantile(0.9),
       formatQuantile(0.99),
       formatQuantile(1),
-      evaluated === 0 ? '-' : percent(met, evaluated),
+      evaluated === 0 ? '-' : formatShareAsPercent(met, evaluated),
       formatObjective(metric),
     ]
   })
   return [
-    titleOf(request),
+    summarizeSimRequest(request),
     ...[stopText(request, totals)].filter(line => line !== ''),
-    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant was violated in any of ${formatCount(seeds, 'seed')}.` : `An invariant was violated in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
+    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant was violated in any of ${formatCount(seeds, 'seed')}.` : `An invariant was violated in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${formatShareAsPercent(failingSeeds, seeds)}.`}`,
     ...(exposedSeeds === 0
       ? []
       : [`In ${formatCount(exposedSeeds, 'seed')} an objective was missed that the correct rules meet.`]),
@@ -205,7 +208,7 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
                 return [
                   metric?.title ?? id,
                   formatMetric(atMost, metric?.unit ?? 'count'),
-                  percent(within, seeds),
+                  formatShareAsPercent(within, seeds),
                   `${wanted}%`,
                   met ? 'met' : 'missed',
                 ]
@@ -228,7 +231,7 @@ export function formatAllRulesReport(request: SimRequest, results: readonly Swar
     return [
       totals.rules,
       failureReport?.failure.id ?? 'nothing',
-      percent(totals.flaggedSeeds, totals.seeds),
+      formatShareAsPercent(totals.flaggedSeeds, totals.seeds),
       failureReport === null ? '-' : String(failureReport.seed),
       ...(shrunk === null || shrunk === undefined
         ? ['-', '-', '-']
@@ -241,7 +244,7 @@ export function formatAllRulesReport(request: SimRequest, results: readonly Swar
     ]
   })
   return [
-    titleOf(request),
+    summarizeSimRequest(request),
     ...results.flatMap(({ totals }) =>
       [stopText(request, totals)].filter(line => line !== '').map(line => `${totals.rules}: ${line}`),
     ),

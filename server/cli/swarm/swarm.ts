@@ -3,14 +3,14 @@ import { JobFailed, WorkerPool } from './worker-pool.ts'
 import { shrinkAndSaveFirstFailure } from './first-failure.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { Totals } from './tally.ts'
+import { SwarmTotals } from './tally.ts'
 import type { RunSummary } from './tally.ts'
-import { Progress, TERMINAL_EVERY_MS } from './progress.ts'
+import { ProgressReporter, TERMINAL_REDRAW_INTERVAL_MS } from './progress.ts'
 import type { ProgressTarget } from './progress.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { formatAllRulesReport, formatSwarmReport, swarmJson } from './swarm-report.ts'
 import type { SwarmResult } from './swarm-report.ts'
-import { planForRules } from '../sim-request.ts'
+import { headlessOptionsForRules } from '../sim-request.ts'
 
 /** Exit status after Ctrl-C: 128 plus the signal number, by shell convention. */
 export const INTERRUPTED_STATUS = 130
@@ -22,7 +22,7 @@ export const INTERRUPTED_STATUS = 130
 const SAME_PRESS_MS = 500
 
 /** Handles Ctrl-C. The first press requests a graceful stop, and the second exits immediately. */
-export class Interrupt {
+export class CtrlCHandler {
   #firstMs: number | null = null
   readonly #onSignal: () => void
 
@@ -56,9 +56,9 @@ const BATCH_SEEDS = 8
  * Once `stopped` returns true, no more batches start, but those in progress finish. `progress` is called after each
  * batch, in seed order.
  */
-export interface PlayOptions {
+export interface PlaySeedsOptions {
   stopped?: () => boolean
-  progress?: (totals: Totals) => void
+  progress?: (totals: SwarmTotals) => void
 }
 
 /**
@@ -68,11 +68,11 @@ export interface PlayOptions {
 export async function playSeeds(
   pool: WorkerPool,
   mission: Mission,
-  plan: HeadlessOptions,
+  options: HeadlessOptions,
   seeds: number,
-  { stopped = () => false, progress = () => {} }: PlayOptions = {},
-): Promise<Totals> {
-  const totals = new Totals(mission, plan.rules)
+  { stopped = () => false, progress = () => {} }: PlaySeedsOptions = {},
+): Promise<SwarmTotals> {
+  const totals = new SwarmTotals(mission, options.rules)
   const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / pool.size)))
   const done = new Map<number, readonly RunSummary[]>()
   let dispatched = 0
@@ -81,7 +81,7 @@ export async function playSeeds(
   const mergeFinished = (): void => {
     for (let tallies = done.get(totals.seeds); tallies !== undefined; tallies = done.get(totals.seeds)) {
       done.delete(totals.seeds)
-      for (const tally of tallies) totals.add(plan.seed + totals.seeds, tally)
+      for (const tally of tallies) totals.add(options.seed + totals.seeds, tally)
       progress(totals)
     }
   }
@@ -90,7 +90,7 @@ export async function playSeeds(
       const from = dispatched
       const count = Math.min(batch, seeds - from)
       dispatched += count
-      done.set(from, await playBatch(pool, mission.id, { ...plan, seed: plan.seed + from }, count))
+      done.set(from, await playBatch(pool, mission.id, { ...options, seed: options.seed + from }, count))
       mergeFinished()
     }
   }
@@ -102,11 +102,11 @@ export async function playSeeds(
 async function playBatch(
   pool: WorkerPool,
   missionId: string,
-  plan: HeadlessOptions,
+  options: HeadlessOptions,
   seeds: number,
 ): Promise<readonly RunSummary[]> {
   try {
-    return await pool.run({ kind: 'play', missionId, plan, seeds })
+    return await pool.run({ kind: 'play', missionId, plan: options, seeds })
   } catch (error) {
     if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({
@@ -130,7 +130,7 @@ export type SwarmStatus = 0 | 1 | typeof INTERRUPTED_STATUS
  */
 export async function runSwarm(request: SimRequest): Promise<{ lines: string[]; status: SwarmStatus }> {
   const pool = new WorkerPool(request.jobs)
-  const interrupt = new Interrupt(() => {
+  const interrupt = new CtrlCHandler(() => {
     pool.interrupt()
     if (!request.quiet)
       process.stderr.write(
@@ -167,14 +167,16 @@ async function runRuleSet(
   pool: WorkerPool,
   request: SimRequest,
   rules: string,
-  interrupt: Interrupt,
+  interrupt: CtrlCHandler,
 ): Promise<SwarmResult> {
   const { mission, seeds } = request
-  const progress = new Progress(request.json || request.quiet ? null : stderrTarget(request.progressMs), seeds, () =>
-    performance.now(),
+  const progress = new ProgressReporter(
+    request.json || request.quiet ? null : stderrTarget(request.progressMs),
+    seeds,
+    () => performance.now(),
   )
   const startMs = performance.now()
-  const totals = await playSeeds(pool, mission, planForRules(request, rules), seeds, {
+  const totals = await playSeeds(pool, mission, headlessOptionsForRules(request, rules), seeds, {
     stopped: () => interrupt.happened,
     progress: partialTotals => progress.show(partialTotals),
   })
@@ -194,7 +196,7 @@ function stderrTarget(everyMs: number): ProgressTarget {
   return {
     isTerminal: isTTY,
     width: columns ?? 80,
-    everyMs: isTTY ? TERMINAL_EVERY_MS : everyMs,
+    everyMs: isTTY ? TERMINAL_REDRAW_INTERVAL_MS : everyMs,
     write: text => {
       process.stderr.write(text)
     },

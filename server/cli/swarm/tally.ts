@@ -1,7 +1,7 @@
 import { findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
@@ -25,9 +25,9 @@ export interface RunSummary {
 }
 
 /** Runs one round. Returns an error in the result instead of throwing it, so that the remaining seeds still run. */
-export function runAndSummarize(mission: Mission, plan: HeadlessOptions): RunSummary {
+export function runAndSummarize(mission: Mission, options: HeadlessOptions): RunSummary {
   try {
-    return summarizeRun(mission, plan)
+    return summarizeRun(mission, options)
   } catch (error) {
     return {
       facts: 0,
@@ -39,22 +39,22 @@ export function runAndSummarize(mission: Mission, plan: HeadlessOptions): RunSum
   }
 }
 
-function summarizeRun(mission: Mission, plan: HeadlessOptions): RunSummary {
-  const folds = createMetricFolds(mission, roundStartOf(plan))
+function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
+  const folds = createMetricFolds(mission, roundStartOf(options))
   const violated: RunSummary['violated'] = []
-  const { sim, settings, inputs } = playRound(mission, plan, fact => {
+  const { sim, settings, inputs } = playHeadlessRound(mission, options, fact => {
     foldMissionMetrics(folds, fact)
     if (fact.kind !== 'violated') return
     const known = violated.find(({ first }) => first.invariant === fact.invariant)
     if (known === undefined) violated.push({ first: fact, violations: 1 })
     else known.violations++
   })
-  const values = folds.map(({ metric, state }) => metric.value(state, plan.durationMs))
+  const values = folds.map(({ metric, state }) => metric.value(state, options.durationMs))
   const exposed =
     findExposingMetric(
       mission,
-      plan.rules,
-      { seed: plan.seed, settings, inputs },
+      options.rules,
+      { seed: options.seed, settings, inputs },
       folds.map(({ id }, index) => ({ id, value: values[index] ?? null })),
     ) !== null
   return { facts: sim.world.factCount, violated, values, exposed, error: null }
@@ -108,7 +108,7 @@ export interface FirstFailure {
  * Aggregated results of many runs. Summaries must be added in seed order, so that the result does not depend on the
  * number of workers.
  */
-export class Totals {
+export class SwarmTotals {
   readonly mission: Mission
   readonly rules: string
   seeds = 0

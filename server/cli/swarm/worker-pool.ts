@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import type { JobResults, PoolWorkerData, WorkerReply, Job } from './jobs.ts'
+import type { JobResults, PoolWorkerData, WorkerReply, WorkerJob } from './jobs.ts'
 
 /** A job threw an error, or its worker died. */
 export class JobFailed extends Error {
@@ -21,7 +21,7 @@ export class WorkerPool {
   }
 
   /** Runs a job on a worker. Rejects with `JobFailed`. If the worker dies, a later job starts a replacement. */
-  run<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
+  run<J extends WorkerJob>(job: J): Promise<JobResults[J['kind']]> {
     const worker = this.#idle.pop() ?? this.#start()
     return new Promise((resolve, reject) => {
       const removeListeners = (): void => {

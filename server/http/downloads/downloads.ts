@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream'
-import type { Header } from '#shared/recording/format.ts'
+import type { RecordingHeader } from '#shared/recording/format.ts'
 import { SerialQueue } from '../../infra/serial-queue.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
 import { StoreError } from '../../store/types.ts'
@@ -75,7 +75,7 @@ interface Download<T> {
  * Reads the contents of recordings for download. Concurrent requests share one read and one buffer, because a whole
  * class opens its replay at the same moment. Each class has at most one read in progress, so it cannot starve others.
  */
-export class Downloads {
+export class RecordingDownloads {
   readonly #store: Store
   readonly #heldBytesMax: number
   readonly #texts = new Map<string, Download<EncodedRecording>>()
@@ -99,7 +99,7 @@ export class Downloads {
   ): Promise<EncodedRecording | null> {
     return this.#share(this.#texts, `${recordingId} ${includesTypedText} ${isErased}`, classId, response, () =>
       encodeOffThread(
-        { header: header as Header, includesTypedText },
+        { header: header as RecordingHeader, includesTypedText },
         readInBatches(({ fromSeq, limit }) => this.#store.readRecorded(recordingId, fromSeq, limit)),
       ),
     )

@@ -9,7 +9,7 @@ import type { MessagePort } from 'node:worker_threads'
 import { createGzip } from 'node:zlib'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import { encodeLine } from '#shared/recording/format.ts'
-import type { Entry, Header } from '#shared/recording/format.ts'
+import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
 
 /**
  * A job to encode one recording. The worker posts 'more' on `port` and receives the next batch of entries as JSON
@@ -18,7 +18,7 @@ import type { Entry, Header } from '#shared/recording/format.ts'
  */
 export interface EncodingJob {
   readonly port: MessagePort
-  readonly header: Header
+  readonly header: RecordingHeader
   /** Whether to include text that users typed, such as questions and bookmark notes. */
   readonly includesTypedText: boolean
 }
@@ -35,7 +35,7 @@ async function encode({ port, header, includesTypedText }: EncodingJob): Promise
   const strip = createAnonymiser()
   const encodeBody = (body: string): string => {
     // The cast is safe because only this program writes the store. A replay validates each line anyway.
-    const entry = JSON.parse(body) as Entry
+    const entry = JSON.parse(body) as RecordingEntry
     if (entry.t === 'input' && entry.input.kind === 'seat' && entry.input.playedBy === 'student')
       playedSeats.add(entry.input.seat)
     return `${encodeLine(includesTypedText ? entry : strip(entry))}\n`

@@ -7,8 +7,8 @@ import { CONTENT_BYTES_MAX, parseItemKey } from '#shared/wire/work.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
-import { WindowCounter } from '../../infra/rate-limits.ts'
-import { tooManyRequests, WorkRefused } from '../../work/refusal.ts'
+import { FixedWindowLimiter } from '../../infra/rate-limits.ts'
+import { tooManyRequestsError, WorkRefused } from '../../work/refusal.ts'
 import type { WorkContext } from '../../work/roster.ts'
 import type { Requester } from '../bearer-keys.ts'
 import { sendError, TOO_MANY_ATTEMPTS } from '../errors.ts'
@@ -54,9 +54,9 @@ const ROLE_ERRORS = {
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
 export function createRoleGuard(ports: RouteDependencies): RoleGuard {
   const limiters = {
-    student: new WindowCounter(REQUESTS_MAX.student, WINDOW_MS),
-    instructor: new WindowCounter(REQUESTS_MAX.instructor, WINDOW_MS),
-    anyone: new WindowCounter(REQUESTS_MAX.anyone, WINDOW_MS),
+    student: new FixedWindowLimiter(REQUESTS_MAX.student, WINDOW_MS),
+    instructor: new FixedWindowLimiter(REQUESTS_MAX.instructor, WINDOW_MS),
+    anyone: new FixedWindowLimiter(REQUESTS_MAX.anyone, WINDOW_MS),
   }
 
   /** Authorises a request. On refusal, either sends an error response and returns null, or throws `WorkRefused`. */
@@ -80,7 +80,7 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     const record = recordOf(row)
     const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
     if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
-    if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequests()
+    if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequestsError()
     limiters[requester.role].record(key, nowMs)
     return {
       context: { code: row.classId, open: row.open, record, network },

@@ -5,10 +5,10 @@ import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
-import { homeworkEndMs, extendRetention } from '../../ownership/retention.ts'
+import { homeworkRetentionEndMs, extendRetention } from '../../ownership/retention.ts'
 import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
-import { listedForInstructor } from '../../work/piece.ts'
-import { notInClass, UNPROCESSABLE, WorkRefused } from '../../work/refusal.ts'
+import { rowToSubmittedPiece } from '../../work/piece.ts'
+import { notInClassError, UNPROCESSABLE, WorkRefused } from '../../work/refusal.ts'
 import type { Roster, WorkContext } from '../../work/roster.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import type { RoleGuard } from './auth.ts'
@@ -33,7 +33,7 @@ export function homeworkRoutes(
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
     const record = await roster.change(context, update)
-    await extendRetention(store, context.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
+    await extendRetention(store, context.code, homeworkRetentionEndMs(record, ports.wallMs()) ?? 0)
     return record
   }
 
@@ -49,7 +49,7 @@ export function homeworkRoutes(
     `${HOMEWORK_PATH}/:exercise/pass`,
     requireRole('student', ({ context: { record }, requester, exercise }): OwnPass => {
       const student = record.students.find(({ id }) => id === requester.id)
-      if (student === undefined) throw notInClass()
+      if (student === undefined) throw notInClassError()
       return { name: student.name, pass: derivePass(student, requireExercise(record, exercise)) }
     }),
   )
@@ -83,7 +83,7 @@ export function homeworkRoutes(
     `${HOMEWORK_PATH}/:exercise`,
     requireRole('instructor', async ({ context, exercise: id }) => {
       const exercise = requireExercise(context.record, id)
-      const submissions = (await store.listWork(context.code, null)).flatMap(row => listedForInstructor(row) ?? [])
+      const submissions = (await store.listWork(context.code, null)).flatMap(row => rowToSubmittedPiece(row) ?? [])
       if (submissions.some(({ item }) => belongsToExercise(exercise, item)))
         throw new WorkRefused(UNPROCESSABLE, { code: 'homework-has-submissions' })
       await roster.change(context, record => withExerciseChange(record, id, null))

@@ -1,10 +1,10 @@
 import type { Express } from 'express'
 import { hasHomework } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { parseEnrolment, parseGrade, parseSubmissionOnBehalf, parseRemoval, parseWrite } from '../../work/parse.ts'
+import { parseEnrolment, parseGrade, parseSubmissionOnBehalf, parseRemoval, parsePieceWrite } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
-import { parseContent, listedForInstructor, listedForOwner, ownPiece } from '../../work/piece.ts'
+import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
 import { WorkRefused } from '../../work/refusal.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createRoleGuard } from './auth.ts'
@@ -45,7 +45,7 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
     `${WORK_PATH}/own`,
     requireRole('student', async ({ context: { code, open, record }, requester: { id } }): Promise<OwnWork> => {
       const student = { id, name: record.students.find(candidate => candidate.id === id)?.name ?? '' }
-      const pieces = (await store.listWork(code, id)).map(listedForOwner)
+      const pieces = (await store.listWork(code, id)).map(rowToOwnPieceSummary)
       return { title: record.title, open, student, round: record.round, exercises: record.exercises ?? [], pieces }
     }),
   )
@@ -53,14 +53,14 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
   router.get(
     `${WORK_PATH}/own/:item`,
     requireRole('student', async ({ context, requester, item }) =>
-      ownPiece(await workService.read(context.code, requester.id, item())),
+      toOwnPiece(await workService.read(context.code, requester.id, item())),
     ),
   )
 
   router.put(
     `${WORK_PATH}/own/:item`,
     requireRole('student', async ({ context, requester, item, body }) =>
-      workService.write(context, requester.id, item(), await body(parseWrite)),
+      workService.write(context, requester.id, item(), await body(parsePieceWrite)),
     ),
   )
 
@@ -70,7 +70,7 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
       const students = record.students.map(({ id, name }) => ({ id, name }))
       const rosterIds = new Set(students.map(({ id }) => id))
       const rows = (await store.listWork(code, null)).filter(({ student }) => rosterIds.has(student))
-      const pieces = rows.flatMap(row => listedForInstructor(row) ?? [])
+      const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
       return { title: record.title, open, students, pieces, exercises: record.exercises ?? [] }
     }),
   )

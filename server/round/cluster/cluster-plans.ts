@@ -6,23 +6,23 @@ import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 
 /** The fault plan that a round starts with: its steps, the prefix of its fault ids, and its seed. */
-export interface InitialPlan {
+export interface InitialFaultPlan {
   steps: readonly MissionStep[]
   name: string
   seed: Seed | null
 }
-export const NO_PLAN: InitialPlan = { steps: [], name: '', seed: null }
+export const NO_FAULT_PLAN: InitialFaultPlan = { steps: [], name: '', seed: null }
 
 /**
  * The fault plans running in one cluster: the round's initial plan and those that the instructor started. A manual
  * `halt` cancels all of them.
  */
-export class ClusterPlans {
+export class ClusterFaultPlans {
   #plans: RunningPlan[] = []
   /** The start parameters of each plan, parallel to `#plans`. */
   #started: readonly ActivePlan[] = []
 
-  constructor({ steps, name, seed }: InitialPlan) {
+  constructor({ steps, name, seed }: InitialFaultPlan) {
     if (steps.length > 0) this.#start({ name, fromMs: 0, steps, seed })
   }
 
@@ -64,8 +64,8 @@ export class ClusterPlans {
   }
 
   /** Evaluates the plans and returns the inputs that are due now. */
-  evaluate(scene: PlanContext): PlanInput[] {
-    return this.#plans.flatMap(plan => plan.poll(scene))
+  evaluate(context: PlanContext): PlanInput[] {
+    return this.#plans.flatMap(plan => plan.poll(context))
   }
 
   /**

@@ -2,10 +2,10 @@ import { faults } from '#shared/faults/index.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import type { LeaderWatcher } from '#shared/chaos/leaders.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
-import { watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
-import type { QualityWatcher } from '#shared/analysis/decisions/decision-quality.ts'
+import { watchDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import type { DecisionQualityWatcher } from '#shared/analysis/decisions/decision-quality.ts'
 import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
-import type { Entry, Header } from '#shared/recording/format.ts'
+import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -15,12 +15,12 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { InitialPlan } from './cluster-plans.ts'
-import { Digests } from './digests.ts'
-import { Footprint } from './footprint.ts'
+import type { InitialFaultPlan } from './cluster-plans.ts'
+import { LoggedDigests } from './digests.ts'
+import { HeapFootprint } from './footprint.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { PlannedInputs } from './planned-inputs.ts'
-import { hasUsedShare } from './fact-budget.ts'
+import { hasUsedFactShare } from './fact-budget.ts'
 import { ArrivalDelays, LATE_WALL_MS_MAX } from './arrival-delay.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
@@ -46,7 +46,7 @@ export interface ClusterEvents {
   /** Called for each fact as it occurs, including during replay, when `cluster` may still be under construction. */
   fact(fact: Fact, cluster: Cluster): void
   /** Requests that an entry be appended to the log. Best effort is enough, because the entry can be recomputed. */
-  entry(entry: Entry): void
+  entry(entry: RecordingEntry): void
   /**
    * Called when a planned input (a fault plan step or the end of the round) is due. It must be submitted with its
    * timestamp unchanged.
@@ -70,12 +70,12 @@ export interface ClusterEvents {
  */
 export class Cluster {
   readonly index: number
-  readonly header: Header
+  readonly header: RecordingHeader
   readonly mission: Mission
   readonly sim: Simulation
   readonly pace: SimClock
   readonly facts: Fact[] = []
-  readonly footprint = new Footprint()
+  readonly footprint = new HeapFootprint()
   /**
    * The durable watermark: a simulated time, persisted in the log, up to which the simulation may advance. A restore
    * runs up to it.
@@ -88,13 +88,13 @@ export class Cluster {
   /** The times of the bookmarks, in order. The array is replaced on each change, so it can be compared by identity. */
   bookmarks: readonly SimMs[] = []
   /** The students' decision quality, updated with each fact. */
-  readonly quality: QualityWatcher
+  readonly quality: DecisionQualityWatcher
   /** The number of student actions, by seat. */
   readonly #actionCounts: number[]
   readonly #delays = new ArrivalDelays()
   /** The messages sent since the last call of `markDisplayed`. */
   #undisplayedSends: Sent[] = []
-  readonly #digests: Digests
+  readonly #digests: LoggedDigests
   #events: ClusterEvents
 
   /**
@@ -104,10 +104,10 @@ export class Cluster {
    */
   constructor(
     index: number,
-    header: Header,
-    entries: readonly Entry[],
+    header: RecordingHeader,
+    entries: readonly RecordingEntry[],
     speed: number,
-    plan: InitialPlan,
+    plan: InitialFaultPlan,
     events: ClusterEvents,
     replayer: Replayer = runToCompletion,
   ) {
@@ -122,9 +122,9 @@ export class Cluster {
       { ...plan, steps: jitterSteps(plan.steps, header.seed) },
       header.settings.durationMs,
     )
-    this.#digests = new Digests(entries)
+    this.#digests = new LoggedDigests(entries)
     this.#leaders = watchLeaders(mission)
-    this.quality = watchQuality(mission, () => this.sim)
+    this.quality = watchDecisionQuality(mission, () => this.sim)
     this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
@@ -197,7 +197,7 @@ export class Cluster {
   /** Returns whether this seat's actions must be refused to keep the round within the replay's limit on facts. */
   isOverBudget(seat: number): boolean {
     const leftMs = this.durationMs - this.nowMs
-    return hasUsedShare({ facts: this.facts.length, actionCounts: this.#actionCounts, leftMs }, seat)
+    return hasUsedFactShare({ facts: this.facts.length, actionCounts: this.#actionCounts, leftMs }, seat)
   }
 
   /**

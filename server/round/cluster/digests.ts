@@ -1,15 +1,15 @@
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
 /** The logged digests of a cluster's facts. They verify that a restore reproduces the history that users saw. */
-export class Digests {
+export class LoggedDigests {
   readonly #logged = new Map<FactNo, string>()
   /** The number of the first fact after the last logged digest. */
   #from: FactNo = 0
 
-  constructor(entries: readonly Entry[]) {
+  constructor(entries: readonly RecordingEntry[]) {
     for (const entry of entries) {
       if (entry.t !== 'digest') continue
       this.#logged.set(entry.fact, entry.digest)

@@ -24,7 +24,7 @@ export interface FactUsage {
  * Returns whether a seat has used up its share of the facts that a replay can hold. This can be temporary, because
  * quiet periods free capacity that was reserved for them.
  */
-export function hasUsedShare({ facts, actionCounts, leftMs }: FactUsage, seat: number): boolean {
+export function hasUsedFactShare({ facts, actionCounts, leftMs }: FactUsage, seat: number): boolean {
   const own = actionCounts[seat] ?? 0
   const mean = actionCounts.reduce((sum, count) => sum + count, 0) / actionCounts.length
   const spare = REPLAY_FACTS_MAX - facts - leftMs * FACTS_PER_MS
@@ -32,5 +32,5 @@ export function hasUsedShare({ facts, actionCounts, leftMs }: FactUsage, seat: n
 }
 
 /** Returns whether a replay can hold the existing facts plus the reserve for `leftMs` more. */
-export const hasRoomFor = ({ facts, leftMs }: Omit<FactUsage, 'actionCounts'>): boolean =>
+export const hasRoomForFacts = ({ facts, leftMs }: Omit<FactUsage, 'actionCounts'>): boolean =>
   facts + leftMs * FACTS_PER_MS <= REPLAY_FACTS_MAX

@@ -11,7 +11,7 @@ const POINTER_BYTES = 8
  * Estimates the heap that a cluster's facts use. It counts instead of measuring, because the heap size includes garbage
  * and cannot be attributed to clusters.
  */
-export class Footprint {
+export class HeapFootprint {
   bytes = 0
   /** The latest disk state of each node. */
   readonly #disks = new Map<string, Disk>()

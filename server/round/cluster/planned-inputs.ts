@@ -1,8 +1,8 @@
 import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { ClusterPlans } from './cluster-plans.ts'
-import type { InitialPlan } from './cluster-plans.ts'
+import { ClusterFaultPlans } from './cluster-plans.ts'
+import type { InitialFaultPlan } from './cluster-plans.ts'
 
 /** Returns the id that links an input to a step of a fault plan, or undefined if the input has none. */
 const stepOf = (input: Input | PlanInput): string | undefined =>
@@ -13,15 +13,15 @@ const stepOf = (input: Input | PlanInput): string | undefined =>
  * of those that could not be persisted. While such an input is due, the simulation waits until it is in the log.
  */
 export class PlannedInputs {
-  readonly plans: ClusterPlans
+  readonly plans: ClusterFaultPlans
   #durationMs: SimMs
   /** The inputs to submit now, because they are due or their write failed. */
   #due: Input[] = []
   /** Whether the `end` input has yet to be submitted. */
   #isEndPending = true
 
-  constructor(plan: InitialPlan, durationMs: SimMs) {
-    this.plans = new ClusterPlans(plan)
+  constructor(plan: InitialFaultPlan, durationMs: SimMs) {
+    this.plans = new ClusterFaultPlans(plan)
     this.#durationMs = durationMs
   }
 
@@ -37,8 +37,8 @@ export class PlannedInputs {
   }
 
   /** Evaluates the plans and marks the resulting inputs as due. */
-  evaluate(scene: PlanContext): void {
-    this.#due.push(...this.plans.evaluate(scene))
+  evaluate(context: PlanContext): void {
+    this.#due.push(...this.plans.evaluate(context))
   }
 
   /** Returns whether an input is due. */

@@ -1,11 +1,11 @@
-import type { CallName, ClassRowText, RecordingText, ShareRow, StoredText } from '../calls.ts'
+import type { StoreCallName, ClassRowText, RecordingText, ShareRow, StoredRecordText } from '../calls.ts'
 import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
 import { storeErrors, findDuplicateInput } from '../errors.ts'
 import type { OwnerLocation, RawRecord } from '../types.ts'
 import { requireOpenClass, requireOwner } from './fence.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
-import { queryAll, changesRows, queryOne } from './steps.ts'
-import type { SqlCallsOf, Steps, Value } from './steps.ts'
+import { queryAll, executeWrite, queryOne } from './steps.ts'
+import type { SqlCallsOf, SqlProgram, SqlValue } from './steps.ts'
 import { deleteOneStudentsWork, workCalls } from './work.ts'
 
 const SELECT_RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
@@ -14,7 +14,7 @@ const SELECT_RECORDING =
 const SELECT_SHARE =
   'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
 
-function* lastSeqOf(classId: string): Steps<number> {
+function* lastSeqOf(classId: string): SqlProgram<number> {
   return (
     (yield* queryOne<{ seq: number | null }>('SELECT max(seq) AS seq FROM records WHERE class_id = ?', classId))?.seq ??
     0
@@ -33,9 +33,9 @@ const LEASE_IS_VALID = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_M
  * The SQL implementation of every store call. Each must run inside a transaction, because it may already have written
  * when it throws a `StoreError`.
  */
-export const sqlCalls: SqlCallsOf<CallName> = {
+export const sqlCalls: SqlCallsOf<StoreCallName> = {
   *createClass(row, serverId) {
-    const created = yield* changesRows(
+    const created = yield* executeWrite(
       `INSERT INTO classes (class_id, created_at_ms, host_secret_hash, body, owner_epoch, server_id)
       VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT DO NOTHING RETURNING 1`,
       row.classId,
@@ -55,7 +55,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
     if (serverId !== null && owner !== null && owner.by !== null && owner.by !== serverId) {
       // This no-op update locks the lease row, which serialises this call with any renewal. An owner that renews
       // afterwards sees that it has lost the class.
-      const isExpired = yield* changesRows(
+      const isExpired = yield* executeWrite(
         `UPDATE servers SET until_ms = until_ms WHERE server_id = ? AND NOT (${LEASE_IS_VALID}) RETURNING 1`,
         owner.by,
       )
@@ -124,7 +124,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   *trimClass(classId, ownerEpoch) {
     yield* requireOwner(classId, ownerEpoch)
     if (yield* deleteOneStudentsWork(classId, [])) return true
-    const trimmed = yield* changesRows(
+    const trimmed = yield* executeWrite(
       `DELETE FROM recordings WHERE recording_id IN (SELECT recording_id FROM recordings WHERE class_id = ? LIMIT ${RECORDINGS_PER_DELETE})
       RETURNING 1`,
       classId,
@@ -171,7 +171,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   },
   read(classId, { round, cluster, fromSeq = 0, limit = Number.MAX_SAFE_INTEGER }) {
     const conditions = ['class_id = ?', 'seq >= ?']
-    const values: Value[] = [classId, fromSeq]
+    const values: SqlValue[] = [classId, fromSeq]
     if (round !== undefined) {
       conditions.push('round = ?')
       values.push(round)
@@ -181,7 +181,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       conditions.push('cluster = ?')
       values.push(cluster)
     }
-    return queryAll<StoredText>(
+    return queryAll<StoredRecordText>(
       `${SELECT_RECORD} WHERE ${conditions.join(' AND ')} ORDER BY seq LIMIT ?`,
       ...values,
       limit,
@@ -195,7 +195,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   },
   *createRecording({ recordingId, classId, round, cluster, header }, ownerEpoch) {
     yield* requireOpenClass(classId, ownerEpoch)
-    const created = yield* changesRows(
+    const created = yield* executeWrite(
       `INSERT INTO recordings (recording_id, class_id, round, cluster, header) VALUES (?, ?, ?, ?, ?)
       ON CONFLICT DO NOTHING RETURNING 1`,
       recordingId,
@@ -234,7 +234,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   listRecordings: classId =>
     queryAll<RecordingText>(`${SELECT_RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId),
   *saveFacts(recordingId, facts) {
-    const saved = yield* changesRows(
+    const saved = yield* executeWrite(
       'UPDATE recordings SET facts = ? WHERE recording_id = ? RETURNING 1',
       facts,
       recordingId,
@@ -244,7 +244,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
   *createShare({ shareId, recordingId, names, untilMs }) {
     if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
       throw storeErrors.unknownRecording(recordingId)
-    const created = yield* changesRows(
+    const created = yield* executeWrite(
       'INSERT INTO shares (share_id, recording_id, names, until_ms) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1',
       shareId,
       recordingId,
@@ -265,12 +265,12 @@ export const sqlCalls: SqlCallsOf<CallName> = {
 }
 
 /** Returns the SQL program (a generator of statements) that executes a store call. */
-export function stepsOf({
+export function sqlProgramOf({
   name,
   args,
 }: {
-  readonly name: CallName
+  readonly name: StoreCallName
   readonly args: readonly unknown[]
-}): Steps<unknown> {
-  return (sqlCalls[name] as (...values: readonly unknown[]) => Steps<unknown>)(...args)
+}): SqlProgram<unknown> {
+  return (sqlCalls[name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...args)
 }

@@ -1,9 +1,9 @@
 import { storeErrors } from '../errors.ts'
 import { queryOne } from './steps.ts'
-import type { Steps } from './steps.ts'
+import type { SqlProgram } from './steps.ts'
 
 /** Checks the caller's fencing epoch. Throws `unknown-class`, or `stale-owner` if the class has a different epoch. */
-export function* requireOwner(classId: string, ownerEpoch: number): Steps<{ readonly open: boolean }> {
+export function* requireOwner(classId: string, ownerEpoch: number): SqlProgram<{ readonly open: boolean }> {
   const row = yield* queryOne<{ epoch: number; closedAtMs: number | null }>(
     'SELECT owner_epoch AS epoch, closed_at_ms AS "closedAtMs" FROM classes WHERE class_id = ?',
     classId,
@@ -14,6 +14,6 @@ export function* requireOwner(classId: string, ownerEpoch: number): Steps<{ read
 }
 
 /** Like `requireOwner`, but also throws if the class is closed. */
-export function* requireOpenClass(classId: string, ownerEpoch: number): Steps<void> {
+export function* requireOpenClass(classId: string, ownerEpoch: number): SqlProgram<void> {
   if (!(yield* requireOwner(classId, ownerEpoch)).open) throw storeErrors.classClosed(classId)
 }

@@ -1,7 +1,7 @@
 import type { ClassRowText } from '../calls.ts'
 import { storeErrors } from '../errors.ts'
 import type { RetentionState, RetentionStore, ClockHistory } from '../types.ts'
-import { queryAll, changesRows, queryOne } from './steps.ts'
+import { queryAll, executeWrite, queryOne } from './steps.ts'
 import type { SqlCallsOf } from './steps.ts'
 
 /** Selects the columns of a `ClassRowText`. */
@@ -24,7 +24,7 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
       classId,
     ),
   *setRetention(classId, untilMs) {
-    const updated = yield* changesRows(
+    const updated = yield* executeWrite(
       'UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1',
       untilMs,
       classId,
@@ -52,7 +52,7 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
       classId,
     ),
   *unbin(classId, nowMs) {
-    const isRestored = yield* changesRows(
+    const isRestored = yield* executeWrite(
       `UPDATE classes SET binned_at_ms = NULL, used_at_ms = ?
       WHERE class_id = ? AND binned_at_ms IS NOT NULL AND used_at_ms > 0 RETURNING 1`,
       nowMs,

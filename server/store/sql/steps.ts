@@ -3,34 +3,34 @@
 // both accept, with `?` placeholders. Each backend also provides `now_ms()`, the store's wall clock in Unix ms. Lease
 // expiry in the store depends only on that clock, not on the servers' clocks.
 
-import type { CallName, Calls } from '../calls.ts'
+import type { StoreCallName, StoreCalls } from '../calls.ts'
 
 /** A value bound to a placeholder. */
-export type Value = string | number | Uint8Array | null
+export type SqlValue = string | number | Uint8Array | null
 /** A statement that is executed once for each parameter list in `runs`. */
 interface Statement {
   readonly text: string
-  readonly runs: readonly (readonly Value[])[]
+  readonly runs: readonly (readonly SqlValue[])[]
 }
 /**
  * The SQL implementation of one store call: a generator that yields a statement and resumes with the rows of each
  * execution.
  */
-export type Steps<T> = Generator<Statement, T, readonly (readonly unknown[])[]>
+export type SqlProgram<T> = Generator<Statement, T, readonly (readonly unknown[])[]>
 /** The generator implementations of the calls named by `K`. */
-export type SqlCallsOf<K extends CallName> = {
-  readonly [N in K]: (...args: Parameters<Calls[N]>) => Steps<ReturnType<Calls[N]>>
+export type SqlCallsOf<K extends StoreCallName> = {
+  readonly [N in K]: (...args: Parameters<StoreCalls[N]>) => SqlProgram<ReturnType<StoreCalls[N]>>
 }
 
 // Returns all rows of a query. The cast is unchecked: the query names the columns and the schema fixes their types.
-export function* queryAll<T>(text: string, ...values: Value[]): Steps<T[]> {
+export function* queryAll<T>(text: string, ...values: SqlValue[]): SqlProgram<T[]> {
   const [rows = []] = yield { text, runs: [values] }
   return rows as T[]
 }
-export function* queryOne<T>(text: string, ...values: Value[]): Steps<T | null> {
+export function* queryOne<T>(text: string, ...values: SqlValue[]): SqlProgram<T | null> {
   return (yield* queryAll<T>(text, ...values))[0] ?? null
 }
 /** Runs an INSERT, UPDATE or DELETE with a RETURNING clause, and returns whether it changed any row. */
-export function* changesRows(text: string, ...values: Value[]): Steps<boolean> {
+export function* executeWrite(text: string, ...values: SqlValue[]): SqlProgram<boolean> {
   return (yield* queryAll(text, ...values)).length > 0
 }

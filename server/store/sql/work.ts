@@ -1,13 +1,13 @@
 import { storeErrors } from '../errors.ts'
 import type { WorkHead, WorkRow, WorkSize, WorkStore } from '../work/types.ts'
 import { requireOwner } from './fence.ts'
-import { queryAll, changesRows, queryOne } from './steps.ts'
-import type { SqlCallsOf, Steps } from './steps.ts'
+import { queryAll, executeWrite, queryOne } from './steps.ts'
+import type { SqlCallsOf, SqlProgram } from './steps.ts'
 
 const HEAD_COLUMNS = 'student, item, version, bytes, handed_in AS "handedIn", head'
 
 /** Deletes the work of one student who is not in `retainedIds`. Returns false if there is no such student. */
-export function* deleteOneStudentsWork(classId: string, retainedIds: readonly string[]): Steps<boolean> {
+export function* deleteOneStudentsWork(classId: string, retainedIds: readonly string[]): SqlProgram<boolean> {
   const writers = yield* queryAll<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
   const removed = writers.find(({ student }) => !retainedIds.includes(student))
   if (removed !== undefined)
@@ -28,12 +28,12 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
     const values = [version, bytes, handedIn, head, draft, content, classId, student, item]
     const isStored =
       version === 1
-        ? yield* changesRows(
+        ? yield* executeWrite(
             `INSERT INTO work (version, bytes, handed_in, head, draft, content, class_id, student, item)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1`,
             ...values,
           )
-        : yield* changesRows(
+        : yield* executeWrite(
             `UPDATE work SET version = ?, bytes = ?, handed_in = ?, head = ?, draft = ?, content = ?
             WHERE class_id = ? AND student = ? AND item = ? AND version = ? RETURNING 1`,
             ...values,

@@ -20,12 +20,12 @@ import type { ClockMs, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { evaluateAction, evaluateInaction } from './evaluate-decision.ts'
 import type { Decision } from './evaluate-decision.ts'
-import { findAnsweredOffer, DECIDE_MS, nodeEventOf, offerOf, answersOffer } from './offers.ts'
-import type { ObservedEvent, Offer } from './offers.ts'
+import { findAnsweredOffer, DECISION_TIMEOUT_MS, nodeEventOf, offerOf, answersOffer } from './offers.ts'
+import type { ObservedEvent, DecisionOffer } from './offers.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
 
-export interface SeatQuality {
+export interface SeatDecisionQuality {
   seat: number
   node: NodeId
   offered: number
@@ -33,22 +33,22 @@ export interface SeatQuality {
   decisions: readonly Decision[]
 }
 
-export interface QualityWatcher {
+export interface DecisionQualityWatcher {
   /** Call from the simulation's sink with each fact, in order. */
   onFact(fact: Fact): void
   /** Returns the results so far for each seat that a student has played. Open offers are not counted. */
-  result(): SeatQuality[]
+  result(): SeatDecisionQuality[]
 }
 
 /** Per-seat state, which the functions below mutate. */
 interface SeatState {
   decisions: Decision[]
   /** Offers that await the student, without duplicate keys. */
-  open: Offer[]
+  open: DecisionOffer[]
   /** Events of the current millisecond, which automated rules may still handle. */
   newEvents: ObservedEvent[]
   /** The offer answered last. One answer may take several actions. */
-  lastAnswered: Offer | null
+  lastAnswered: DecisionOffer | null
   /** The node's total running time up to `lastMs`. */
   runningMs: number
   lastMs: SimMs
@@ -91,7 +91,8 @@ function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: 
   if (seat.newEvents.length > 0 && nowMs > seat.lastMs) openOffers(mission, seat, node)
   if (seat.isRunning) seat.runningMs += nowMs - seat.lastMs
   seat.lastMs = nowMs
-  const overdueMs = ({ openedAtRunningMs }: Offer): number => seat.runningMs - openedAtRunningMs - DECIDE_MS
+  const overdueMs = ({ openedAtRunningMs }: DecisionOffer): number =>
+    seat.runningMs - openedAtRunningMs - DECISION_TIMEOUT_MS
   if (!seat.open.some(other => overdueMs(other) >= 0)) return
   const due = seat.open.filter(other => overdueMs(other) >= 0)
   seat.open = seat.open.filter(other => overdueMs(other) < 0)
@@ -128,7 +129,7 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
   // Quick successive changes to a parameter count as one decision, the last.
   if (about === 'start')
     seat.decisions = seat.decisions.filter(
-      other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECIDE_MS,
+      other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECISION_TIMEOUT_MS,
     )
   // A delayed action was queued behind messages that the student could not see, so it is not held against them.
   const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
@@ -138,7 +139,7 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
 /**
  * Measures decision quality in a live simulation, without modifying it. `getSim` is first called when a fact arrives.
  */
-export function watchQuality(mission: Mission, getSim: () => Simulation): QualityWatcher {
+export function watchDecisionQuality(mission: Mission, getSim: () => Simulation): DecisionQualityWatcher {
   const seats: SeatState[] = []
   return {
     onFact(fact) {
@@ -177,13 +178,13 @@ const SLICE_MS = 1_000
  * Computes decision quality up to `endMs` by replaying a recording, at most one simulated second per `next()`. For a
  * damaged recording, it covers the part before the damage.
  */
-export function* qualitySteps(
+export function* computeDecisionQualityInSteps(
   recording: Recording,
   mission: Mission,
   endMs: SimMs,
-): Generator<void, SeatQuality[], void> {
+): Generator<void, SeatDecisionQuality[], void> {
   const { header, entries } = recording
-  const watch = watchQuality(mission, () => sim)
+  const watch = watchDecisionQuality(mission, () => sim)
   const sim: Simulation = startSimulation(
     { mission, faults, sink: fact => watch.onFact(fact) },
     header.seed,
@@ -209,22 +210,22 @@ export function* qualitySteps(
 }
 
 /** Computes decision quality for a whole recording synchronously. */
-export const computeQuality = (recording: Recording, mission: Mission): SeatQuality[] =>
-  runToCompletion(qualitySteps(recording, mission, recordingEndMs(recording)))
+export const computeDecisionQuality = (recording: Recording, mission: Mission): SeatDecisionQuality[] =>
+  runToCompletion(computeDecisionQualityInSteps(recording, mission, recordingEndMs(recording)))
 
 /** Returns a seat's counts and its first few unsound decisions. */
 export const summarizeQuality = ({
   offered: decisionCount,
   agreed: soundCount,
   decisions,
-}: SeatQuality): QualitySummary => ({
+}: SeatDecisionQuality): QualitySummary => ({
   decisionCount,
   soundCount,
   mistakes: decisions.filter(other => !other.isSound).slice(0, MISTAKES_LISTED_MAX),
 })
 
 /** Returns the summary so far for one seat, or null if no student has played it. */
-export function qualitySummaryAt(watch: QualityWatcher, seat: number): QualitySummary | null {
+export function qualitySummaryForSeat(watch: DecisionQualityWatcher, seat: number): QualitySummary | null {
   const own = watch.result().find(other => other.seat === seat)
   return own === undefined ? null : summarizeQuality(own)
 }
@@ -233,5 +234,5 @@ export function qualitySummaryAt(watch: QualityWatcher, seat: number): QualitySu
 export const qualityPercent = ({
   offered: decisionCount,
   agreed: soundCount,
-}: Pick<SeatQuality, 'offered' | 'agreed'>): number | null =>
+}: Pick<SeatDecisionQuality, 'offered' | 'agreed'>): number | null =>
   decisionCount === 0 ? null : Math.round((100 * soundCount) / decisionCount)

@@ -4,7 +4,7 @@ import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, InboxMessage, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { candidateEventsFor } from './offers.ts'
-import type { Offer } from './offers.ts'
+import type { DecisionOffer } from './offers.ts'
 import { pendingActions, pendingRules } from './pending-rules.ts'
 
 /** A student's decision, evaluated with the mission's `allows` against what the node knew at the time. */
@@ -29,7 +29,7 @@ export function evaluateInaction(
   mission: Mission,
   { level }: Pick<NodeWorld, 'level'>,
   self: Self,
-  { event, fact, trigger, applicableRules, ruleActions, isDecision }: Offer,
+  { event, fact, trigger, applicableRules, ruleActions, isDecision }: DecisionOffer,
   atMs: SimMs,
 ): Decision | null {
   const isSound = mission.protocol.allows(self, event, 'nothing')
@@ -52,7 +52,7 @@ export function evaluateAction(
   mission: Mission,
   node: NodeWorld,
   { atMs, n, action }: FactOf<'acted'>,
-  offer: Offer | undefined,
+  offer: DecisionOffer | undefined,
 ): Decision | null {
   // The action has already marked the message as handled. Evaluate it against the state before that.
   const unanswered = (message: InboxMessage): InboxMessage =>

@@ -1,7 +1,7 @@
 // Finds offers, which are events that give a student a chance to decide something, and matches the student's actions to
 // those offers.
 
-import { MIN_RNG } from '../../sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ActionSpec, Mission } from '../../sim/model/mission.ts'
 import { triggerOf } from '../../sim/model/types.ts'
@@ -18,7 +18,7 @@ import type { NodeWorld } from '../../sim/model/world.ts'
 import { pendingRules } from './pending-rules.ts'
 
 /** Node running time after which an unanswered offer counts as a decision to do nothing. */
-export const DECIDE_MS = 10_000
+export const DECISION_TIMEOUT_MS = 10_000
 
 type Action = MissionTypes['action']
 
@@ -29,7 +29,7 @@ export interface ObservedEvent {
 }
 
 /** An event that is left to the student: a rule would act on it, but that rule is not automated at this help level. */
-export interface Offer extends ObservedEvent {
+export interface DecisionOffer extends ObservedEvent {
   /** Identifies the offer. Repetitions of the event have the same key. */
   key: string
   trigger: Trigger
@@ -95,7 +95,7 @@ function availableActions(mission: Mission, self: Self, event: NodeEvent): Actio
 /** Returns true if some response to the event would be wrong, including doing nothing until the deadline. */
 function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, ruleActions: readonly Action[]): boolean {
   const isWrong = (action: Action): boolean => !mission.protocol.allows(self, event, action)
-  const later = { ...self, clockMs: self.clockMs + DECIDE_MS }
+  const later = { ...self, clockMs: self.clockMs + DECISION_TIMEOUT_MS }
   return (
     ruleActions.some(isWrong) ||
     availableActions(mission, self, event).some(isWrong) ||
@@ -109,12 +109,12 @@ export function offerOf(
   node: NodeWorld,
   { event, fact }: ObservedEvent,
   runningMs: number,
-): Offer | null {
+): DecisionOffer | null {
   const { self, level } = node
   const pending = pendingRules(mission, level, self, event)
   if (pending.length === 0) return null
   // Rules use randomness only for delays, so a fixed draw yields the same kinds of action.
-  const ruleActions = pending.flatMap(([, rule]) => rule.act(self, event, MIN_RNG))
+  const ruleActions = pending.flatMap(([, rule]) => rule.act(self, event, ALWAYS_MIN_RNG))
   return {
     event,
     fact,
@@ -128,7 +128,7 @@ export function offerOf(
 }
 
 /** Returns true if the action answers the offer, fully or in part. */
-export const answersOffer = (action: Action, { event, ruleActions }: Offer): boolean =>
+export const answersOffer = (action: Action, { event, ruleActions }: DecisionOffer): boolean =>
   (event.on === 'message' && action.message === event.message.n) ||
   (event.on === 'request' && action.request === event.request.n) ||
   ruleActions.some(
@@ -145,9 +145,9 @@ export const answersOffer = (action: Action, { event, ruleActions }: Offer): boo
 export function findAnsweredOffer(
   mission: Mission,
   { inbox }: Self,
-  open: readonly Offer[],
+  open: readonly DecisionOffer[],
   action: Action,
-): Offer | undefined {
+): DecisionOffer | undefined {
   const direct = open.find(item => answersOffer(action, item))
   if (direct !== undefined) return direct
   const message = inbox.find(({ n }) => n === action.message)

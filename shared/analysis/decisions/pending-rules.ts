@@ -1,7 +1,7 @@
 import type { Rule, Mission } from '../../sim/model/mission.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, NodeEvent, Self, MissionTypes } from '../../sim/model/types.ts'
-import { MIN_RNG } from '../../sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
 
 /** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */
 export function pendingRules(
@@ -24,4 +24,4 @@ export const pendingActions = (
   self: Self,
   event: NodeEvent,
 ): MissionTypes['action'][] =>
-  pendingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, MIN_RNG))
+  pendingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, ALWAYS_MIN_RNG))

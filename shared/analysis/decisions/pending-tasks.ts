@@ -1,4 +1,4 @@
-import { MIN_RNG } from '../../sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
 import type { Level, NodeEvent, PendingRequest, Self, MissionTypes } from '../../sim/model/types.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { dueTimers } from './backlog.ts'
@@ -41,7 +41,7 @@ export function pendingTasks(mission: Mission, level: Level, self: Self): Pendin
     tasks.set(`request ${n}`, { key: `request ${n}`, action: null, isMechanical: false })
   for (const event of events)
     for (const [, rule] of pendingRules(mission, level, self, event))
-      for (const action of rule.act(self, event, MIN_RNG)) {
+      for (const action of rule.act(self, event, ALWAYS_MIN_RNG)) {
         const message = self.inbox.find(({ n }) => n === action.message)
         const request = self.requests.find(({ n }) => n === action.request)
         if (mission.protocol.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue

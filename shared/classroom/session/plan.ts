@@ -58,14 +58,14 @@ export interface SessionStep {
 }
 
 /** What happens to a cue when the lesson is running late and its step is shortened. */
-export const WHEN_LATE = ['skip', 'short'] as const
-export type WhenLate = (typeof WHEN_LATE)[number]
+export const LATE_CUE_POLICIES = ['skip', 'short'] as const
+export type LateCuePolicy = (typeof LATE_CUE_POLICIES)[number]
 
 /**
  * One item of a step, such as a slide or a round, to which the instructor advances by pressing the space bar. For a cue
  * that is not a slide, the projector view shows the usual screen for the class's phase.
  */
-export type Cue = { late?: WhenLate } & (
+export type Cue = { late?: LateCuePolicy } & (
   | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' }>
   /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }

@@ -1,6 +1,6 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
-import { assignReads, certainReads, likelyReads } from '../reads-from.ts'
+import { assignReads, certainReadsFrom, likelyReadsFrom } from '../reads-from.ts'
 import { buildRegisterHistory } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import type { WitnessEdge, StepMeter } from '../verdict.ts'
@@ -36,8 +36,8 @@ export function decideCausal(
   meter: StepMeter,
 ): CausalVerdict {
   const registers = buildRegisterHistory({ operations, model: { type: 'register', init } })
-  const layout = buildAccessIndex(registers)
-  const thinAirRead = layout.reads.find(index => registers.sources[index]!.length === 0)
+  const accessIndex = buildAccessIndex(registers)
+  const thinAirRead = accessIndex.reads.find(index => registers.sources[index]!.length === 0)
   if (thinAirRead !== undefined)
     return { verdict: 'violated', registers, violation: { kind: 'thin-air-read', read: thinAirRead } }
   if (registers.operations.length * registers.lanes.length > CLOCK_INT32S_MAX)
@@ -45,22 +45,22 @@ export function decideCausal(
       verdict: 'unknown',
       why: `There are too many clients for so many operations: ${registers.operations.length} operations of ${registers.lanes.length} clients, counting each unanswered write as another client.`,
     }
-  const certain = certainReads(registers)
-  const ambiguousReads = layout.reads.filter(index => registers.sources[index]!.length > 1)
-  const pattern = findBadPattern(layout, certain, level, meter)
+  const certain = certainReadsFrom(registers)
+  const ambiguousReads = accessIndex.reads.filter(index => registers.sources[index]!.length > 1)
+  const pattern = findBadPattern(accessIndex, certain, level, meter)
   if (pattern !== null) return { verdict: 'violated', registers, violation: pattern }
   if (!meter.step()) return { verdict: 'unknown', why: BUDGET_EXHAUSTED_REASON }
   // Try the most likely reads-from relation first, which usually makes the search unnecessary.
   if (
     ambiguousReads.length === 0 ||
-    (findBadPattern(layout, likelyReads(registers), level, meter) === null && meter.step())
+    (findBadPattern(accessIndex, likelyReadsFrom(registers), level, meter) === null && meter.step())
   )
     return { verdict: 'fine' }
   const verdict = assignReads(
     registers,
     ambiguousReads,
     certain,
-    readsFrom => findBadPattern(layout, readsFrom, level, meter) !== null,
+    readsFrom => findBadPattern(accessIndex, readsFrom, level, meter) !== null,
     meter,
   )
   switch (verdict) {

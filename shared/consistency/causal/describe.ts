@@ -1,7 +1,7 @@
 import { capitalize } from '../../i18n/format.ts'
 import type { RegisterHistory } from '../registers.ts'
 import {
-  keyPhrase,
+  formatKeyPhrase,
   describeWithClient,
   describeByClient,
   describeSequence,
@@ -29,7 +29,7 @@ function describePath(registers: RegisterHistory, path: readonly PathEdge[]): st
       const reader = operations[inferred.reader]!
       const read = describeWithClient(reader)
       const write = (access: number): string =>
-        `${operations[access]!.client === reader.client ? `its own ${formatAccessValue(operations[access]!)}` : describeWrite(operations[access]!)}${keyPhrase(operations[access]!, 'in')}`
+        `${operations[access]!.client === reader.client ? `its own ${formatAccessValue(operations[access]!)}` : describeWrite(operations[access]!)}${formatKeyPhrase(operations[access]!, 'in')}`
       parts.push(
         inferred.reason === 'overwritten'
           ? `${read} and knew of ${write(from)}, so that came before ${write(to)}`

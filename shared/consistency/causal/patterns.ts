@@ -74,13 +74,13 @@ function findConflictCycle(order: CausalOrder): BadPattern | null {
  * inferences make `memory` and `one` slower.
  */
 export function findBadPattern(
-  layout: AccessIndex,
+  accessIndex: AccessIndex,
   readsFrom: ReadsFrom,
   level: CausalLevel,
   meter: StepMeter,
 ): BadPattern | null {
-  if (!meter.consume(layout.laneOf.length * clockStepCost(layout))) return null
-  const { order, blocked } = computeCausalOrder(layout, readsFrom)
+  if (!meter.consume(accessIndex.laneOf.length * clockStepCost(accessIndex))) return null
+  const { order, blocked } = computeCausalOrder(accessIndex, readsFrom)
   if (blocked.length > 0) return { kind: 'cyclic-co', order, blocked }
   const staleRead = findStaleRead(order)
   if (staleRead !== null || level === 'weak') return staleRead

@@ -1,7 +1,7 @@
 import type { WitnessEdge, Witness } from '../verdict.ts'
-import type { Bar, DiagramLayout } from './layout.ts'
+import type { OperationBar, DiagramLayout } from './layout.ts'
 import { COLOURS as colour } from './theme.ts'
-import { Router } from './routes.ts'
+import { ArrowRouter } from './routes.ts'
 import type { Point } from './routes.ts'
 
 /** Arrows are labelled with letters, so that their explanations can go below the diagram. */
@@ -12,7 +12,7 @@ const BAR_CLEARANCE = 10
 const LINE_CLEARANCE = 13
 
 /** SVG markup and explanations of the arrows. `lines` are painted behind the bars, and `labels` in front of them. */
-export interface Arrows {
+export interface ArrowMarkup {
   lines: string[]
   labels: string[]
   reasons: { label: string; text: string }[]
@@ -25,13 +25,13 @@ export interface Arrows {
 export function drawArrows(
   { edges }: Witness,
   { bars }: DiagramLayout,
-  centreYs: ReadonlyMap<Bar, number>,
+  centreYs: ReadonlyMap<OperationBar, number>,
   halfBar: number,
   leftX: number,
   rightX: number,
-): Arrows {
+): ArrowMarkup {
   const byId = new Map(bars.map(bar => [bar.operation.id, bar]))
-  const router = new Router(bars, centreYs, halfBar, leftX, rightX)
+  const router = new ArrowRouter(bars, centreYs, halfBar, leftX, rightX)
   const pairOf = ({ from, to }: WitnessEdge): string => `${Math.min(from, to)} ${Math.max(from, to)}`
   const countByPair = new Map<string, number>()
   const routed = edges.slice(0, GLYPHS.length).flatMap((edge, n) => {
@@ -76,7 +76,7 @@ export function drawArrows(
       candidates.find(isApart) ??
       candidates[0] ?? { x: 0, y: 0 }
     usedSpots.push(spot)
-    return drawGlyph(glyph, spot.x, spot.y)
+    return drawCircledLetter(glyph, spot.x, spot.y)
   })
   return {
     lines: routed.map(
@@ -89,7 +89,7 @@ export function drawArrows(
 }
 
 /** Draws a circled letter. */
-export function drawGlyph(glyph: string, x: number, y: number): string {
+export function drawCircledLetter(glyph: string, x: number, y: number): string {
   const round = (value: number): string => String(Math.round(value * 10) / 10)
   return (
     `<circle cx="${round(x)}" cy="${round(y)}" r="9" fill="${colour.paper}" stroke="${colour.order}" stroke-width="1.5"/>` +

@@ -5,11 +5,11 @@ import type { History } from '../history.ts'
 import { sameJson, formatJson } from '../json.ts'
 import { models } from '../models/index.ts'
 import type { Witness } from '../verdict.ts'
-import { drawArrows, drawGlyph } from './arrows.ts'
+import { drawArrows, drawCircledLetter } from './arrows.ts'
 import { LABEL_PADDING, computeLayout, NUMBER_WIDTH } from './layout.ts'
-import type { Bar, DiagramLayout } from './layout.ts'
-import { COLOURS as colour, FONT, MONO } from './theme.ts'
-import { truncate, escapeXml, estimateWidth, wrapText } from './text.ts'
+import type { OperationBar, DiagramLayout } from './layout.ts'
+import { COLOURS as colour, SANS_FONT_FAMILY, MONO_FONT_FAMILY } from './theme.ts'
+import { truncateToWidth, escapeXml, estimateTextWidth, wrapText } from './text.ts'
 
 /** The captions of a diagram. */
 export interface DiagramCaptions {
@@ -57,8 +57,8 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   }
 
   let y = MARGIN + 14
-  text(MARGIN, y, 15, colour.fault, truncate(captions.title, 640, 15), ' font-weight="700"')
-  text(WIDTH - MARGIN, y, 13, colour.quiet, truncate(captions.source, 460, 13), ' text-anchor="end"')
+  text(MARGIN, y, 15, colour.fault, truncateToWidth(captions.title, 640, 15), ' font-weight="700"')
+  text(WIDTH - MARGIN, y, 13, colour.quiet, truncateToWidth(captions.source, 460, 13), ' text-anchor="end"')
   y += 14
   for (const line of wrapText(witness.sentence, WIDTH - 2 * MARGIN, SENTENCE_SIZE, SENTENCE_LINES_MAX))
     text(MARGIN, (y += 27), SENTENCE_SIZE, colour.ink, line, ' font-weight="600"')
@@ -72,7 +72,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   const heights = layout.rows.map(row => row.lanes * laneHeight + ROW_GAP)
   const bottom = top + heights.reduce((sum, height) => sum + height, 0)
   parts.push(...drawGuides(layout, top, bottom))
-  const centreYs = new Map<Bar, number>()
+  const centreYs = new Map<OperationBar, number>()
   const barElements: string[] = []
   layout.rows.forEach((row, n) => {
     const height = heights[n] ?? 0
@@ -84,7 +84,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
       y + ROW_GAP / 2 + laneHeight / 2 + 5,
       15,
       colour.ink,
-      truncate(clientName(row.client), PLOT_FROM - MARGIN - 10, 15),
+      truncateToWidth(clientName(row.client), PLOT_FROM - MARGIN - 10, 15),
       ' font-weight="600"',
     )
     for (const bar of row.bars) {
@@ -106,15 +106,16 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   y = bottom + 52
   const half = (WIDTH - 2 * MARGIN) / 2
   const columns =
-    reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ text: reason }) => estimateWidth(reason, 14) < half - 40)
+    reasons.length > REASONS_IN_ONE_COLUMN &&
+    reasons.every(({ text: reason }) => estimateTextWidth(reason, 14) < half - 40)
       ? 2
       : 1
   const inColumn = Math.ceil(reasons.length / columns)
   reasons.forEach(({ label: glyph, text: reason }, n) => {
     const x = MARGIN + Math.floor(n / inColumn) * half
     const lineY = y + 24 * ((n % inColumn) + 1)
-    parts.push(drawGlyph(glyph, x + 9, lineY - 5))
-    text(x + 28, lineY, 14, colour.ink, truncate(reason, WIDTH - 2 * MARGIN - 28, 14))
+    parts.push(drawCircledLetter(glyph, x + 9, lineY - 5))
+    text(x + 28, lineY, 14, colour.ink, truncateToWidth(reason, WIDTH - 2 * MARGIN - 28, 14))
   })
   y += 24 * inColumn
   y += 4
@@ -122,7 +123,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   const height = y + MARGIN
 
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${formatCoordinate(height)}" width="${WIDTH}" height="${formatCoordinate(height)}" role="img" aria-labelledby="netsplit-title netsplit-words" font-family="${FONT}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${formatCoordinate(height)}" width="${WIDTH}" height="${formatCoordinate(height)}" role="img" aria-labelledby="netsplit-title netsplit-words" font-family="${SANS_FONT_FAMILY}">`,
     `<title id="netsplit-title">${escapeXml(`${captions.title}. ${witness.sentence}`)}</title>`,
     `<desc id="netsplit-words">${escapeXml(describeBars(layout, clientName))}</desc>`,
     `<defs><linearGradient id="netsplit-open"><stop offset="0.6" stop-color="${colour.wash}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
@@ -154,7 +155,7 @@ export const isInitialState = (from: readonly Json[], init: Json): boolean =>
   from.length === 1 && sameJson(from[0] as Json, init)
 
 function barMarkup(
-  bar: Bar,
+  bar: OperationBar,
   middle: number,
   height: number,
   client: string,
@@ -182,7 +183,7 @@ function barMarkup(
   const size = inWitness ? spacing.label : spacing.neighbour
   const labelX = fromX + (inWitness ? NUMBER_WIDTH + 5 : LABEL_PADDING / 2)
   const line = (text: string, lineY: number, fill: string, weight = ''): string =>
-    `<text x="${formatCoordinate(labelX)}" y="${formatCoordinate(lineY)}" font-size="${size}" font-family="${MONO}" fill="${fill}"${weight}>${escapeXml(truncate(text, toX - labelX - (isIndeterminate ? 12 : 4), size, true))}</text>`
+    `<text x="${formatCoordinate(labelX)}" y="${formatCoordinate(lineY)}" font-size="${size}" font-family="${MONO_FONT_FAMILY}" fill="${fill}"${weight}>${escapeXml(truncateToWidth(text, toX - labelX - (isIndeterminate ? 12 : 4), size, true))}</text>`
   return [
     `<g><title>${escapeXml(describeBar(bar, client))}</title>`,
     shape,
@@ -213,7 +214,7 @@ const jaggedEdge = (height: number): string =>
   Array.from({ length: TEETH }, (_, n) => `l${n % 2 === 0 ? -7 : 7} ${formatCoordinate(-height / TEETH)}`).join('')
 
 /** Describes an operation for tooltips and screen readers. */
-function describeBar({ number, key, label, ret, relaxed, operation }: Bar, client: string): string {
+function describeBar({ number, key, label, ret, relaxed, operation }: OperationBar, client: string): string {
   const end = ret === null ? 'never answered' : `to ${ret}${relaxed ? ', and could also take effect later' : ''}`
   return `${number === null ? '' : `${number}: `}${client}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
 }
@@ -257,7 +258,7 @@ function drawAxis({ bars, rows }: DiagramLayout, y: number): string[] {
     if (x - half < nextFreeX) return []
     nextFreeX = x + half + 8
     return [
-      `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 22)}" font-size="12" font-family="${MONO}" fill="${colour.soft}" text-anchor="middle">${label}</text>`,
+      `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 22)}" font-size="12" font-family="${MONO_FONT_FAMILY}" fill="${colour.soft}" text-anchor="middle">${label}</text>`,
     ]
   })
   if (rows.length === 0) return []

@@ -3,7 +3,7 @@ import type { History, Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { selectForDisplay } from '../verdict.ts'
 import type { Witness } from '../verdict.ts'
-import { estimateWidth } from './text.ts'
+import { estimateTextWidth } from './text.ts'
 
 /** Maximum number of witness operations drawn. A diagram with more is unreadable. */
 const WITNESS_BARS_MAX = 30
@@ -35,7 +35,7 @@ const SPACINGS: readonly Spacing[] = [
 ]
 
 /** One operation in the diagram. */
-export interface Bar {
+export interface OperationBar {
   operation: Operation
   /** The 1-based number in invocation order, or null if the operation is not in the witness. */
   number: number | null
@@ -59,12 +59,12 @@ export interface Bar {
 
 interface Row {
   client: number
-  bars: Bar[]
+  bars: OperationBar[]
   lanes: number
 }
 export interface DiagramLayout {
   rows: Row[]
-  bars: Bar[]
+  bars: OperationBar[]
   spacing: Spacing
   witnessOmitted: number
   neighboursOmitted: number
@@ -85,12 +85,12 @@ export function computeLayout(
   const retOf = (operation: Operation): number | null => (originals.get(operation.id) ?? operation).ret
   const numbered = selectForDisplay(witness.operations, WITNESS_BARS_MAX)
   const drawn = numbered.map(({ operation }) => operation)
-  const labelsOf = (operation: Operation): Pick<Bar, 'key' | 'label'> => ({
+  const labelsOf = (operation: Operation): Pick<OperationBar, 'key' | 'label'> => ({
     key: keyLabel(operation, witness, model),
     label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
   })
   const place = { fromX: 0, toX: 0, lane: 0 }
-  const witnessBars = numbered.map(({ operation, number }): Bar => ({
+  const witnessBars = numbered.map(({ operation, number }): OperationBar => ({
     operation,
     number,
     ...labelsOf(operation),
@@ -101,7 +101,7 @@ export function computeLayout(
   const { chosen, omitted } = selectNeighbours(witness, drawn, retOf, history, model)
   const bars = [
     ...witnessBars,
-    ...chosen.map((operation): Bar => ({
+    ...chosen.map((operation): OperationBar => ({
       operation,
       number: null,
       ...labelsOf(operation),
@@ -166,14 +166,14 @@ function selectNeighbours(
   return { chosen, omitted: all.length - chosen.length }
 }
 
-const textWidth = ({ key, label }: Bar, size: number): number =>
-  Math.max(estimateWidth(label, size, true), key === null ? 0 : estimateWidth(key, size, true))
+const textWidth = ({ key, label }: OperationBar, size: number): number =>
+  Math.max(estimateTextWidth(label, size, true), key === null ? 0 : estimateTextWidth(key, size, true))
 
 /**
  * Sets each bar's `fromX` and `toX`, preserving event order and fitting the labels if the width allows. Returns the
  * spacing used.
  */
-function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing {
+function placeEvents(bars: readonly OperationBar[], fromX: number, toX: number): Spacing {
   const events = [
     ...new Set(bars.flatMap(({ operation, ret }) => (ret === null ? [operation.call] : [operation.call, ret]))),
   ].sort((a, b) => a - b)
@@ -213,7 +213,7 @@ function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing 
 }
 
 /** Groups the bars into rows sorted by client, and assigns overlapping bars of one client to separate lanes. */
-function rowsOf(bars: readonly Bar[]): Row[] {
+function rowsOf(bars: readonly OperationBar[]): Row[] {
   const rows = new Map<number, Row>()
   for (const bar of bars) {
     const { client } = bar.operation

@@ -1,11 +1,11 @@
-import type { Bar } from './layout.ts'
+import type { OperationBar } from './layout.ts'
 
 export interface Point {
   x: number
   y: number
 }
 /** The route of an arrow between two bars: its SVG path and sample points along it. */
-export interface Route {
+export interface ArrowRoute {
   path: string
   points: readonly Point[]
 }
@@ -34,19 +34,19 @@ const CURVE_SAMPLES = 24
  * and crosses a row through a gap or to the left of all bars. `centreYs` maps each bar to the y of its centre,
  * `halfBar` is half a bar's height, and arrows stay between `leftX` and `rightX`.
  */
-export class Router {
-  private readonly bars: readonly Bar[]
-  private readonly centreYs: ReadonlyMap<Bar, number>
+export class ArrowRouter {
+  private readonly bars: readonly OperationBar[]
+  private readonly centreYs: ReadonlyMap<OperationBar, number>
   private readonly halfBar: number
   private readonly leftX: number
   private readonly rightX: number
   /** The attachment points of the arrows routed so far, and the vertical slots in which they cross rows. */
-  private readonly anchors: { bar: Bar; side: number; x: number }[] = []
+  private readonly anchors: { bar: OperationBar; side: number; x: number }[] = []
   private readonly slots: { x: number; from: number; to: number }[] = []
 
   constructor(
-    bars: readonly Bar[],
-    centreYs: ReadonlyMap<Bar, number>,
+    bars: readonly OperationBar[],
+    centreYs: ReadonlyMap<OperationBar, number>,
     halfBar: number,
     leftX: number,
     rightX: number,
@@ -59,7 +59,7 @@ export class Router {
   }
 
   /** Routes arrow number `nth` (from 0) of the `total` arrows between these two bars. */
-  route(a: Bar, b: Bar, nth: number, total: number): Route {
+  route(a: OperationBar, b: OperationBar, nth: number, total: number): ArrowRoute {
     const ya = this.middleOf(a)
     const yb = this.middleOf(b)
     const down = Math.sign(yb - ya)
@@ -106,17 +106,17 @@ export class Router {
     )
   }
 
-  private middleOf(bar: Bar): number {
+  private middleOf(bar: OperationBar): number {
     return this.centreYs.get(bar) ?? 0
   }
 
   /** Chooses and reserves the x at which an arrow passes the bars in `between` with the smallest detour. */
-  private reserveSlot(between: readonly Bar[], a: Bar, b: Bar): number {
+  private reserveSlot(between: readonly OperationBar[], a: OperationBar, b: OperationBar): number {
     const ends = between.map(bar => ({
       from: bar.fromX - CLEARANCE,
       to: (bar.ret === null ? bar.toX + OPEN_END_WIDTH : bar.toX) + CLEARANCE,
     }))
-    const near = (bar: Bar, x: number): number => Math.min(bar.toX - INSET, Math.max(bar.fromX + INSET, x))
+    const near = (bar: OperationBar, x: number): number => Math.min(bar.toX - INSET, Math.max(bar.fromX + INSET, x))
     const heights = [this.middleOf(a), this.middleOf(b)]
     const from = Math.min(...heights)
     const to = Math.max(...heights)
@@ -137,7 +137,7 @@ export class Router {
   }
 
   /** Chooses and reserves the free attachment point nearest to `wanted` on the top (-1) or bottom (1) side of a bar. */
-  private reserveAnchor(bar: Bar, side: number, wanted: number): number {
+  private reserveAnchor(bar: OperationBar, side: number, wanted: number): number {
     const min = bar.fromX + INSET
     const max = Math.max(min, bar.toX - INSET)
     const clamped = Math.min(max, Math.max(min, wanted))
@@ -160,7 +160,7 @@ export class Router {
  * else at the end nearest to `other`. Arrows between the same two bars run in parallel, or are nested if the bars are
  * at the same height (`sameRow`).
  */
-function preferredAnchorX(bar: Bar, other: Bar, nth: number, total: number, sameRow = false): number {
+function preferredAnchorX(bar: OperationBar, other: OperationBar, nth: number, total: number, sameRow = false): number {
   const from = Math.max(bar.fromX, other.fromX)
   const to = Math.min(bar.toX, other.toX)
   const narrow = Math.min(bar.toX - bar.fromX, other.toX - other.fromX) - 2 * INSET
@@ -180,7 +180,7 @@ const round = (value: number): number => Math.round(value * 10) / 10
  * Returns a cubic Bézier curve that is vertical at both ends. `startOffset` and `endOffset` are the vertical offsets of
  * its control points.
  */
-function bezierRoute([a, b]: readonly [Point, Point], startOffset: number, endOffset: number): Route {
+function bezierRoute([a, b]: readonly [Point, Point], startOffset: number, endOffset: number): ArrowRoute {
   const c1 = a.y + startOffset
   const c2 = b.y + endOffset
   const points = Array.from({ length: CURVE_SAMPLES + 1 }, (_, n): Point => ({
@@ -194,7 +194,7 @@ function bezierRoute([a, b]: readonly [Point, Point], startOffset: number, endOf
 }
 
 /** Joins two curves with straight segments through the given points. */
-function joinRoutes(first: Route, through: readonly Point[], last: Route): Route {
+function joinRoutes(first: ArrowRoute, through: readonly Point[], last: ArrowRoute): ArrowRoute {
   return {
     path: `${first.path}${through.map(({ x, y }) => `L${round(x)} ${round(y)}`).join('')}${last.path.replace(/^M[^C]*/, '')}`,
     points: [...first.points, ...last.points],

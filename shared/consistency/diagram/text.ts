@@ -2,7 +2,7 @@
 const CHAR_WIDTH = 0.6
 const CHAR_WIDTH_MONO = 0.61
 
-export const estimateWidth = (text: string, size: number, mono = false): number =>
+export const estimateTextWidth = (text: string, size: number, mono = false): number =>
   text.length * size * (mono ? CHAR_WIDTH_MONO : CHAR_WIDTH)
 
 /**
@@ -22,8 +22,8 @@ export function escapeXml(text: string): string {
 /**
  * Truncates text with an ellipsis to fit `width`. Returns an empty string if fewer than two characters would remain.
  */
-export function truncate(text: string, width: number, size: number, mono = false): string {
-  if (estimateWidth(text, size, mono) <= width) return text
+export function truncateToWidth(text: string, width: number, size: number, mono = false): string {
+  if (estimateTextWidth(text, size, mono) <= width) return text
   const charsMax = Math.floor(width / (size * (mono ? CHAR_WIDTH_MONO : CHAR_WIDTH))) - 1
   return charsMax < 2 ? '' : `${Array.from(text).slice(0, charsMax).join('')}…`
 }
@@ -34,14 +34,17 @@ export function wrapText(text: string, width: number, size: number, linesMax: nu
   let line = ''
   for (const token of text.split(/\s+/)) {
     const longer = line === '' ? token : `${line} ${token}`
-    if (estimateWidth(longer, size) <= width) line = longer
+    if (estimateTextWidth(longer, size) <= width) line = longer
     else {
       if (line !== '') lines.push(line)
-      line = truncate(token, width, size)
+      line = truncateToWidth(token, width, size)
     }
   }
   if (line !== '') lines.push(line)
   if (lines.length <= linesMax) return lines
   const visible = lines.slice(0, linesMax)
-  return [...visible.slice(0, -1), truncate(`${visible.at(-1) ?? ''} ${lines[linesMax] ?? ''} more`, width, size)]
+  return [
+    ...visible.slice(0, -1),
+    truncateToWidth(`${visible.at(-1) ?? ''} ${lines[linesMax] ?? ''} more`, width, size),
+  ]
 }

@@ -11,7 +11,7 @@ export const COLOURS = {
   order: '#0a5cb0',
 } as const
 
-export const FONT =
+export const SANS_FONT_FAMILY =
   '&quot;Atkinson Hyperlegible Next Variable&quot;, &quot;Atkinson Hyperlegible Next&quot;, system-ui, &quot;Segoe UI&quot;, Roboto, &quot;Noto Sans&quot;, sans-serif'
-export const MONO =
+export const MONO_FONT_FAMILY =
   '&quot;Atkinson Hyperlegible Mono Variable&quot;, &quot;Atkinson Hyperlegible Mono&quot;, ui-monospace, &quot;Cascadia Mono&quot;, Menlo, &quot;DejaVu Sans Mono&quot;, monospace'

@@ -2,11 +2,11 @@ import { groupBy } from '../group-by.ts'
 import type { History, Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { models } from '../models/index.ts'
-import type { Budget, Check, Verdict, Witness } from '../verdict.ts'
+import type { SearchBudget, ConsistencyCheck, Verdict, Witness } from '../verdict.ts'
 import { StepMeter } from '../verdict.ts'
 import { decidePartition } from './decide/index.ts'
 import { realTimeOrder } from './order.ts'
-import { isLinearizable } from './search.ts'
+import { checkLinearizability } from './search.ts'
 import { linearizabilityText, findWitness } from './explain/witness.ts'
 
 /**
@@ -31,7 +31,7 @@ function witnessFor(
   model: Model,
   partition: string,
   operations: readonly Operation[],
-  budget: Budget,
+  budget: SearchBudget,
 ): Witness {
   let stepsLeft = MINIMISE_STEPS_MAX + MINIMISE_STEPS_PER_OP * operations.length
   return findWitness({
@@ -45,14 +45,14 @@ function witnessFor(
       stepsLeft -= subset.length
       if (stepsLeft <= 0 || budget.shouldStop?.() === true) return 'stopped'
       const meter = new StepMeter({ ...budget, steps: Math.min(CANDIDATE_STEPS_MAX + 2 * subset.length, stepsLeft) })
-      const outcome = isLinearizable(model, subset, meter, from)
+      const outcome = checkLinearizability(model, subset, meter, from)
       stepsLeft -= meter.used
       return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
     },
   })
 }
 
-function run({ model: { type, init }, operations }: History, budget: Budget): Verdict {
+function run({ model: { type, init }, operations }: History, budget: SearchBudget): Verdict {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined) return { verdict: 'unknown', why: `There is no model called "${type}".` }
   const model = kind.create(init)
@@ -86,7 +86,7 @@ function run({ model: { type, init }, operations }: History, budget: Budget): Ve
  * Linearizability of complete histories. Checking each key separately is sufficient (Herlihy and Wing, 1990, theorem
  * 1). The verdict is `unknown` if the budget runs out.
  */
-export const linearizable: Check = {
+export const linearizable: ConsistencyCheck = {
   title: 'Linearizability',
   ...linearizabilityText,
   run,

@@ -5,7 +5,7 @@ import { hashOf, sameJson } from '../json.ts'
  * Assigns consecutive numbers from 0 to distinct JSON values, in insertion order. Takes constant time per value.
  * Primitives, the common case, need only a map lookup.
  */
-export class Numbering {
+export class ValueNumbering {
   private readonly primitives = new Map<Json, number>()
   /** Arrays and objects by hash, since equal values need not be the same object. */
   private readonly composites = new Map<number, { value: Json; number: number }[]>()

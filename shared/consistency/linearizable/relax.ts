@@ -23,7 +23,7 @@ export interface RelaxationRules {
 export type ViolationOutcome = boolean | 'unknown' | 'stopped'
 
 /** A deterministic test of whether the operations violate the check. */
-export type Violates = (operations: readonly Operation[]) => ViolationOutcome
+export type ViolationCheck = (operations: readonly Operation[]) => ViolationOutcome
 
 /**
  * Minimises a list of operations that violates a check, preserving its order. There are three kinds of relaxation step:
@@ -41,7 +41,7 @@ export type Violates = (operations: readonly Operation[]) => ViolationOutcome
  */
 export function relax(
   operations: readonly Operation[],
-  violates: Violates,
+  violates: ViolationCheck,
   rules: RelaxationRules,
   attempts = orders.length,
 ): readonly Operation[] {
@@ -73,7 +73,7 @@ const isCompleted = ({ status }: Operation): boolean => status === 'ok'
  */
 function shrink(
   start: readonly Operation[],
-  violates: Violates,
+  violates: ViolationCheck,
   rules: RelaxationRules,
   ordered: readonly Operation[],
 ): readonly Operation[] {
@@ -120,7 +120,7 @@ export function relaxSelected(
  */
 export function firstViolatingPrefix(
   operations: readonly Operation[],
-  violates: Violates,
+  violates: ViolationCheck,
   rules: RelaxationRules,
 ): readonly Operation[] {
   const ends = operations

@@ -12,7 +12,7 @@ import { sameJson } from '../json.ts'
 import type { Model } from '../model.ts'
 import { mayReturnPrevious } from '../models/previous-value.ts'
 import { hasElement } from '../models/set.ts'
-import { Numbering } from './numbering.ts'
+import { ValueNumbering } from './numbering.ts'
 import type { Precedes } from './order.ts'
 import type { RelaxationRules } from './relax.ts'
 
@@ -59,7 +59,7 @@ export function observedValue({ f, arg, result }: Operation): Json | undefined {
 const register: ModelRules = {
   isReadOnly: ({ f, result }) => f === 'cas' && result === false,
   findUseful(indeterminate, completed, before) {
-    const values = new Numbering()
+    const values = new ValueNumbering()
     const observersByValue: Operation[][] = []
     /** Operations that are consistent with many values. */
     const wildcards: Operation[] = []

@@ -2,7 +2,7 @@
  * A circular doubly linked list of operation indices. A removed entry keeps its links, so removals can be undone in
  * reverse order (Knuth, "Dancing links", 2000). Removing or restoring an entry takes constant time.
  */
-export class Ring {
+export class UndoableLinkedList {
   /** The sentinel between the last entry and the first. */
   readonly end: number
   /** 1 for each removed entry. */

@@ -10,11 +10,11 @@ import type { StepMeter } from '../verdict.ts'
 import { Lookahead } from './lookahead.ts'
 import type { SearchProblem } from './problem.ts'
 import { buildProblem } from './problem.ts'
-import { Ring } from './ring.ts'
+import { UndoableLinkedList } from './ring.ts'
 import { IMPOSSIBLE, StateTable } from './states.ts'
 import { Visited } from './visited.ts'
 
-export type Outcome = 'fine' | 'violated' | 'unknown'
+export type SearchOutcome = 'fine' | 'violated' | 'unknown'
 
 /**
  * Decides whether the operations of one partition have an order that explains all responses and respects real-time
@@ -22,12 +22,12 @@ export type Outcome = 'fine' | 'violated' | 'unknown'
  * positions must be distinct. `from` lists the possible initial states. Returns `unknown` only if the meter or the
  * memory limit is exhausted.
  */
-export function isLinearizable(
+export function checkLinearizability(
   model: Model,
   operations: readonly Operation[],
   meter: StepMeter,
   from: readonly Json[] = [model.init],
-): Outcome {
+): SearchOutcome {
   return findLinearization(model, operations, meter, from).outcome
 }
 
@@ -43,7 +43,7 @@ export function findLinearization(
   operations: readonly Operation[],
   meter: StepMeter,
   from: readonly Json[] = [model.init],
-): { outcome: Outcome; linearization: Linearization | null } {
+): { outcome: SearchOutcome; linearization: Linearization | null } {
   const problem = buildProblem(model, operations, from)
   const states = new StateTable(model, problem.kinds)
   const search = new Search(problem, states, Lookahead.create(model, problem, states), meter)
@@ -100,7 +100,7 @@ class Search {
   private readonly consumeStep = (): boolean => this.meter.step()
 
   /** The completed operations that are not linearized yet. */
-  private readonly remaining: Ring
+  private readonly remaining: UndoableLinkedList
   /** The linearized indeterminate operations: as a count per group, and as a bit set. */
   private readonly usedCounts: Int32Array
   private readonly used: Int32Array
@@ -131,7 +131,7 @@ class Search {
     const count = problem.completed.length
     const depths = count + problem.indeterminate.count + 1
     this.visited = new Visited(problem.indeterminate.count)
-    this.remaining = new Ring(problem.word)
+    this.remaining = new UndoableLinkedList(problem.word)
     this.usedCounts = new Int32Array(problem.indeterminate.kind.length)
     this.used = new Int32Array((problem.indeterminate.count + 31) >>> 5)
     this.state = new Int32Array(depths)
@@ -148,7 +148,7 @@ class Search {
    * Searches from one initial state. A `violated` outcome restores everything except the visited set, so the search can
    * be run again from another state.
    */
-  run(from: Json): Outcome {
+  run(from: Json): SearchOutcome {
     this.depth = 0
     this.group[0] = NONE
     this.linearizedBefore[0] = 0

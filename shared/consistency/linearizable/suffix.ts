@@ -83,7 +83,7 @@ const statesAtCutByModel: { readonly [type: string]: StatesAtCut } = {
 export type ViolatesFrom = (operations: readonly Operation[], from: readonly Json[]) => ViolationOutcome
 
 /** A suffix of a history and its possible initial states. */
-export interface Suffix {
+export interface HistorySuffix {
   operations: readonly Operation[]
   from: readonly Json[]
 }
@@ -107,18 +107,18 @@ export function findViolatingSuffix(
   from: readonly Json[],
   violates: ViolatesFrom,
   rules: RelaxationRules,
-): Suffix | null {
+): HistorySuffix | null {
   const statesAt = Object.hasOwn(statesAtCutByModel, type) ? statesAtCutByModel[type]! : null
   if (statesAt === null) return null
   const all = operations.filter(({ status }) => status !== 'fail')
   const calls = all.map(({ call }) => call).sort((a, b) => a - b)
-  let best: Suffix | null = null
+  let best: HistorySuffix | null = null
   const violatesAt = (callIndex: number): boolean | 'stopped' => {
     const splitAt = calls[callIndex]! - 0.5
     const states = statesAt(all, from, splitAt)
     const startStates = states === null ? null : distinct([...from, ...states])
     if (startStates === null || startStates.length > STATES_MAX) return false
-    const suffix: Suffix = {
+    const suffix: HistorySuffix = {
       operations: relaxSelected(
         all.filter(op => !returnedBefore(op, splitAt)),
         ({ call }) => call < splitAt,

@@ -1,6 +1,6 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
-import { Numbering } from './numbering.ts'
+import { ValueNumbering } from './numbering.ts'
 import { toIndeterminate } from './relax.ts'
 
 /**
@@ -32,7 +32,7 @@ export type ZoneVerdict = { verdict: 'fine' } | { verdict: 'violated'; operation
  * compares each with the next, and compares each backward zone with the last forward zone that starts before it.
  */
 export function decideByZones(operations: readonly Operation[], init: Json): ZoneVerdict | null {
-  const values = new Numbering()
+  const values = new ValueNumbering()
   values.add(init)
   /** The index in `operations` of each cluster's write. Cluster 0, for the initial value, has none. */
   const writeOf: number[] = [-1]

@@ -1,7 +1,7 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { toIndeterminate } from '../linearizable/relax.ts'
-import { isLinearizable } from '../linearizable/search.ts'
+import { checkLinearizability } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
 import { StepMeter } from '../verdict.ts'
 import { isKnownReadOnly, retainedHistory } from './retention.ts'
@@ -12,7 +12,7 @@ import type { ObjectState } from './state.ts'
  * them. Almost always, these operations are linearizable without `response` but not with it. Exceptions are possible
  * because the evidence summarises the earlier history less precisely than the checker does.
  */
-export interface Evidence {
+export interface ViolationEvidence {
   partition: string
   from: Json[]
   operations: Operation[]
@@ -28,7 +28,7 @@ const SEARCH_STEPS_MAX = 5_000
  * operation explains belong to an earlier violation, so they are discarded if the new violation holds without them.
  * Each such response is found once, with O(log n) searches, and recorded in `retained.excused`.
  */
-export function collectEvidence(object: ObjectState, model: Model, response: Operation): Evidence {
+export function collectEvidence(object: ObjectState, model: Model, response: Operation): ViolationEvidence {
   const { partition, retained } = object
   const { from } = retained.start
   const all = retainedHistory(object, model).filter(({ id }) => id >= 0)
@@ -37,7 +37,7 @@ export function collectEvidence(object: ObjectState, model: Model, response: Ope
   const retainedIds = new Set(all.map(({ id }) => id))
   retained.excused = retained.excused.filter(id => retainedIds.has(id))
   const violatesBy = (end: number): boolean =>
-    isLinearizable(
+    checkLinearizability(
       model,
       prefixAt(all, end, retained.excused, model),
       new StepMeter({ steps: SEARCH_STEPS_MAX }),
@@ -56,7 +56,7 @@ export function collectEvidence(object: ObjectState, model: Model, response: Ope
     retained.excused.push((earlier[from] as Operation).id)
   }
   const rest = prefixAt(all, Infinity, retained.excused, model)
-  return isLinearizable(model, rest, new StepMeter({ steps: SEARCH_STEPS_MAX }), from) === 'violated'
+  return checkLinearizability(model, rest, new StepMeter({ steps: SEARCH_STEPS_MAX }), from) === 'violated'
     ? { ...evidence, operations: rest }
     : evidence
 }

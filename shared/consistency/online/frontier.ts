@@ -9,7 +9,7 @@ import { assert } from '../../sim/model/assert.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
 import type { Model } from '../model.ts'
-import { retain } from './retention.ts'
+import { retainOperation } from './retention.ts'
 import type { EquivalenceClass, Configuration, ObjectState, OnlineLimits, WaitingOperation } from './state.ts'
 
 /**
@@ -19,7 +19,7 @@ import type { EquivalenceClass, Configuration, ObjectState, OnlineLimits, Waitin
 const RETIRED_PER_EVENT_MAX = 4
 
 /** Retires the oldest responses for which no operation called before them is still pending. */
-export function retireReady(object: ObjectState, model: Model, limits: OnlineLimits): void {
+export function retireReadyResponses(object: ObjectState, model: Model, limits: OnlineLimits): void {
   for (let done = 0; done < RETIRED_PER_EVENT_MAX && object.toRetire.length > 0 && !object.stuck; done++) {
     const id = object.toRetire[0] as number
     const { waiting } = object
@@ -34,7 +34,7 @@ export function retireReady(object: ObjectState, model: Model, limits: OnlineLim
       object.stuck = true
       return
     }
-    retain(object, model, operation, limits.retained)
+    retainOperation(object, model, operation, limits.retained)
     // A linearization that includes this response has already been found.
     assert(next.length > 0, 'an explained answer left no configuration')
     object.configurations = next

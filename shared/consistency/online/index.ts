@@ -11,16 +11,16 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { Json } from '../../sim/model/json.ts'
-import type { Operation, Status } from '../history.ts'
+import type { Operation, OperationStatus } from '../history.ts'
 import type { Model } from '../model.ts'
 import { collectEvidence } from './evidence.ts'
-import type { Evidence } from './evidence.ts'
+import type { ViolationEvidence } from './evidence.ts'
 import { relinearize } from './search.ts'
-import { retireReady } from './frontier.ts'
+import { retireReadyResponses } from './frontier.ts'
 import { isKnownReadOnly } from './retention.ts'
-import { tryInsert, isInOrder, stateBefore, trimOrder } from './order.ts'
+import { tryInsertIntoOrder, isInLinearization, stateBefore, trimOrder } from './order.ts'
 import { ONLINE_LIMITS } from './state.ts'
-import type { ObjectState, OnlineLimits, OnlineState, WaitingOperation } from './state.ts'
+import type { ObjectState, OnlineLimits, OnlineCheckerState, WaitingOperation } from './state.ts'
 
 /**
  * The result of one event. After a violation, the checker may invent an operation that would have made the response
@@ -29,20 +29,20 @@ import type { ObjectState, OnlineLimits, OnlineState, WaitingOperation } from '.
  */
 export type EventOutcome =
   | { verdict: 'fine' }
-  | { verdict: 'violated'; evidence: Evidence; synthetic: Operation | null }
+  | { verdict: 'violated'; evidence: ViolationEvidence; synthetic: Operation | null }
   | { verdict: 'unknown'; partition: string; why: string }
 
-export type { Evidence }
+export type { ViolationEvidence }
 
 const FINE: EventOutcome = { verdict: 'fine' }
 
 /** Returns the checker's initial state. */
-export function createOnlineChecker(limits: OnlineLimits = ONLINE_LIMITS): OnlineState {
+export function createOnlineChecker(limits: OnlineLimits = ONLINE_LIMITS): OnlineCheckerState {
   return { limits, objects: {}, pending: [] }
 }
 
 /** Returns the verdict on all events so far: `violated` if any object is, otherwise `unknown` if any object is. */
-export function onlineVerdict(state: OnlineState): 'fine' | 'violated' | 'unknown' {
+export function onlineVerdict(state: OnlineCheckerState): 'fine' | 'violated' | 'unknown' {
   let verdict: 'fine' | 'unknown' = 'fine'
   for (const name in state.objects) {
     const object = state.objects[name] as ObjectState
@@ -55,7 +55,7 @@ export function onlineVerdict(state: OnlineState): 'fine' | 'violated' | 'unknow
 /**
  * Records the call of an operation, ignoring its response fields. Its `call` must be later than all previous events.
  */
-export function recordCall(state: OnlineState, model: Model, operation: Operation): EventOutcome {
+export function recordCall(state: OnlineCheckerState, model: Model, operation: Operation): EventOutcome {
   const partition = model.partition(operation)
   const name = `=${partition}`
   const object = (state.objects[name] ??= createObjectState(partition, model.init, model.hash(model.init)))
@@ -90,10 +90,10 @@ export function recordCall(state: OnlineState, model: Model, operation: Operatio
  * history has no linearization even without the responses already reported.
  */
 export function recordResponse(
-  state: OnlineState,
+  state: OnlineCheckerState,
   model: Model,
   id: number,
-  status: Status,
+  status: OperationStatus,
   result: Json | undefined,
   ret: number,
   atMs?: number,
@@ -107,7 +107,7 @@ export function recordResponse(
   if (waiting.overwrites && result !== undefined) fail(`operation ${id} overwrites, and may answer nothing`)
   const outcome = checkResponse(state, object, model, waiting, status, result, ret, atMs ?? null)
   if (outcome.verdict === 'unknown') return outcome
-  retireReady(object, model, state.limits)
+  retireReadyResponses(object, model, state.limits)
   trimOrder(object)
   // Report a violation even if this event also exceeds the limit.
   const tooMany =
@@ -144,11 +144,11 @@ function createObjectState(partition: string, from: Json, hash: number): ObjectS
 
 /** Checks one response and updates the object. */
 function checkResponse(
-  state: OnlineState,
+  state: OnlineCheckerState,
   object: ObjectState,
   model: Model,
   waiting: WaitingOperation,
-  status: Status,
+  status: OperationStatus,
   result: Json | undefined,
   ret: number,
   atMs: number | null,
@@ -175,12 +175,12 @@ function checkResponse(
   }
   if (status === 'fail') {
     object.waiting.splice(object.waiting.indexOf(waiting), 1)
-    if (!isInOrder(object, operation.id)) return FINE
+    if (!isInLinearization(object, operation.id)) return FINE
   } else {
     waiting.operation = response
     waiting.readOnly = isKnownReadOnly(model, waiting.operation)
     waiting.pending = false
-    if (tryInsert(object, model, waiting.operation)) {
+    if (tryInsertIntoOrder(object, model, waiting.operation)) {
       object.toRetire.push(operation.id)
       return FINE
     }

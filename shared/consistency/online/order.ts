@@ -14,7 +14,7 @@ export const stateBefore = ({ order, orderStartState }: ObjectState, index: numb
  * Adds a completed operation to the order if it fits without moving another, and returns whether it did. Takes time
  * linear in the retained part of the order.
  */
-export function tryInsert(object: ObjectState, model: Model, operation: Operation): boolean {
+export function tryInsertIntoOrder(object: ObjectState, model: Model, operation: Operation): boolean {
   const { order } = object
   for (let index = order.length - 1; index >= 0; index--) {
     const entry = order[index] as OrderEntry
@@ -45,7 +45,8 @@ export function tryInsert(object: ObjectState, model: Model, operation: Operatio
   return false
 }
 
-export const isInOrder = (object: ObjectState, id: number): boolean => object.order.some(entry => entry.id === id)
+export const isInLinearization = (object: ObjectState, id: number): boolean =>
+  object.order.some(entry => entry.id === id)
 
 /**
  * Drops the prefix of the order into which no operation can be inserted any more: everything up to the last operation

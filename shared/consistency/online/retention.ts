@@ -17,7 +17,7 @@ export const isKnownReadOnly = (model: Model, operation: Operation): boolean =>
  * they depend on. If the window reaches twice `retainedMax` without such a point, drops the oldest read, which a
  * witness can always omit, or restarts the window if it has no reads.
  */
-export function retain(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
+export function retainOperation(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
   const { retained } = object
   const { retired } = retained
   if (

@@ -138,7 +138,7 @@ export interface ObjectState {
 }
 
 /** The complete state of the checker, as plain JSON. */
-export interface OnlineState {
+export interface OnlineCheckerState {
   limits: OnlineLimits
   /** By partition name, prefixed with `=` so that no name collides with a built-in property such as `__proto__`. */
   objects: { [name: string]: ObjectState }

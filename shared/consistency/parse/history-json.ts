@@ -1,9 +1,9 @@
 import type { Json } from '../../sim/model/json.ts'
-import type { Status } from '../history.ts'
+import type { OperationStatus } from '../history.ts'
 import { isObject } from '../json.ts'
 import { returnsPrevious, mayReturnPrevious } from '../models/previous-value.ts'
 import { validateHistory, requireModel, quoteValue, defaultInitNote } from './validate.ts'
-import type { ParseNote, ParsedHistory, LocatedOperation, ReadOptions } from './validate.ts'
+import type { ParseNote, ParsedHistory, LocatedOperation, HistoryParseOptions } from './validate.ts'
 import { parseInit } from './init.ts'
 import { assignPositions } from './intervals.ts'
 import type { TimedOperation } from './intervals.ts'
@@ -31,10 +31,11 @@ const MEMBERS: ReadonlySet<string> = new Set([
 
 const isNonNegativeInteger = (value: Json | undefined): value is number =>
   typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
-const isStatus = (value: Json | undefined): value is Status => value === 'ok' || value === 'fail' || value === 'info'
+const isStatus = (value: Json | undefined): value is OperationStatus =>
+  value === 'ok' || value === 'fail' || value === 'info'
 
 /** Parses the `history/1` format, which `index.ts` describes. Throws `HistoryParseError` at the first error. */
-export function parseJsonHistory({ value: file, offsetOf }: ParsedJson, options: ReadOptions): ParsedHistory {
+export function parseJsonHistory({ value: file, offsetOf }: ParsedJson, options: HistoryParseOptions): ParsedHistory {
   if (!isObject(file))
     throw new HistoryParseError(
       `expected an object of format ${HISTORY_FORMAT}, or Jepsen's operations, each with its "type"; found ${quoteValue(file)}`,

@@ -9,15 +9,15 @@
 // never. A process cannot be reused after an `:info`.
 
 import type { History } from '../history.ts'
-import { duplicateNotes } from './validate.ts'
-import type { ParsedHistory, ReadOptions } from './validate.ts'
+import { duplicateElementNotes } from './validate.ts'
+import type { ParsedHistory, HistoryParseOptions } from './validate.ts'
 import { parseJsonHistory } from './history-json.ts'
 import { parseEdnEvents, parseJsonEvents, parseLogEvents, isJepsenJson } from './jepsen/formats.ts'
 import { parseJepsenHistory } from './jepsen/index.ts'
 import { parseJsonStrict } from './json-text.ts'
 import { tryParse, CONTROL_CHARS, LineIndex, Scanner, HistoryParseError } from './scanner.ts'
 
-export type { ReadOptions } from './validate.ts'
+export type { HistoryParseOptions } from './validate.ts'
 
 /** The number of leading characters that are examined to detect a binary file. */
 const SNIFF_CHARS = 1_000
@@ -25,7 +25,7 @@ const SNIFF_CHARS = 1_000
 const TIMESTAMP_MEMBERS: ReadonlySet<string> = new Set(['call', 'ret', 'callTime', 'retTime', 'time'])
 
 /** A parsed history, or the first error with its 1-based line number. */
-export type ReadHistoryResult =
+export type ParseHistoryResult =
   | {
       ok: true
       history: History
@@ -41,7 +41,7 @@ export type ReadHistoryResult =
  * Parses a history in any supported format. Invalid input is returned as an error, not thrown. Takes linear time, apart
  * from sorting by invocation.
  */
-export function readHistory(text: string, options: ReadOptions): ReadHistoryResult {
+export function parseHistory(text: string, options: HistoryParseOptions): ParseHistoryResult {
   let lines: LineIndex | undefined
   const lineAt = (offset: number | null = null): number | null =>
     offset === null ? null : (lines ??= new LineIndex(text)).lineAt(offset)
@@ -50,7 +50,7 @@ export function readHistory(text: string, options: ReadOptions): ReadHistoryResu
     return { ok: false, line: lineAt(parsed.offset), error: `${parsed.message}.` }
   const { history, located } = parsed
   const offsets = new Map(located.map(({ operation, offset }) => [operation.id, offset]))
-  const notes = [...duplicateNotes(parsed), ...parsed.notes].map(note =>
+  const notes = [...duplicateElementNotes(parsed), ...parsed.notes].map(note =>
     note.offset === undefined ? note.text : `${note.text} First on line ${lineAt(note.offset)}.`,
   )
   if (located.length === 0) notes.push('The history has no operations, so it passes trivially.')
@@ -61,7 +61,7 @@ export function readHistory(text: string, options: ReadOptions): ReadHistoryResu
 const JSON_START = /^\s*(?:\{(?!\s*[:;#])|\[\s*\{\s*")/
 const EDN_START = /^\s*(?:[{(;]|#\S|\[\s*[{;#])/
 
-function parse(text: string, options: ReadOptions): ParsedHistory {
+function parse(text: string, options: HistoryParseOptions): ParsedHistory {
   const from = text.search(/\S/)
   if (from < 0) throw new HistoryParseError('expected a history, found nothing', null)
   if (CONTROL_CHARS.test(text.slice(0, SNIFF_CHARS)) || text.slice(0, SNIFF_CHARS).includes('\ufffd'))

@@ -7,7 +7,7 @@ import { elementsOf, distinctCount } from '../models/set.ts'
 import { quoteInput, HistoryParseError } from './scanner.ts'
 
 /** The user's options for parsing. A null `model` or undefined `init` is read from the file or inferred. */
-export interface ReadOptions {
+export interface HistoryParseOptions {
   model: string | null
   /** The initial state as the user typed it, in JSON or EDN. */
   init: string | undefined
@@ -62,7 +62,7 @@ export const defaultInitNote = ({ model: { init } }: History): ParseNote => ({
 })
 
 /** Returns a note if a read of a set lists an element twice. The set model ignores duplicates. */
-export function duplicateNotes({ history, located }: ParsedHistory): ParseNote[] {
+export function duplicateElementNotes({ history, located }: ParsedHistory): ParseNote[] {
   if (history.model.type !== 'set') return []
   const read = located.find(({ operation: { result } }) => distinctCount(result) < elementsOf(result).length)
   if (read === undefined) return []

@@ -6,7 +6,7 @@ import type { Json } from '../../sim/model/json.ts'
 import { groupBy } from '../group-by.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
-import { Numbering } from '../linearizable/numbering.ts'
+import { ValueNumbering } from '../linearizable/numbering.ts'
 import type { SearchPlan } from './plan.ts'
 
 /**
@@ -63,7 +63,11 @@ export const partitionsWithAppends = ({ clients, groups, kinds, partitions }: Se
 const PAIRS_MAX = 1_000_000
 
 /** Returns the first item whose position is at least `position`, or undefined. `items` must be sorted by position. */
-export function firstFrom<T>(items: readonly T[], positionOf: (item: T) => number, position: number): T | undefined {
+export function firstAtOrAfter<T>(
+  items: readonly T[],
+  positionOf: (item: T) => number,
+  position: number,
+): T | undefined {
   let low = 0
   let high = items.length
   while (low < high) {
@@ -93,7 +97,7 @@ export function buildLookahead(plan: SearchPlan): LookaheadTables {
     if ([...completedOps, ...indeterminateOps].some(({ operation }) => !SUPPORTED.includes(operation.f))) return null
     const reads = completedOps.filter(({ operation: { f, result } }) => READS.includes(f) && result !== undefined)
     const writes = completedOps.filter(({ operation: { f } }) => !READS.includes(f))
-    const values = new Numbering()
+    const values = new ValueNumbering()
     for (const { operation } of reads) values.add(operation.result!)
     if (values.count * (writes.length + indeterminateOps.length) > PAIRS_MAX) return null
     const producers: Producers[] = []

@@ -38,7 +38,7 @@ interface Group {
 }
 
 /** Builds the search plan from operations in any order. Omits failed operations and indeterminate read-only ones. */
-export function buildPlan(model: Model, operations: readonly Operation[]): SearchPlan {
+export function buildSearchPlan(model: Model, operations: readonly Operation[]): SearchPlan {
   const kinds: Operation[] = []
   const kindNumbers = new Map<string, number>()
   const partitionNumbers = new Map<string, number>()

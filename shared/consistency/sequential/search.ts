@@ -1,12 +1,12 @@
 import type { Operation } from '../history.ts'
 import { IMPOSSIBLE, StateTable } from '../linearizable/states.ts'
-import type { Outcome } from '../linearizable/search.ts'
+import type { SearchOutcome } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
 import type { StepMeter } from '../verdict.ts'
 import { ConfigurationSet } from './configurations.ts'
-import { firstFrom, partitionsWithAppends, buildLookahead, mayBecome } from './lookahead.ts'
+import { firstAtOrAfter, partitionsWithAppends, buildLookahead, mayBecome } from './lookahead.ts'
 import type { ExpectedRead, LookaheadTables } from './lookahead.ts'
-import { buildPlan } from './plan.ts'
+import { buildSearchPlan } from './plan.ts'
 import type { SearchPlan, PlannedOperation } from './plan.ts'
 
 /**
@@ -19,8 +19,12 @@ import type { SearchPlan, PlannedOperation } from './plan.ts'
  * Korach, "Testing shared memories", 1997). Operations are tried in order of response, so a history that is
  * linearizable, or nearly so, is accepted quickly.
  */
-export function isSequentiallyConsistent(model: Model, operations: readonly Operation[], meter: StepMeter): Outcome {
-  return new Search(model, buildPlan(model, operations), meter).run()
+export function checkSequentialConsistency(
+  model: Model,
+  operations: readonly Operation[],
+  meter: StepMeter,
+): SearchOutcome {
+  return new Search(model, buildSearchPlan(model, operations), meter).run()
 }
 
 /**
@@ -109,7 +113,7 @@ class Search {
     this.remaining = plan.clients.reduce((sum, clientOps) => sum + clientOps.length, 0)
   }
 
-  run(): Outcome {
+  run(): SearchOutcome {
     const first = this.enter(null)
     if (this.remaining === 0) return 'fine'
     const frames = [first]
@@ -171,7 +175,7 @@ class Search {
     const hasAppends = this.hasAppends[partition]!
     return (
       this.lookahead[partition]?.some(({ client, reads }) => {
-        const next = firstFrom(reads, positionOfRead, this.row[client]!)
+        const next = firstAtOrAfter(reads, positionOfRead, this.row[client]!)
         return (
           next !== undefined &&
           !mayBecome(value, next.result, hasAppends) &&
@@ -179,7 +183,7 @@ class Search {
           !next.producers.completed.some(producer => {
             const still =
               producer.client === client
-                ? firstFrom(producer.positions, identity, this.row[client]!)
+                ? firstAtOrAfter(producer.positions, identity, this.row[client]!)
                 : producer.positions.at(-1)
             return (
               still !== undefined &&

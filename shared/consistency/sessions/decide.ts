@@ -1,13 +1,13 @@
 import type { Json } from '../../sim/model/json.ts'
 import { groupBy } from '../group-by.ts'
 import type { Operation } from '../history.ts'
-import { assignReads, certainReads, likelyReads } from '../reads-from.ts'
+import { assignReads, certainReadsFrom, likelyReadsFrom } from '../reads-from.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 import { isRead, buildRegisterHistory } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import { StepMeter } from '../verdict.ts'
 import { allEdges, sparseEdges, hasCycle, shortestCycle, withoutGates } from './edges.ts'
-import type { Guarantee, Sessions, VersionEdge } from './edges.ts'
+import type { SessionGuarantee, SessionAccesses, VersionEdge } from './edges.ts'
 
 /** Step budget for listing all edges, and again for finding a short cycle, once a cycle is known to exist. */
 const CYCLE_STEPS_MAX = 500_000
@@ -34,7 +34,7 @@ export type SessionVerdict =
 export function decideSessions(
   operations: readonly Operation[],
   init: Json,
-  chosen: ReadonlySet<Guarantee>,
+  chosen: ReadonlySet<SessionGuarantee>,
   meter: StepMeter,
 ): SessionVerdict {
   const registers = buildRegisterHistory({ operations, model: { type: 'register', init } })
@@ -42,7 +42,7 @@ export function decideSessions(
     (from, index) => from.length === 0 && isRead(registers.operations[index]!),
   )
   if (thinAirRead >= 0) return { verdict: 'violated', registers, violation: { kind: 'thin-air', read: thinAirRead } }
-  const sessions: Sessions = {
+  const sessions: SessionAccesses = {
     registers,
     perClient: [...groupBy(registers.operations.keys(), index => registers.operations[index]!.client).values()],
   }
@@ -50,10 +50,10 @@ export function decideSessions(
     const edges = sparseEdges(sessions, readsFrom, chosen, meter)
     return meter.consume(edges.length) && hasCycle(edges)
   }
-  const isLikelyViolated = violates(likelyReads(registers))
+  const isLikelyViolated = violates(likelyReadsFrom(registers))
   if (!meter.step()) return { verdict: 'unknown' }
   if (!isLikelyViolated) return { verdict: 'fine' }
-  const certain = certainReads(registers)
+  const certain = certainReadsFrom(registers)
   if (violates(certain)) {
     const freshMeter = (): StepMeter => new StepMeter({ steps: CYCLE_STEPS_MAX })
     const edges =

@@ -2,7 +2,7 @@ import { capitalize } from '../../i18n/format.ts'
 import { INITIAL, isRead } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import {
-  keyPhrase,
+  formatKeyPhrase,
   describeWithClient,
   describeByClient,
   describeWithoutClient,
@@ -41,7 +41,7 @@ export function describeSessionViolation(
         const second = `${isRead(operationAt(edge.first)) === isRead(operationAt(edge.second)) ? '' : `${describeWithoutClient(operationAt(edge.second)).split(' ')[0]} `}${value(edge.second)}`
         return `${describeWithClient(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${guaranteeName(edge.guarantee)})`
       })
-      return `${capitalize(parts.join('; '))}. No order of the writes${keyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
+      return `${capitalize(parts.join('; '))}. No order of the writes${formatKeyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
     }
     case 'no-assignment':
       return `Whichever of the equal values each read saw, no order of the writes satisfies ${propertyName}: ${describeByClient(operations)}.`

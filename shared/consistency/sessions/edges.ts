@@ -9,8 +9,13 @@ import type { ReadsFrom } from '../reads-from.ts'
 import type { StepMeter } from '../verdict.ts'
 
 /** The four guarantees of Terry et al., "Session guarantees for weakly consistent replicated data" (1994). */
-export const GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'] as const
-export type Guarantee = (typeof GUARANTEES)[number]
+export const SESSION_GUARANTEES = [
+  'read-your-writes',
+  'monotonic-reads',
+  'monotonic-writes',
+  'writes-follow-reads',
+] as const
+export type SessionGuarantee = (typeof SESSION_GUARANTEES)[number]
 
 /**
  * A constraint that version `from` precedes version `to`. It follows from `guarantee` and two operations of one
@@ -19,19 +24,19 @@ export type Guarantee = (typeof GUARANTEES)[number]
 export interface VersionEdge {
   from: number
   to: number
-  guarantee: Guarantee
+  guarantee: SessionGuarantee
   first: number
   second: number
 }
 
-const guaranteeOf = (first: boolean, second: boolean): Guarantee =>
+const guaranteeOf = (first: boolean, second: boolean): SessionGuarantee =>
   first ? (second ? 'monotonic-reads' : 'writes-follow-reads') : second ? 'read-your-writes' : 'monotonic-writes'
 
 /**
  * The accesses to one object. `perClient` lists every client's accesses in program order. It includes indeterminate
  * writes, which follow the client's earlier completed accesses but precede nothing.
  */
-export interface Sessions {
+export interface SessionAccesses {
   registers: RegisterHistory
   perClient: readonly (readonly number[])[]
 }
@@ -41,9 +46,9 @@ export interface Sessions {
  * result is incomplete if the budget runs out.
  */
 export function allEdges(
-  { registers: { operations }, perClient }: Sessions,
+  { registers: { operations }, perClient }: SessionAccesses,
   readsFrom: ReadsFrom,
-  chosen: ReadonlySet<Guarantee>,
+  chosen: ReadonlySet<SessionGuarantee>,
   meter: StepMeter,
 ): VersionEdge[] {
   const edges: VersionEdge[] = []
@@ -81,9 +86,9 @@ const versionOf = (operations: RegisterHistory['operations'], readsFrom: ReadsFr
  * (or writes) of the session so far.
  */
 export function sparseEdges(
-  { registers: { operations }, perClient }: Sessions,
+  { registers: { operations }, perClient }: SessionAccesses,
   readsFrom: ReadsFrom,
-  chosen: ReadonlySet<Guarantee>,
+  chosen: ReadonlySet<SessionGuarantee>,
   meter: StepMeter,
 ): VersionEdge[] {
   const edges: VersionEdge[] = []
@@ -156,7 +161,10 @@ export function sparseEdges(
  * Removes the gates (the auxiliary vertices that `sparseEdges` adds) from a cycle, merging each path through gates into
  * one edge between versions.
  */
-export function withoutGates({ registers: { operations } }: Sessions, cycle: readonly VersionEdge[]): VersionEdge[] {
+export function withoutGates(
+  { registers: { operations } }: SessionAccesses,
+  cycle: readonly VersionEdge[],
+): VersionEdge[] {
   const start = cycle.findIndex(({ from }) => from < operations.length)
   const edges: VersionEdge[] = []
   for (const edge of [...cycle.slice(start), ...cycle.slice(0, start)]) {

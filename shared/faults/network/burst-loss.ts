@@ -1,6 +1,14 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
+import {
+  linkFields,
+  ALL_LINKS,
+  standardDuration,
+  selectsLink,
+  percentParamAsPpm,
+  formatLinks,
+  intParam,
+} from '../common.ts'
 
 /**
  * Burst loss. Each link is a Gilbert-Elliott channel with a good and a bad state (`sim/network/links.ts`); `p`, `r`,
@@ -28,10 +36,10 @@ export const burstLoss = {
     selectsLink(params, from, to)
       ? {
           burst: {
-            pPpm: ppmParam(params, 'p'),
-            rPpm: ppmParam(params, 'r'),
-            lossBadPpm: ppmParam(params, 'lossBad'),
-            lossGoodPpm: ppmParam(params, 'lossGood'),
+            pPpm: percentParamAsPpm(params, 'p'),
+            rPpm: percentParamAsPpm(params, 'r'),
+            lossBadPpm: percentParamAsPpm(params, 'lossBad'),
+            lossGoodPpm: percentParamAsPpm(params, 'lossGood'),
           },
         }
       : null,

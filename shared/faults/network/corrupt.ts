@@ -1,6 +1,14 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
+import {
+  linkFields,
+  ALL_LINKS,
+  standardDuration,
+  selectsLink,
+  percentParamAsPpm,
+  formatLinks,
+  intParam,
+} from '../common.ts'
 
 const DETECTED = 'caught by a checksum'
 const UNDETECTED = 'let through'
@@ -28,6 +36,6 @@ export const corrupt = {
   needs: params => (params['damage'] === UNDETECTED ? 'lies' : null),
   link: (params, from, to) =>
     selectsLink(params, from, to)
-      ? { corrupt: { ppm: ppmParam(params, 'share'), detected: params['damage'] !== UNDETECTED } }
+      ? { corrupt: { ppm: percentParamAsPpm(params, 'share'), detected: params['damage'] !== UNDETECTED } }
       : null,
 } as const satisfies Fault

@@ -1,6 +1,14 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
+import {
+  linkFields,
+  ALL_LINKS,
+  standardDuration,
+  selectsLink,
+  percentParamAsPpm,
+  formatLinks,
+  intParam,
+} from '../common.ts'
 
 /** Duplication: some messages are delivered twice, each time with an independent latency. */
 export const duplicate = {
@@ -11,5 +19,6 @@ export const duplicate = {
   ...standardDuration,
   compositionHelp:
     'Applies after loss: a lost message is not duplicated. Each fault adds one copy at most, and there are never more than four.',
-  link: (params, from, to) => (selectsLink(params, from, to) ? { duplicatePpm: ppmParam(params, 'share') } : null),
+  link: (params, from, to) =>
+    selectsLink(params, from, to) ? { duplicatePpm: percentParamAsPpm(params, 'share') } : null,
 } as const satisfies Fault

@@ -7,7 +7,7 @@ import {
   standardDuration,
   LEADER_LINKS,
   selectsLink,
-  ppmParam,
+  percentParamAsPpm,
   formatLinks,
   intParam,
 } from '../common.ts'
@@ -58,8 +58,8 @@ export const latency = {
     selectsLink(params, from, to)
       ? {
           latency: distributionOf(params),
-          latencyPpm: ppmParam(params, 'share'),
-          correlationPpm: ppmParam(params, 'correlation'),
+          latencyPpm: percentParamAsPpm(params, 'share'),
+          correlationPpm: percentParamAsPpm(params, 'correlation'),
         }
       : null,
 } as const satisfies Fault

@@ -6,7 +6,7 @@ import {
   standardDuration,
   LEADER_LINKS,
   selectsLink,
-  ppmParam,
+  percentParamAsPpm,
   formatLinks,
   intParam,
 } from '../common.ts'
@@ -22,5 +22,5 @@ export const loss = {
   ],
   ...standardDuration,
   compositionHelp: 'Loss faults are independent: with 20% and 50%, 60% are lost.',
-  link: (params, from, to) => (selectsLink(params, from, to) ? { lossPpm: ppmParam(params, 'share') } : null),
+  link: (params, from, to) => (selectsLink(params, from, to) ? { lossPpm: percentParamAsPpm(params, 'share') } : null),
 } as const satisfies Fault

@@ -1,6 +1,14 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
+import {
+  linkFields,
+  ALL_LINKS,
+  standardDuration,
+  selectsLink,
+  percentParamAsPpm,
+  formatLinks,
+  intParam,
+} from '../common.ts'
 
 /** Reordering: some messages are held at the receiving end until later messages on the link have overtaken them. */
 export const reorder = {
@@ -21,6 +29,6 @@ export const reorder = {
     'Applies on arrival, after partitions and holds. No message waits longer than 20 s to be overtaken. Variable latency reorders messages too.',
   link: (params, from, to) =>
     selectsLink(params, from, to)
-      ? { reorder: { ppm: ppmParam(params, 'share'), gap: intParam(params, 'gap') } }
+      ? { reorder: { ppm: percentParamAsPpm(params, 'share'), gap: intParam(params, 'gap') } }
       : null,
 } as const satisfies Fault

@@ -1,9 +1,9 @@
-import type { Invariant, FactHandlers, Coverage } from '../../sim/model/invariant.ts'
+import type { Invariant, FactHandlers, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 
@@ -14,7 +14,7 @@ import { formatSeconds } from '../common/format.ts'
  *   Names of operations that were never created are ignored.
  * - `held`: true if the origin has not applied the operation yet either.
  */
-export type Delivery =
+export type DeliveryEvent =
   | { change: 'made'; operation: string; node: NodeId; after: readonly string[]; held: boolean }
   | { change: 'applied'; operation: string; node: NodeId }
 
@@ -32,12 +32,12 @@ interface Creation {
 }
 interface State {
   /** The operations that each node has created or applied, in order. */
-  logs: Table<LogEntry[]>
-  applied: Table<Table<true>>
+  logs: JsonMap<LogEntry[]>
+  applied: JsonMap<JsonMap<true>>
   /** For each operation, its origin and the length of the origin's log before it (`logLength`). */
-  creations: Table<Creation>
+  creations: JsonMap<Creation>
   /** Length of the prefix of each origin's log that a node has applied, by node and then by origin. */
-  covered: Table<Table<number>>
+  covered: JsonMap<JsonMap<number>>
 }
 
 const newState = (): State => ({ logs: {}, applied: {}, creations: {}, covered: {} })
@@ -45,7 +45,7 @@ const newState = (): State => ({ logs: {}, applied: {}, creations: {}, covered: 
 /**
  * Returns the first operation that precedes `creation` in its origin's log and that `node` has not applied, or null.
  */
-function firstUnapplied(state: State, node: NodeId, applied: Table<true>, creation: Creation): LogEntry | null {
+function firstUnapplied(state: State, node: NodeId, applied: JsonMap<true>, creation: Creation): LogEntry | null {
   const log = state.logs[creation.node] ?? []
   const covered = getOrCreate(state.covered, node, () => ({}))
   let index = getEntry(covered, creation.node) ?? 0
@@ -54,8 +54,8 @@ function firstUnapplied(state: State, node: NodeId, applied: Table<true>, creati
   return index < creation.logLength ? (log[index] as LogEntry) : null
 }
 
-const createFolds = (deliveries: Extractor<Delivery>): FactHandlers<State> =>
-  foldEvents<State, Delivery>(deliveries, (state, event, fact, checker) => {
+const createFactHandlers = (deliveries: Extractor<DeliveryEvent>): FactHandlers<State> =>
+  createEventHandlers<State, DeliveryEvent>(deliveries, (state, event, fact, checker) => {
     const { operation, node } = event
     const log = getOrCreate(state.logs, node, () => [])
     const applied = getOrCreate(state.applied, node, () => ({}))
@@ -100,7 +100,7 @@ const createFolds = (deliveries: Extractor<Delivery>): FactHandlers<State> =>
 
 /** `early` lists, for each operation, the nodes where applying it immediately would violate the invariant. */
 interface CoverageData extends State {
-  early: Table<NodeId[]>
+  early: JsonMap<NodeId[]>
   exercisedCount: number
 }
 
@@ -108,7 +108,7 @@ interface CoverageData extends State {
  * Counts the invariant as exercised when a node applies an operation whose causal past it had not fully applied when
  * the operation was created. These are the cases in which applying operations in arrival order can go wrong.
  */
-const reorderingCoverage = (deliveries: Extractor<Delivery>): Coverage => {
+const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCoverage => {
   const lacks = (state: CoverageData, node: NodeId, creation: Creation): boolean => {
     const applied = getOrCreate(state.applied, node, () => ({}))
     return (
@@ -118,9 +118,9 @@ const reorderingCoverage = (deliveries: Extractor<Delivery>): Coverage => {
   }
   return defineCoverage<Omit<CoverageData, 'exercisedCount'>>({
     init: () => ({ ...newState(), early: {} }),
-    folds: combineFolds<CoverageData>(
-      createFolds(deliveries),
-      foldEvents(deliveries, (state, event, fact, _checker, cluster) => {
+    folds: combineFactHandlers<CoverageData>(
+      createFactHandlers(deliveries),
+      createEventHandlers(deliveries, (state, event, fact, _checker, cluster) => {
         const { operation, node } = event
         const creation = getEntry(state.creations, operation)
         if (creation === undefined) return
@@ -160,14 +160,17 @@ const reorderingCoverage = (deliveries: Extractor<Delivery>): Coverage => {
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */
-export const causalDelivery = (deliveries: Extractor<Delivery>, overrides: TextOverrides = {}): Invariant<State> => ({
+export const causalDelivery = (
+  deliveries: Extractor<DeliveryEvent>,
+  overrides: InvariantTextOverrides = {},
+): Invariant<State> => ({
   statement: 'No operation is applied at a node before one in its causal past.',
   severity: 'severe',
   concept: 'causal order',
   prevention: 'Buffer an operation until all its causal dependencies have been applied locally.',
   ...overrides,
   init: newState,
-  folds: createFolds(deliveries),
+  folds: createFactHandlers(deliveries),
   coverage: reorderingCoverage(deliveries),
   sentence: v =>
     `"${v['lacks']}" (${formatSeconds(v['knownMs'])}) came before ${v['maker']} made "${v['operation']}" (${formatSeconds(v['madeMs'])}), and ${v['node']} applied "${v['operation']}" at ${formatSeconds(v['atMs'])} without having applied "${v['lacks']}".`,

@@ -1,9 +1,9 @@
-import type { Invariant, Checker } from '../../sim/model/invariant.ts'
+import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 
@@ -29,11 +29,11 @@ interface EventRecord {
   atMs: SimMs
 }
 interface State {
-  latest: Table<EventRecord>
-  named: Table<EventRecord>
+  latest: JsonMap<EventRecord>
+  named: JsonMap<EventRecord>
 }
 
-function checkEdge(first: EventRecord, second: EventRecord, checker: Checker): void {
+function checkEdge(first: EventRecord, second: EventRecord, checker: InvariantContext): void {
   if (first.clock < second.clock) return
   checker.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
     first: first.name,
@@ -53,14 +53,17 @@ function checkEdge(first: EventRecord, second: EventRecord, checker: Checker): v
  * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
  * pair would be. O(1) per edge; stores one record per event.
  */
-export const clockCondition = (events: Extractor<LamportEvent>, overrides: TextOverrides = {}): Invariant<State> => ({
+export const clockCondition = (
+  events: Extractor<LamportEvent>,
+  overrides: InvariantTextOverrides = {},
+): Invariant<State> => ({
   statement: 'If one event happened before another, it has the lower Lamport timestamp.',
   severity: 'severe',
   concept: 'logical clocks',
   prevention: 'Increment the clock at every event. On receiving a message, first take the maximum of both clocks.',
   ...overrides,
   init: () => ({ latest: {}, named: {} }),
-  folds: foldEvents(events, (state, { name, node, after, clock }, fact, checker) => {
+  folds: createEventHandlers(events, (state, { name, node, after, clock }, fact, checker) => {
     const record: EventRecord = { name, node, clock, fact: fact.n, atMs: fact.atMs }
     const previous = getEntry(state.latest, node)
     if (previous !== undefined) checkEdge(previous, record, checker)
@@ -72,9 +75,9 @@ export const clockCondition = (events: Extractor<LamportEvent>, overrides: TextO
     if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, record)
   }),
   // Exercised when an event has a predecessor, at its own node or in `after`.
-  coverage: defineCoverage<{ nodes: Table<true>; named: Table<true> }>({
+  coverage: defineCoverage<{ nodes: JsonMap<true>; named: JsonMap<true> }>({
     init: () => ({ nodes: {}, named: {} }),
-    folds: foldEvents(events, (state, { name, node, after }) => {
+    folds: createEventHandlers(events, (state, { name, node, after }) => {
       if (Object.hasOwn(state.nodes, node) || after.some(causeName => Object.hasOwn(state.named, causeName)))
         state.exercisedCount++
       state.nodes[node] = true

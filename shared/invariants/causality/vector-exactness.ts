@@ -1,9 +1,9 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 
@@ -28,9 +28,9 @@ interface EventRecord {
 }
 interface State {
   /** The events of each node, in order. */
-  logs: Table<EventRecord[]>
+  logs: JsonMap<EventRecord[]>
   /** The position in `logs` of the first event with each name. */
-  named: Table<{ node: NodeId; index: number }>
+  named: JsonMap<{ node: NodeId; index: number }>
 }
 
 /** Returns whether `a` < `b` in vector order: no entry is greater, and at least one is less. */
@@ -65,16 +65,19 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (events: Extractor<VectorEvent>, overrides: TextOverrides = {}): Invariant<State> => ({
+export const vectorExactness = (
+  events: Extractor<VectorEvent>,
+  overrides: InvariantTextOverrides = {},
+): Invariant<State> => ({
   statement: 'One vector is less than another exactly when its event happened before the other.',
   severity: 'severe',
   concept: 'vector clocks',
   prevention: 'Increment your own entry at every event. On receiving a message, take the maximum of each entry.',
   ...overrides,
   init: () => ({ logs: {}, named: {} }),
-  folds: foldEvents(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
-    const seat = cluster.nodes.indexOf(node)
-    if (seat < 0) return
+  folds: createEventHandlers(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
+    const nodeIndex = cluster.nodes.indexOf(node)
+    if (nodeIndex < 0) return
     const log = getOrCreate(state.logs, node, () => [])
     const record: EventRecord = { name, fact: fact.n, atMs: fact.atMs, vector, past: cluster.nodes.map(() => 0) }
     const violation = (
@@ -108,7 +111,7 @@ export const vectorExactness = (events: Extractor<VectorEvent>, overrides: TextO
       const cause = position === undefined ? undefined : state.logs[position.node]?.[position.index]
       if (position !== undefined && cause !== undefined) follow(cause, position.node)
     }
-    record.past[seat] = log.length + 1
+    record.past[nodeIndex] = log.length + 1
     cluster.nodes.forEach((other, index) => {
       const otherLog = other === node ? [] : (getEntry(state.logs, other) ?? [])
       const first = otherLog[record.past[index] as number]
@@ -131,7 +134,7 @@ export const vectorExactness = (events: Extractor<VectorEvent>, overrides: TextO
   // Exercised by every event after the first, because there is then a pair to compare.
   coverage: defineCoverage<{ first: boolean }>({
     init: () => ({ first: true }),
-    folds: foldEvents(events, state => {
+    folds: createEventHandlers(events, state => {
       if (!state.first) state.exercisedCount++
       state.first = false
     }),

@@ -1,6 +1,6 @@
-import type { ClusterInfo, FactHandlers, Coverage, CoverageState } from '../../sim/model/invariant.ts'
+import type { ClusterInfo, FactHandlers, InvariantCoverage, CoverageState } from '../../sim/model/invariant.ts'
 import type { MissionTypes, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from './extractors.ts'
+import { createEventHandlers } from './extractors.ts'
 import type { Extractor } from './extractors.ts'
 
 /**
@@ -11,17 +11,17 @@ export const defineCoverage = <T extends object, S extends MissionTypes = Missio
   init(cluster: ClusterInfo<S>): T
   folds: FactHandlers<T & CoverageState, S>
   pendingUntilMs?(state: T, cluster: ClusterInfo<S>): readonly SimMs[]
-}): Coverage =>
+}): InvariantCoverage =>
   ({
     ...definition,
     init: (cluster: ClusterInfo<S>) => ({ ...definition.init(cluster), exercisedCount: 0 }),
-  }) as unknown as Coverage
+  }) as unknown as InvariantCoverage
 
 /** Counts an invariant as exercised by every event of one type, such as a reply to a client. */
-export const exercisedByEach = <E>(extractor: Extractor<E>): Coverage =>
+export const exercisedByEach = <E>(extractor: Extractor<E>): InvariantCoverage =>
   defineCoverage({
     init: () => ({}),
-    folds: foldEvents<CoverageState, E>(extractor, state => {
+    folds: createEventHandlers<CoverageState, E>(extractor, state => {
       state.exercisedCount++
     }),
   })

@@ -1,4 +1,4 @@
-import type { ClusterInfo, FactHandlers, Checker } from '../../sim/model/invariant.ts'
+import type { ClusterInfo, FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
 import type { MissionTypes } from '../../sim/model/types.ts'
 
@@ -16,16 +16,16 @@ export type Extractor<E, S extends MissionTypes = MissionTypes> = {
  * Returns fact handlers that pass each extracted event to `handle`. Only the kinds of facts that `extractor` lists get
  * a handler, so other facts cost nothing.
  */
-export function foldEvents<T, E>(
+export function createEventHandlers<T, E>(
   extractor: Extractor<E>,
-  handle: (state: T, event: E, fact: Fact, checker: Checker, cluster: ClusterInfo) => void,
+  handle: (state: T, event: E, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => void,
 ): FactHandlers<T> {
   return Object.fromEntries(
     Object.entries(extractor).map(([kind, extract]) => {
       const extractEvent = extract as (fact: Fact) => E | null
       return [
         kind,
-        (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => {
+        (state: T, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => {
           const event = extractEvent(fact)
           if (event !== null) handle(state, event, fact, checker, cluster)
         },
@@ -35,13 +35,13 @@ export function foldEvents<T, E>(
 }
 
 /** Combines sets of fact handlers that share one state. For each fact, the handlers run in argument order. */
-export function combineFolds<T, S extends MissionTypes = MissionTypes>(
+export function combineFactHandlers<T, S extends MissionTypes = MissionTypes>(
   ...all: readonly FactHandlers<T, S>[]
 ): FactHandlers<T, S> {
-  type Fold = (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => void
-  const merged: { [kind: string]: Fold } = {}
+  type Handler = (state: T, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => void
+  const merged: { [kind: string]: Handler } = {}
   for (const folds of all) {
-    for (const [kind, fold] of Object.entries(folds) as [string, Fold][]) {
+    for (const [kind, fold] of Object.entries(folds) as [string, Handler][]) {
       const previous = merged[kind]
       merged[kind] =
         previous === undefined
@@ -56,7 +56,7 @@ export function combineFolds<T, S extends MissionTypes = MissionTypes>(
 }
 
 /** A mission's overrides for the text of a shared invariant. */
-export interface TextOverrides {
+export interface InvariantTextOverrides {
   statement?: string
   concept?: string
   prevention?: string

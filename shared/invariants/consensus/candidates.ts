@@ -1,6 +1,6 @@
-import type { Coverage } from '../../sim/model/invariant.ts'
+import type { InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import type { LeaderEvent, VoteCast } from './terms.ts'
@@ -14,7 +14,7 @@ export function candidateCoverage(
   votes: Extractor<VoteCast>,
   leads: Extractor<LeaderEvent>,
   ignoredCount: number,
-): Coverage {
+): InvariantCoverage {
   type State = { terms: { [term: string]: NodeId[] }; exercisedCount: number }
   const recordCandidate = (state: State, { node, term }: Pick<VoteCast, 'node' | 'term'>): void => {
     const candidates = (state.terms[term] ??= [])
@@ -24,11 +24,11 @@ export function candidateCoverage(
   }
   return defineCoverage({
     init: () => ({ terms: {} }),
-    folds: combineFolds(
-      foldEvents<State, VoteCast>(votes, (state, vote) => {
+    folds: combineFactHandlers(
+      createEventHandlers<State, VoteCast>(votes, (state, vote) => {
         if (vote.to === vote.node) recordCandidate(state, vote)
       }),
-      foldEvents<State, LeaderEvent>(leads, recordCandidate),
+      createEventHandlers<State, LeaderEvent>(leads, recordCandidate),
     ),
   })
 }

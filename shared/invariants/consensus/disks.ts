@@ -10,7 +10,7 @@ export interface PersistedEntry {
 }
 
 /** The sequence that is currently on a node's disk. */
-export interface Disk<E extends PersistedEntry> {
+export interface DiskContents<E extends PersistedEntry> {
   node: NodeId
   entries: readonly E[]
 }

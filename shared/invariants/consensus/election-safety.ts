@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteCast } from './terms.ts'
 
@@ -17,7 +17,7 @@ interface State {
 export const electionSafety = (
   leads: Extractor<LeaderEvent>,
   votes: Extractor<VoteCast>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'Each term has at most one leader.',
   severity: 'severe',
@@ -25,7 +25,7 @@ export const electionSafety = (
   prevention: 'Lead only with a majority of votes; two majorities always share a node, and that node votes once.',
   ...overrides,
   init: () => ({ leaders: {} }),
-  folds: foldEvents(leads, (state, { node, term }, fact, checker) => {
+  folds: createEventHandlers(leads, (state, { node, term }, fact, checker) => {
     const first = (state.leaders[term] ??= { node, fact: fact.n })
     if (first.node !== node)
       checker.reportViolation(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })

@@ -1,10 +1,10 @@
-import type { Invariant, Checker, Coverage } from '../../sim/model/invariant.ts'
+import type { Invariant, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import type { LeaderEvent } from './terms.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
@@ -33,15 +33,15 @@ interface State {
   commits: Commit[]
 }
 
-function checkLeaderHasCommit(state: State, commit: Commit, led: LeaderRecord, checker: Checker): void {
-  const conflictingTerm = termAt(state.disks.tree, led.log, commit.index)
+function checkLeaderHasCommit(state: State, commit: Commit, leader: LeaderRecord, checker: InvariantContext): void {
+  const conflictingTerm = termAt(state.disks.tree, leader.log, commit.index)
   if (conflictingTerm === commit.term) return
   checker.reportViolation(
-    `${led.node} term ${led.term} entry ${commit.index} term ${commit.term}`,
-    sortWitness(commit.leadFact, commit.fact, led.logFact, led.fact),
+    `${leader.node} term ${leader.term} entry ${commit.index} term ${commit.term}`,
+    sortWitness(commit.leadFact, commit.fact, leader.logFact, leader.fact),
     {
-      node: led.node,
-      term: led.term,
+      node: leader.node,
+      term: leader.term,
       index: commit.index,
       entryTerm: commit.term,
       committedBy: commit.node,
@@ -74,17 +74,17 @@ interface CoverageData {
  * Counts the invariant as exercised when a node becomes leader after a commit in an earlier term, or when a leader
  * commits although a later term already has a leader.
  */
-const laterLeaderCoverage = (leads: Extractor<LeaderEvent>, commits: Extractor<CommitEvent>): Coverage =>
+const laterLeaderCoverage = (leads: Extractor<LeaderEvent>, commits: Extractor<CommitEvent>): InvariantCoverage =>
   defineCoverage<CoverageData>({
     init: () => ({ leading: {}, committed: null, latest: -1 }),
-    folds: combineFolds(
-      foldEvents<CoverageData & { exercisedCount: number }, LeaderEvent>(leads, (state, { node, term }) => {
+    folds: combineFactHandlers(
+      createEventHandlers<CoverageData & { exercisedCount: number }, LeaderEvent>(leads, (state, { node, term }) => {
         if (term <= (state.leading[node] ?? -1)) return
         state.leading[node] = term
         state.latest = Math.max(state.latest, term)
         if (state.committed !== null && state.committed < term) state.exercisedCount++
       }),
-      foldEvents<CoverageData & { exercisedCount: number }, CommitEvent>(commits, (state, { node }) => {
+      createEventHandlers<CoverageData & { exercisedCount: number }, CommitEvent>(commits, (state, { node }) => {
         const term = state.leading[node]
         if (term === undefined) return
         state.committed = Math.min(state.committed ?? term, term)
@@ -107,7 +107,7 @@ export const leaderCompleteness = (
   disks: Extractor<DiskLog>,
   leads: Extractor<LeaderEvent>,
   commits: Extractor<CommitEvent>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'An entry committed in a term is in the log of every leader of a later term.',
   severity: 'severe',
@@ -116,9 +116,9 @@ export const leaderCompleteness = (
     'Vote only for logs that are at least as up to date as your own, and commit by counting replicas only for entries of your own term.',
   ...overrides,
   init: () => ({ disks: createDiskLogs(), leading: {}, leaders: [], commits: [] }),
-  folds: combineFolds(
-    foldEvents<State, DiskLog>(disks, (state, disk, fact) => recordDisk(state.disks, disk, fact.n)),
-    foldEvents<State, LeaderEvent>(leads, (state, { node, term }, fact, checker) => {
+  folds: combineFactHandlers(
+    createEventHandlers<State, DiskLog>(disks, (state, disk, fact) => recordDisk(state.disks, disk, fact.n)),
+    createEventHandlers<State, LeaderEvent>(leads, (state, { node, term }, fact, checker) => {
       if (term <= (state.leading[node]?.term ?? -1)) return
       state.leading[node] = { term, fact: fact.n }
       const disk = state.disks.disks[node]
@@ -128,7 +128,7 @@ export const leaderCompleteness = (
       const commit = state.commits.findLast(item => item.leaderTerm < term)
       if (commit !== undefined) checkLeaderHasCommit(state, commit, led, checker)
     }),
-    foldEvents<State, CommitEvent>(commits, (state, { node, index, term }, fact, checker) => {
+    createEventHandlers<State, CommitEvent>(commits, (state, { node, index, term }, fact, checker) => {
       const leading = state.leading[node]
       if (leading === undefined) return
       const commit = { node, index, term, leaderTerm: leading.term, leadFact: leading.fact, fact: fact.n }

@@ -3,8 +3,8 @@ import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatWithNoun } from '../common/format.ts'
 
@@ -26,7 +26,7 @@ interface State {
  * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
-export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides = {}): Invariant<State> => ({
+export const logMatching = (disks: Extractor<DiskLog>, overrides: InvariantTextOverrides = {}): Invariant<State> => ({
   statement: 'Two logs that have an entry of the same index and term are identical up to that entry.',
   severity: 'severe',
   concept: 'replicated log',
@@ -34,7 +34,7 @@ export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides 
     'Accept entries only if your log has the preceding entry with the same term. A leader writes at most one entry per index.',
   ...overrides,
   init: () => ({ lastWriteNumbers: {}, entries: {} }),
-  folds: foldEvents<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
+  folds: createEventHandlers<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
     const seen = state.lastWriteNumbers[node] ?? 0
     for (let position = unchangedPrefixLength(entries, seen); position < entries.length; position++) {
       const { term, command } = entries[position] as LogEntry
@@ -58,7 +58,7 @@ export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides 
   // Exercised when a node persists an entry whose index and term have already appeared on some disk.
   coverage: defineCoverage<Pick<State, 'lastWriteNumbers'> & { observed: { [indexAndTerm: string]: true } }>({
     init: () => ({ lastWriteNumbers: {}, observed: {} }),
-    folds: foldEvents(disks, (state, { node, entries }) => {
+    folds: createEventHandlers(disks, (state, { node, entries }) => {
       for (
         let position = unchangedPrefixLength(entries, state.lastWriteNumbers[node] ?? 0);
         position < entries.length;

@@ -1,6 +1,6 @@
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
-import type { Disk, PersistedEntry } from './disks.ts'
+import type { DiskContents, PersistedEntry } from './disks.ts'
 import { EMPTY_LOG, truncateTo, appendEntry, newLogTree } from './log-tree.ts'
 import type { LogTree } from './log-tree.ts'
 
@@ -14,7 +14,7 @@ export interface LogEntry extends PersistedEntry {
  * A node's complete persisted log, reported when a write completes and when a node starts with a log. It cannot
  * represent a log whose prefix was replaced by a snapshot.
  */
-export type DiskLog = Disk<LogEntry>
+export type DiskLog = DiskContents<LogEntry>
 
 /**
  * A leader's decision that the entry with this index and term, and all earlier entries, are committed. Followers do not

@@ -1,11 +1,11 @@
 import { formatList } from '../../i18n/format.ts'
-import type { Invariant, ClusterInfo, Checker } from '../../sim/model/invariant.ts'
+import type { Invariant, ClusterInfo, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { parseNames } from '../common/format.ts'
 import { exercisedByEach } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
@@ -24,7 +24,7 @@ interface State {
 function checkMajority(
   { disks: { tree, disks } }: State,
   commit: Commit,
-  checker: Checker,
+  checker: InvariantContext,
   { nodes, majority }: ClusterInfo,
 ): void {
   const without = nodes.filter(node => {
@@ -65,7 +65,7 @@ function checkMajority(
 export const noLostCommit = (
   disks: Extractor<DiskLog>,
   commits: Extractor<CommitEvent>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'A committed entry stays on the disks of a majority and is never replaced.',
   severity: 'severe',
@@ -74,12 +74,12 @@ export const noLostCommit = (
     'Commit an entry of your own term when a majority has it on disk; acknowledge an entry only when your disk has it.',
   ...overrides,
   init: () => ({ disks: createDiskLogs(), commits: {}, highest: null }),
-  folds: combineFolds(
-    foldEvents<State, DiskLog>(disks, (state, disk, fact, checker, cluster) => {
+  folds: combineFactHandlers(
+    createEventHandlers<State, DiskLog>(disks, (state, disk, fact, checker, cluster) => {
       recordDisk(state.disks, disk, fact.n)
       if (state.highest !== null) checkMajority(state, state.highest, checker, cluster)
     }),
-    foldEvents<State, CommitEvent>(commits, (state, { node, index, term }, fact, checker, cluster) => {
+    createEventHandlers<State, CommitEvent>(commits, (state, { node, index, term }, fact, checker, cluster) => {
       const first = (state.commits[index] ??= { node, index, term, fact: fact.n })
       if (first.term !== term) {
         checker.reportViolation(`entry ${index} term ${first.term} and ${term}`, [first.fact, fact.n], {

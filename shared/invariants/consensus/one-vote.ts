@@ -1,9 +1,9 @@
-import type { Invariant, Coverage } from '../../sim/model/invariant.ts'
+import type { Invariant, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import type { VoteRequestDelivered, VoteCast } from './terms.ts'
 
@@ -13,14 +13,14 @@ interface State {
 
 /** By node and term: the candidate that got the vote, and all that requested it (including the node, if it ran). */
 interface CoverageData {
-  votes: Table<{ to: NodeId | null; requesters: NodeId[] }>
+  votes: JsonMap<{ to: NodeId | null; requesters: NodeId[] }>
 }
 
 /**
  * Counts the invariant as exercised when a node votes for one candidate and another candidate of the same term requests
  * its vote, in either order.
  */
-function rivalCoverage(votes: Extractor<VoteCast>, requests: Extractor<VoteRequestDelivered>): Coverage {
+function rivalCoverage(votes: Extractor<VoteCast>, requests: Extractor<VoteRequestDelivered>): InvariantCoverage {
   type State = CoverageData & { exercisedCount: number }
   const recordRequest = (state: State, node: NodeId, term: number, from: NodeId): CoverageData['votes'][string] => {
     const record = getOrCreate(state.votes, `${node} ${term}`, () => ({ to: null, requesters: [] }))
@@ -31,14 +31,14 @@ function rivalCoverage(votes: Extractor<VoteCast>, requests: Extractor<VoteReque
   }
   return defineCoverage<CoverageData>({
     init: () => ({ votes: {} }),
-    folds: combineFolds(
-      foldEvents<State, VoteCast>(votes, (state, { node, term, to }) => {
+    folds: combineFactHandlers(
+      createEventHandlers<State, VoteCast>(votes, (state, { node, term, to }) => {
         const record = recordRequest(state, node, term, to)
         if (record.to !== null) return
         record.to = to
         state.exercisedCount += record.requesters.length - 1
       }),
-      foldEvents<State, VoteRequestDelivered>(requests, (state, { node, term, from }) => {
+      createEventHandlers<State, VoteRequestDelivered>(requests, (state, { node, term, from }) => {
         recordRequest(state, node, term, from)
       }),
     ),
@@ -50,10 +50,10 @@ function rivalCoverage(votes: Extractor<VoteCast>, requests: Extractor<VoteReque
  * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
-export const oneVote = (
+export const oneVotePerTerm = (
   votes: Extractor<VoteCast>,
   requests: Extractor<VoteRequestDelivered>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'Every node votes for at most one candidate per term, even across crashes.',
   severity: 'severe',
@@ -61,7 +61,7 @@ export const oneVote = (
   prevention: 'Persist your vote before you send it, and check it before you vote again.',
   ...overrides,
   init: () => ({ votesCast: {} }),
-  folds: foldEvents(votes, (state, { node, term, to }, fact, checker) => {
+  folds: createEventHandlers(votes, (state, { node, term, to }, fact, checker) => {
     const first = ((state.votesCast[node] ??= {})[term] ??= { to, fact: fact.n })
     if (first.to !== to)
       checker.reportViolation(`${node} term ${term} ${to}`, [first.fact, fact.n], {

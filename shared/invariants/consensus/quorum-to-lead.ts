@@ -1,8 +1,8 @@
 import { formatList } from '../../i18n/format.ts'
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { parseNames } from '../common/format.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteDelivered, VoteCast } from './terms.ts'
@@ -23,7 +23,7 @@ export const quorumToLead = (
   deliveredVotes: Extractor<VoteDelivered>,
   leads: Extractor<LeaderEvent>,
   votes: Extractor<VoteCast>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'To lead a term, you need votes from more than half of all nodes.',
   severity: 'severe',
@@ -31,11 +31,11 @@ export const quorumToLead = (
   prevention: 'Count the votes of this term, your own included, and lead only with more than half of all nodes.',
   ...overrides,
   init: () => ({ votes: {}, led: {} }),
-  folds: combineFolds(
-    foldEvents<State, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {
+  folds: combineFactHandlers(
+    createEventHandlers<State, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {
       ;((state.votes[node] ??= {})[term] ??= {})[from] ??= fact.n
     }),
-    foldEvents<State, LeaderEvent>(leads, (state, { node, term }, fact, checker, cluster) => {
+    createEventHandlers<State, LeaderEvent>(leads, (state, { node, term }, fact, checker, cluster) => {
       const led = (state.led[node] ??= {})
       if (led[term] === true) return
       led[term] = true

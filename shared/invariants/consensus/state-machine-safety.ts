@@ -1,10 +1,10 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant, FactHandlers, Checker } from '../../sim/model/invariant.ts'
+import type { Invariant, FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { ApplyEvent } from './logs.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatWithNoun } from '../common/format.ts'
 
@@ -17,9 +17,9 @@ type ApplyExtractor = Extractor<ApplyEvent | ApplyEvent[]>
 
 const foldApplied = <T>(
   applies: ApplyExtractor,
-  handle: (state: T, event: ApplyEvent, fact: Fact, checker: Checker) => void,
+  handle: (state: T, event: ApplyEvent, fact: Fact, checker: InvariantContext) => void,
 ): FactHandlers<T> =>
-  foldEvents(applies, (state, extracted, fact, checker) => {
+  createEventHandlers(applies, (state, extracted, fact, checker) => {
     for (const event of Array.isArray(extracted) ? extracted : [extracted]) handle(state, event, fact, checker)
   })
 
@@ -27,7 +27,10 @@ const foldApplied = <T>(
  * Checks Raft's State Machine Safety: no two nodes apply different commands at the same index (Ongaro and Ousterhout,
  * 2014, Figure 3), and neither does one node before and after a crash. O(1) per applied command.
  */
-export const stateMachineSafety = (applies: ApplyExtractor, overrides: TextOverrides = {}): Invariant<State> => ({
+export const stateMachineSafety = (
+  applies: ApplyExtractor,
+  overrides: InvariantTextOverrides = {},
+): Invariant<State> => ({
   statement: 'All nodes apply the same command at the same index.',
   severity: 'severe',
   concept: 'replicated state machine',

@@ -1,9 +1,9 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 
@@ -18,7 +18,7 @@ export interface FencedWrite {
 }
 
 interface State {
-  highest: Table<{ token: number; fact: FactNo; atMs: SimMs }>
+  highest: JsonMap<{ token: number; fact: FactNo; atMs: SimMs }>
 }
 
 /**
@@ -29,14 +29,17 @@ interface State {
  * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const fencingMonotonic = (writes: Extractor<FencedWrite>, overrides: TextOverrides = {}): Invariant<State> => ({
+export const fencingMonotonic = (
+  writes: Extractor<FencedWrite>,
+  overrides: InvariantTextOverrides = {},
+): Invariant<State> => ({
   statement: 'Storage never accepts a fencing token below the highest that it has seen.',
   severity: 'severe',
   concept: 'fencing token',
   prevention: 'Persist the highest token, compare before every write, and reject lower tokens.',
   ...overrides,
   init: () => ({ highest: {} }),
-  folds: foldEvents(writes, (state, { store, token, accepted }, fact, checker) => {
+  folds: createEventHandlers(writes, (state, { store, token, accepted }, fact, checker) => {
     const highest = getEntry(state.highest, store)
     if (highest === undefined || token > highest.token)
       setEntry(state.highest, store, { token, fact: fact.n, atMs: fact.atMs })
@@ -51,9 +54,9 @@ export const fencingMonotonic = (writes: Extractor<FencedWrite>, overrides: Text
     }
   }),
   // Exercised when a write arrives with a token lower than the highest seen.
-  coverage: defineCoverage<{ highest: Table<number> }>({
+  coverage: defineCoverage<{ highest: JsonMap<number> }>({
     init: () => ({ highest: {} }),
-    folds: foldEvents(writes, (state, { store, token }) => {
+    folds: createEventHandlers(writes, (state, { store, token }) => {
       const highest = getEntry(state.highest, store) ?? token
       if (token < highest) state.exercisedCount++
       else setEntry(state.highest, store, token)

@@ -1,9 +1,9 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 
@@ -39,7 +39,7 @@ interface Holder {
   requestNumber?: number
 }
 interface Holders {
-  locks: Table<Holder[]>
+  locks: JsonMap<Holder[]>
 }
 
 /**
@@ -48,7 +48,10 @@ interface Holders {
  * Reports one violation per lock and pair of holders, and per grant if grants are numbered. Time per fact is linear in
  * the number of concurrent holders, which is one until the invariant is violated.
  */
-export const oneHolder = (lockEvents: Extractor<LockEvent>, overrides: TextOverrides = {}): Invariant<Holders> => ({
+export const oneLockHolder = (
+  lockEvents: Extractor<LockEvent>,
+  overrides: InvariantTextOverrides = {},
+): Invariant<Holders> => ({
   statement: 'A lock has at most one holder at a time.',
   severity: 'severe',
   concept: 'mutual exclusion',
@@ -56,7 +59,7 @@ export const oneHolder = (lockEvents: Extractor<LockEvent>, overrides: TextOverr
     'Grant a lock only when its holder has released it, or when its lease has expired on every relevant clock.',
   ...overrides,
   init: () => ({ locks: {} }),
-  folds: foldEvents(lockEvents, (state, event, fact, checker) => {
+  folds: createEventHandlers(lockEvents, (state, event, fact, checker) => {
     const { lock, holder, grant = null } = event
     const holders = getOrCreate(state.locks, lock, () => [])
     if (event.change === 'left') {
@@ -98,9 +101,9 @@ export const oneHolder = (lockEvents: Extractor<LockEvent>, overrides: TextOverr
     ])
   }),
   // Exercised when a lock is acquired by a different holder than last time.
-  coverage: defineCoverage<{ last: Table<string> }>({
+  coverage: defineCoverage<{ last: JsonMap<string> }>({
     init: () => ({ last: {} }),
-    folds: foldEvents(lockEvents, (state, { change, lock, holder }) => {
+    folds: createEventHandlers(lockEvents, (state, { change, lock, holder }) => {
       if (change === 'left') return
       if ((getEntry(state.last, lock) ?? holder) !== holder) state.exercisedCount++
       setEntry(state.last, lock, holder)
@@ -129,7 +132,7 @@ interface Write {
   atMs: SimMs
 }
 interface WritesState {
-  resources: Table<{ latest: Write | null; lastByGrant: Table<Write> }>
+  resources: JsonMap<{ latest: Write | null; lastByGrant: JsonMap<Write> }>
 }
 
 /**
@@ -138,9 +141,9 @@ interface WritesState {
  * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
  * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
-export const writesApart = (
+export const noInterleavedWrites = (
   writes: Extractor<AppliedWrite>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<WritesState> => ({
   statement: 'Writes by different lock holders are never interleaved.',
   severity: 'severe',
@@ -149,7 +152,7 @@ export const writesApart = (
     'Send your grant number as a fencing token with every write, and have the storage reject a token lower than one it has seen.',
   ...overrides,
   init: () => ({ resources: {} }),
-  folds: foldEvents(writes, (state, { resource, holder, grant }, fact, checker) => {
+  folds: createEventHandlers(writes, (state, { resource, holder, grant }, fact, checker) => {
     const record = getOrCreate(state.resources, resource, () => ({ latest: null, lastByGrant: {} }))
     const { latest } = record
     const before = getEntry(record.lastByGrant, String(grant))
@@ -168,9 +171,9 @@ export const writesApart = (
     record.latest = record.lastByGrant[grant] = { holder, grant, fact: fact.n, atMs: fact.atMs }
   }),
   // Exercised when consecutive writes to a resource were made under different grants.
-  coverage: defineCoverage<{ last: Table<number> }>({
+  coverage: defineCoverage<{ last: JsonMap<number> }>({
     init: () => ({ last: {} }),
-    folds: foldEvents(writes, (state, { resource, grant }) => {
+    folds: createEventHandlers(writes, (state, { resource, grant }) => {
       if ((getEntry(state.last, resource) ?? grant) !== grant) state.exercisedCount++
       setEntry(state.last, resource, grant)
     }),

@@ -1,10 +1,16 @@
-import type { Invariant, ClusterInfo, FactHandlers, Checker, Coverage } from '../../sim/model/invariant.ts'
+import type {
+  Invariant,
+  ClusterInfo,
+  FactHandlers,
+  InvariantContext,
+  InvariantCoverage,
+} from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import type { Delivery } from '../causality/causal-delivery.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import type { DeliveryEvent } from '../causality/causal-delivery.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 
@@ -22,10 +28,10 @@ interface State {
   healed: FactNo | null
   healedMs: SimMs | null
   /** Updates that some node has not applied. `done` holds the names of those that all nodes have applied. */
-  pending: Table<PendingUpdate>
-  done: Table<true>
+  pending: JsonMap<PendingUpdate>
+  done: JsonMap<true>
   /** Nodes already reported since the last heal. */
-  reported: Table<true>
+  reported: JsonMap<true>
 }
 
 const newState = (): State => ({ active: [], healed: null, healedMs: null, pending: {}, done: {}, reported: {} })
@@ -35,7 +41,7 @@ function reportMissing(
   state: State,
   updates: readonly PendingUpdate[],
   withinMs: number,
-  checker: Checker,
+  checker: InvariantContext,
   cluster: ClusterInfo,
 ): void {
   const { healed, healedMs } = state
@@ -60,9 +66,9 @@ function reportMissing(
   }
 }
 
-const createFolds = (updates: Extractor<Delivery>, withinMs: number): FactHandlers<State> =>
-  combineFolds<State>(
-    foldEvents(updates, (state, event, fact, checker, cluster) => {
+const createFactHandlers = (updates: Extractor<DeliveryEvent>, withinMs: number): FactHandlers<State> =>
+  combineFactHandlers<State>(
+    createEventHandlers(updates, (state, event, fact, checker, cluster) => {
       const { operation, node } = event
       if (Object.hasOwn(state.done, operation)) return
       let item = getEntry(state.pending, operation)
@@ -92,15 +98,15 @@ const createFolds = (updates: Extractor<Delivery>, withinMs: number): FactHandle
   )
 
 /** Counts the invariant as exercised once per update, when all nodes have applied it. */
-const updateCoverage = (updates: Extractor<Delivery>, withinMs: number): Coverage =>
+const updateCoverage = (updates: Extractor<DeliveryEvent>, withinMs: number): InvariantCoverage =>
   defineCoverage<State & { wasPending: boolean }>({
     init: () => ({ ...newState(), wasPending: false }),
-    folds: combineFolds<State & { wasPending: boolean; exercisedCount: number }>(
-      foldEvents(updates, (state, { operation }) => {
+    folds: combineFactHandlers<State & { wasPending: boolean; exercisedCount: number }>(
+      createEventHandlers(updates, (state, { operation }) => {
         state.wasPending = Object.hasOwn(state.pending, operation)
       }),
-      createFolds(updates, withinMs),
-      foldEvents(updates, (state, { operation }) => {
+      createFactHandlers(updates, withinMs),
+      createEventHandlers(updates, (state, { operation }) => {
         if (state.wasPending && !Object.hasOwn(state.pending, operation)) state.exercisedCount++
       }),
     ),
@@ -121,9 +127,9 @@ const updateCoverage = (updates: Extractor<Delivery>, withinMs: number): Coverag
  * updates.
  */
 export const appliedEverywhere = (
-  updates: Extractor<Delivery>,
+  updates: Extractor<DeliveryEvent>,
   withinMs: number,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: `Every node applies every update within ${formatSeconds(withinMs)}, or within that time of the last heal.`,
   severity: 'liveness',
@@ -131,7 +137,7 @@ export const appliedEverywhere = (
   prevention: 'Retransmit an update until every node has acknowledged it, or run anti-entropy periodically.',
   ...overrides,
   init: newState,
-  folds: createFolds(updates, withinMs),
+  folds: createFactHandlers(updates, withinMs),
   coverage: updateCoverage(updates, withinMs),
   onCheckDue(state, key, checker, cluster) {
     if (state.active.length > 0) return

@@ -1,4 +1,4 @@
-import type { Status } from '../../consistency/history.ts'
+import type { OperationStatus } from '../../consistency/history.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { Json, RequestId, MissionTypes } from '../../sim/model/types.ts'
@@ -61,7 +61,7 @@ export function trackCall(pending: PendingCalls, fact: CallFact): CallEvent | nu
 export function completionOf<S extends MissionTypes>(
   spec: HistorySpec<S>,
   end: CallEnd,
-): { status: Status; result: Json | undefined } {
+): { status: OperationStatus; result: Json | undefined } {
   return end.kind === 'answered'
     ? spec.response(end.invocation.operation as S['operation'], end.fact.reply as S['reply'])
     : { status: end.accepted ? 'info' : 'fail', result: undefined }

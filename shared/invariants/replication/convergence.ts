@@ -3,10 +3,10 @@ import type { Invariant } from '../../sim/model/invariant.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
 import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { shortJson, formatNames, formatSeconds, parseNames } from '../common/format.ts'
 
@@ -14,7 +14,7 @@ import { shortJson, formatNames, formatSeconds, parseNames } from '../common/for
  * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on
  * which replicas should agree.
  */
-export interface Replica {
+export interface ReplicaSnapshot {
   node: NodeId
   updates: readonly string[]
   state: Json
@@ -28,7 +28,7 @@ interface FirstReplica {
   text: string | null
 }
 interface State {
-  firstBySet: Table<FirstReplica>
+  firstBySet: JsonMap<FirstReplica>
 }
 
 /**
@@ -77,14 +77,17 @@ const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} $
  * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
  * per set.
  */
-export const strongConvergence = (replicas: Extractor<Replica>, overrides: TextOverrides = {}): Invariant<State> => ({
+export const strongConvergence = (
+  replicas: Extractor<ReplicaSnapshot>,
+  overrides: InvariantTextOverrides = {},
+): Invariant<State> => ({
   statement: 'Nodes that have applied the same updates have the same state.',
   severity: 'severe',
   concept: 'convergence',
   prevention: 'Merge so that neither the order of the updates, nor how often each arrives, makes a difference.',
   ...overrides,
   init: () => ({ firstBySet: {} }),
-  folds: foldEvents(replicas, (state, { node, updates, state: replicaState }, fact, checker) => {
+  folds: createEventHandlers(replicas, (state, { node, updates, state: replicaState }, fact, checker) => {
     const digest = digestOf(replicaState)
     const first = (state.firstBySet[keyOf(updates)] ??= {
       node,
@@ -105,9 +108,9 @@ export const strongConvergence = (replicas: Extractor<Replica>, overrides: TextO
     })
   }),
   // Exercised when a node has a set of updates that was seen before, at any node. Counts once per set and node.
-  coverage: defineCoverage<{ firstBySet: Table<NodeId[]> }>({
+  coverage: defineCoverage<{ firstBySet: JsonMap<NodeId[]> }>({
     init: () => ({ firstBySet: {} }),
-    folds: foldEvents(replicas, (state, { node, updates }) => {
+    folds: createEventHandlers(replicas, (state, { node, updates }) => {
       const key = keyOf(updates)
       const isFirst = !Object.hasOwn(state.firstBySet, key)
       const nodes = getOrCreate(state.firstBySet, key, () => [])

@@ -1,10 +1,10 @@
 import type { Model } from '../../consistency/model.ts'
-import type { Coverage } from '../../sim/model/invariant.ts'
+import type { InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { MissionTypes } from '../../sim/model/types.ts'
 import { getOrCreate } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { completionOf, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
@@ -14,7 +14,7 @@ import type { CallFact, PendingCalls } from './calls.ts'
  */
 interface State {
   pending: PendingCalls
-  objects: Table<{ changed: boolean; firstSuccess: FactNo | null }>
+  objects: JsonMap<{ changed: boolean; firstSuccess: FactNo | null }>
 }
 
 /**
@@ -22,7 +22,7 @@ interface State {
  * response constrains. Objects that were never modified do not count, and neither do reads that overlap the first
  * response, because they leave the order unconstrained. O(1) per fact.
  */
-export function readCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): Coverage {
+export function linearizabilityCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): InvariantCoverage {
   const onCallFact = (state: State & { exercisedCount: number }, fact: CallFact): void => {
     const event = trackCall(state.pending, fact)
     if (event === null) return

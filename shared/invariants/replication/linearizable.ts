@@ -5,7 +5,7 @@
 
 import { capitalize } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { Invariant, Checker } from '../../sim/model/invariant.ts'
+import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
 import { cloneJson } from '../../sim/model/json.ts'
 import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../../sim/model/types.ts'
@@ -13,7 +13,7 @@ import type { Operation } from '../../consistency/history.ts'
 import { sameJson } from '../../consistency/json.ts'
 import { realTimeOrder } from '../../consistency/linearizable/order.ts'
 import { relax, relaxSelected } from '../../consistency/linearizable/relax.ts'
-import { isLinearizable } from '../../consistency/linearizable/search.ts'
+import { checkLinearizability } from '../../consistency/linearizable/search.ts'
 import { explainViolation } from '../../consistency/linearizable/explain/anomalies.ts'
 import type { RelaxationRules } from '../../consistency/linearizable/relax.ts'
 import { relaxationRulesFor } from '../../consistency/linearizable/relaxation-rules.ts'
@@ -23,19 +23,19 @@ import type { ClientNaming } from '../../consistency/linearizable/explain/format
 import type { Model } from '../../consistency/model.ts'
 import { models } from '../../consistency/models/index.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '../../consistency/online/index.ts'
-import type { Evidence, EventOutcome } from '../../consistency/online/index.ts'
+import type { ViolationEvidence, EventOutcome } from '../../consistency/online/index.ts'
 import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
-import type { OnlineLimits, OnlineState } from '../../consistency/online/state.ts'
+import type { OnlineLimits, OnlineCheckerState } from '../../consistency/online/state.ts'
 import { createSharedBudget } from '../../consistency/verdict.ts'
 import { completionOf, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
-import { readCoverage } from './linearizable-coverage.ts'
-import type { TextOverrides } from '../common/extractors.ts'
+import { linearizabilityCoverage } from './linearizable-coverage.ts'
+import type { InvariantTextOverrides } from '../common/extractors.ts'
 import { clientName } from '../common/format.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
 export interface LinearizableState {
-  online: OnlineState
+  online: OnlineCheckerState
   /** Pending operations. An operation's id is the number of its first fact. */
   pending: PendingCalls
 }
@@ -88,14 +88,14 @@ const naming: ClientNaming = { client: clientName }
  */
 export function linearizable<S extends MissionTypes>(
   spec: HistorySpec<S>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
   limits: OnlineLimits = ONLINE_LIMITS,
 ): Invariant<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
   if (kind === undefined) fail(`there is no model ${spec.model}`)
   const model = kind.create(spec.init)
 
-  const onCallFact = (state: LinearizableState, fact: CallFact, checker: Checker): void => {
+  const onCallFact = (state: LinearizableState, fact: CallFact, checker: InvariantContext): void => {
     const event = trackCall(state.pending, fact)
     if (event === null) return
     const { n: id, client, atMs, operation } = event.invocation
@@ -130,7 +130,7 @@ export function linearizable<S extends MissionTypes>(
       expired: onCallFact,
       unreachable: onCallFact,
     },
-    coverage: readCoverage(spec, model),
+    coverage: linearizabilityCoverage(spec, model),
     sentence(values) {
       const {
         object,
@@ -162,7 +162,13 @@ interface SmallWitness {
  * Reports a violation with a minimized witness. The violation's key is the object and the id of the offending
  * operation, which has the last response in the witness.
  */
-function report(checker: Checker, type: string, model: Model, evidence: Evidence, limits: OnlineLimits): void {
+function report(
+  checker: InvariantContext,
+  type: string,
+  model: Model,
+  evidence: ViolationEvidence,
+  limits: OnlineLimits,
+): void {
   const violates = createViolationTest(model)
   const hasWitness = violates(evidence.operations, evidence.from) === true
   const minimise = (): SmallWitness => {
@@ -198,7 +204,7 @@ function report(checker: Checker, type: string, model: Model, evidence: Evidence
 function createViolationTest(model: Model): ViolationTest {
   const spend = createSharedBudget({ steps: MINIMISE_STEPS_MAX })
   return (subset, from) => {
-    const outcome = spend(CANDIDATE_STEPS_MAX, meter => isLinearizable(model, subset, meter, from))
+    const outcome = spend(CANDIDATE_STEPS_MAX, meter => checkLinearizability(model, subset, meter, from))
     return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
   }
 }
@@ -215,7 +221,7 @@ const lastToReturn = (operations: readonly Operation[]): Operation =>
 function reproducibleWitness(
   type: string,
   model: Model,
-  { partition, operations: all, from }: Evidence,
+  { partition, operations: all, from }: ViolationEvidence,
   limits: OnlineLimits,
 ): SmallWitness | null {
   const [start] = from
@@ -287,12 +293,12 @@ function narrowToRecent(
 }
 
 /** Runs a fresh checker on `operations` alone, and returns the evidence for its last violation, or null. */
-function recheck(model: Model, operations: readonly Operation[], limits: OnlineLimits): Evidence | null {
+function recheck(model: Model, operations: readonly Operation[], limits: OnlineLimits): ViolationEvidence | null {
   const online = createOnlineChecker(limits)
   const events = operations
     .flatMap(op => [{ position: op.call, op }, ...(op.ret === null ? [] : [{ position: op.ret, op }])])
     .sort((a, b) => a.position - b.position)
-  let evidence: Evidence | null = null
+  let evidence: ViolationEvidence | null = null
   for (const { position, op } of events) {
     const outcome: EventOutcome =
       position === op.call
@@ -310,7 +316,7 @@ function recheck(model: Model, operations: readonly Operation[], limits: OnlineL
 function smallestWitness(
   type: string,
   model: Model,
-  { partition, operations, from }: Evidence,
+  { partition, operations, from }: ViolationEvidence,
   violates: ViolationTest,
 ): SmallWitness {
   const start = [model.init]

@@ -2,10 +2,10 @@ import { sameJson } from '../../consistency/json.ts'
 import type { Invariant } from '../../sim/model/invariant.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { exercisedByEach } from '../common/coverage.ts'
 import { shortJson } from '../common/format.ts'
 
@@ -31,7 +31,7 @@ interface SampledState {
   fact: FactNo
 }
 interface State {
-  merges: Table<{ count: number; states: SampledState[] }>
+  merges: JsonMap<{ count: number; states: SampledState[] }>
 }
 
 type Law = 'commutative' | 'idempotent' | 'inflationary' | 'associative'
@@ -95,7 +95,7 @@ const quoteState = (value: Json | undefined): string | null => (value === undefi
 export const mergeLaws = (
   extractor: Extractor<MergeEvent>,
   merges: { readonly [by: string]: Merge },
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'Merging is commutative, associative and idempotent, and loses nothing.',
   severity: 'severe',
@@ -104,7 +104,7 @@ export const mergeLaws = (
     'Merge with a least upper bound: the union of sets, the maximum of each entry, the later of two ordered values.',
   ...overrides,
   init: () => ({ merges: {} }),
-  folds: foldEvents(extractor, (state, { node, by, left, right }, fact, checker) => {
+  folds: createEventHandlers(extractor, (state, { node, by, left, right }, fact, checker) => {
     const merge = Object.hasOwn(merges, by) ? merges[by] : undefined
     if (merge === undefined) return
     const violation = ({ law, states, results }: Counterexample, witness: readonly FactNo[]): void =>

@@ -2,12 +2,12 @@ import { formatList } from '../../i18n/format.ts'
 import type { Invariant, CoverageState } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from '../consensus/disks.ts'
-import type { Disk, PersistedEntry } from '../consensus/disks.ts'
-import { foldEvents, combineFolds } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import type { DiskContents, PersistedEntry } from '../consensus/disks.ts'
+import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { parseNames } from '../common/format.ts'
 import { getOrCreate, getEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
 
@@ -22,13 +22,13 @@ export interface ReplyEvent {
  * and is the same on every node, such as `entry 3 of term 2`. `position` is 0-based.
  */
 export interface StorageSpec<E extends PersistedEntry> {
-  disks: Extractor<Disk<E>>
+  disks: Extractor<DiskContents<E>>
   nameOf(entry: E, position: number): string
 }
 
 interface State {
   lastWriteNumbers: { [node: NodeId]: number }
-  stored: Table<{ [node: NodeId]: FactNo }>
+  stored: JsonMap<{ [node: NodeId]: FactNo }>
 }
 
 /**
@@ -40,7 +40,7 @@ interface State {
 export const quorumBeforeAck = <E extends PersistedEntry>(
   { disks, nameOf }: StorageSpec<E>,
   replies: Extractor<ReplyEvent>,
-  overrides: TextOverrides = {},
+  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   statement: 'A client gets a response only after a majority of nodes has persisted the data it depends on.',
   severity: 'minor',
@@ -48,15 +48,15 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
   prevention: 'Persist before you acknowledge, and wait for a majority of acknowledgements before you respond.',
   ...overrides,
   init: () => ({ lastWriteNumbers: {}, stored: {} }),
-  folds: combineFolds(
-    foldEvents<State, Disk<E>>(disks, (state, { node, entries }, fact) => {
+  folds: combineFactHandlers(
+    createEventHandlers<State, DiskContents<E>>(disks, (state, { node, entries }, fact) => {
       const lastWriteNumber = state.lastWriteNumbers[node] ?? 0
       for (let position = unchangedPrefixLength(entries, lastWriteNumber); position < entries.length; position++) {
         getOrCreate(state.stored, nameOf(entries[position] as E, position), () => ({}))[node] ??= fact.n
       }
       state.lastWriteNumbers[node] = entries.at(-1)?.writeNumber ?? 0
     }),
-    foldEvents<State, ReplyEvent>(replies, (state, { node, dependsOn }, fact, checker, cluster) => {
+    createEventHandlers<State, ReplyEvent>(replies, (state, { node, dependsOn }, fact, checker, cluster) => {
       if (dependsOn === null) return
       const stored = getEntry(state.stored, dependsOn) ?? {}
       const holders = Object.keys(stored).toSorted()
@@ -73,7 +73,7 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
   ),
   coverage: defineCoverage({
     init: () => ({}),
-    folds: foldEvents<CoverageState, ReplyEvent>(replies, (state, { dependsOn }) => {
+    folds: createEventHandlers<CoverageState, ReplyEvent>(replies, (state, { dependsOn }) => {
       if (dependsOn !== null) state.exercisedCount++
     }),
   }),

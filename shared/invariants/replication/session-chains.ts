@@ -16,7 +16,7 @@ export type RecordedStep = SessionStep & { fact: FactNo; atMs: SimMs }
  * One session performed `cause` and then `write` on another object. A second session read that write and then the first
  * object.
  */
-export interface Chain {
+export interface CrossObjectChain {
   cause: RecordedStep
   write: RecordedStep
   readOfWrite: RecordedStep
@@ -28,10 +28,14 @@ export interface Chain {
  * read or a write. The completing step may be the chain's write, because a version can be read before its writer gets a
  * reply.
  */
-export function chainsEndingWith(recent: RecordedStep[], step: RecordedStep, first: SessionStep['kind']): Chain[] {
+export function chainsEndingWith(
+  recent: RecordedStep[],
+  step: RecordedStep,
+  first: SessionStep['kind'],
+): CrossObjectChain[] {
   recent.push(step)
   if (recent.length > RECENT_STEPS_MAX) recent.shift()
-  const chains: Chain[] = []
+  const chains: CrossObjectChain[] = []
   const isRead = step.kind === 'read'
   for (const readOfWrite of recent) {
     const { session, key, kind, version } = readOfWrite

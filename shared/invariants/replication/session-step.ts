@@ -2,7 +2,7 @@
  * An object's version: a number, or a list that is compared lexicographically. The initial version must be the lowest,
  * such as 0 or the empty list.
  */
-export type Version = number | readonly (number | string)[]
+export type ObjectVersion = number | readonly (number | string)[]
 
 /**
  * A completed operation of a session: a read of a version, or a write that created one. `session` is the client's number,
@@ -17,14 +17,14 @@ export interface SessionStep {
   session: number
   key: string
   kind: 'read' | 'wrote'
-  version: Version
+  version: ObjectVersion
 }
 
 /**
  * Returns a negative number if `a` is older than `b`, 0 if they are equal, and otherwise a positive number. Numbers
  * sort before strings, strings are compared by code unit, and a list is newer than its prefixes.
  */
-export function compareVersions(a: Version, b: Version): number {
+export function compareVersions(a: ObjectVersion, b: ObjectVersion): number {
   const left = typeof a === 'number' ? [a] : a
   const right = typeof b === 'number' ? [b] : b
   for (let index = 0; index < left.length && index < right.length; index++) {

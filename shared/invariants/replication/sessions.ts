@@ -2,32 +2,32 @@
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
 // Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
 
-import type { Invariant, Checker } from '../../sim/model/invariant.ts'
+import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
-import { foldEvents } from '../common/extractors.ts'
-import type { TextOverrides, Extractor } from '../common/extractors.ts'
+import { createEventHandlers } from '../common/extractors.ts'
+import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/table.ts'
-import type { Table } from '../common/table.ts'
+import type { JsonMap } from '../common/table.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { clientName, formatSeconds } from '../common/format.ts'
 import { capitalize } from '../../i18n/format.ts'
 import { compareVersions } from './session-step.ts'
-import type { SessionStep, Version } from './session-step.ts'
+import type { SessionStep, ObjectVersion } from './session-step.ts'
 import { chainsEndingWith } from './session-chains.ts'
-import type { Chain, RecordedStep } from './session-chains.ts'
+import type { CrossObjectChain, RecordedStep } from './session-chains.ts'
 
 const formatVersion = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
 
 /** Per session and object: the newest version in one kind of operation, and the first fact that reported it. */
 interface State {
-  newest: Table<{ version: Version; fact: FactNo; atMs: SimMs }>
+  newest: JsonMap<{ version: ObjectVersion; fact: FactNo; atMs: SimMs }>
   /** The most recent operations of all sessions, for the cross-object checks of writes. */
   recent: RecordedStep[]
 }
 
 /** Reports the first chain whose reader saw the write but then missed its cause. */
-function checkChains(chains: readonly Chain[], checker: Checker): void {
+function checkChains(chains: readonly CrossObjectChain[], checker: InvariantContext): void {
   const violating = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
   if (violating === undefined) return
   const { cause, write, readOfWrite, readOfCause } = violating
@@ -63,14 +63,14 @@ interface GuaranteeSpec {
  */
 const guarantee =
   ({ statement, prevention, first, then }: GuaranteeSpec) =>
-  (steps: Extractor<SessionStep>, overrides: TextOverrides = {}): Invariant<State> => ({
+  (steps: Extractor<SessionStep>, overrides: InvariantTextOverrides = {}): Invariant<State> => ({
     statement,
     severity: 'severe',
     concept: 'session guarantees',
     prevention,
     ...overrides,
     init: () => ({ newest: {}, recent: [] }),
-    folds: foldEvents(steps, (state, { session, key, kind, version }, fact, checker) => {
+    folds: createEventHandlers(steps, (state, { session, key, kind, version }, fact, checker) => {
       const sessionKey = JSON.stringify([session, key])
       const newest = getEntry(state.newest, sessionKey)
       const comparison = newest === undefined ? -1 : compareVersions(newest.version, version)
@@ -99,13 +99,13 @@ const guarantee =
     // Exercised by an operation that an earlier one of its session constrains, if it is a write or its object has had
     // several versions. A completed cross-object chain also counts.
     coverage: defineCoverage<{
-      sessions: Table<true>
-      first: Table<Version>
-      changed: Table<true>
+      sessions: JsonMap<true>
+      first: JsonMap<ObjectVersion>
+      changed: JsonMap<true>
       recent: RecordedStep[]
     }>({
       init: () => ({ sessions: {}, first: {}, changed: {}, recent: [] }),
-      folds: foldEvents(steps, (state, { session, key, kind, version }, fact) => {
+      folds: createEventHandlers(steps, (state, { session, key, kind, version }, fact) => {
         const sessionKey = JSON.stringify([session, key])
         const firstVersion = getEntry(state.first, key)
         if (firstVersion === undefined) setEntry(state.first, key, version)

@@ -10,8 +10,8 @@ import type { LineStyle, PlainMark, Point, TextStyle } from '../../sim/model/vie
 
 export const CANVAS = { width: 960, height: 340 } as const
 /** The x positions of the left and right margins, aligned with the card's text above and below the picture. */
-export const LEFT = 34
-export const RIGHT = CANVAS.width - LEFT
+export const CONTENT_LEFT_X = 34
+export const CONTENT_RIGHT_X = CANVAS.width - CONTENT_LEFT_X
 
 type MessageFamily = 'beat' | 'ask' | 'answer' | 'order' | 'client'
 
@@ -75,14 +75,14 @@ export const labelledPacket = (
   style: PacketStyle & { height?: number } = {},
 ): CardShape => ({ kind: 'slip', at, family, caption, width, height: 40, ...style })
 
-export const fan = (from: Point, to: readonly Point[]): CardShape => ({ kind: 'fan', from, to })
+export const fanOut = (from: Point, to: readonly Point[]): CardShape => ({ kind: 'fan', from, to })
 
 export const event = (at: Point): CardShape => ({ kind: 'event', at })
 
 export const icon = (at: Point, name: 'clock' | 'disk', size = 26): CardShape => ({ kind: 'icon', at, name, size })
 
 /** Draws the cross that marks a lost message. */
-export const lost = (at: Point): CardShape => ({ kind: 'icon', at, name: 'cross', size: 48 })
+export const lostMessageCross = (at: Point): CardShape => ({ kind: 'icon', at, name: 'cross', size: 48 })
 
 export const fog = (at: Point, width: number, height: number, clearings: readonly Clearing[] = []): CardShape => ({
   kind: 'fog',
@@ -114,8 +114,8 @@ export const note = (at: Point, caption: string, style: TextStyle = {}): PlainMa
 
 /** Draws a row's name at the left edge, with a remark below it. */
 export const rowName = (y: number, name: string, remark: string): PlainMark[] => [
-  heading([LEFT, y - 14], name, { anchor: 'start' }),
-  note([LEFT, y + 15], remark, { anchor: 'start' }),
+  heading([CONTENT_LEFT_X, y - 14], name, { anchor: 'start' }),
+  note([CONTENT_LEFT_X, y + 15], remark, { anchor: 'start' }),
 ]
 
 /** Draws an arrow. `gap` shortens both ends to leave room for whatever is at the two points. */
@@ -136,11 +136,12 @@ export const midpoint = ([x, y]: Point, [toX, toY]: Point): Point => [(x + toX) 
 /** Draws a node at the left edge, and its timeline. */
 export const lane = (y: number, glyph: string): CardShape[] => [
   ...timeLine(y),
-  node([LEFT + 26, y], glyph, { radius: 26 }),
+  node([CONTENT_LEFT_X + 26, y], glyph, { radius: 26 }),
 ]
 
 /** Draws a timeline, with time running to the right. */
-export const timeLine = (y: number, fromX = LEFT + 60): PlainMark[] => arrow([fromX, y], [RIGHT, y], 0, {})
+export const timeLine = (y: number, fromX = CONTENT_LEFT_X + 60): PlainMark[] =>
+  arrow([fromX, y], [CONTENT_RIGHT_X, y], 0, {})
 
 /** Draws a horizontal bracket at `y`, whose ends point towards its content. */
 export function bracket(fromX: number, toX: number, y: number, contentSide: 'above' | 'below'): PlainMark {

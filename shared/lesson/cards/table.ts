@@ -6,10 +6,11 @@
 /**
  * The card's margin, the widths of the two label columns and of a data column, and the height of the header picture.
  */
-export const TABLE = { edge: 20, group: 78, row: 62, column: 156, headHeight: 104 } as const
+export const TABLE_LAYOUT = { edge: 20, group: 78, row: 62, column: 156, headHeight: 104 } as const
 
 /** Returns the centre of a zero-based data column. */
-export const columnX = (column: number): number => TABLE.edge + TABLE.group + TABLE.row + (column + 0.5) * TABLE.column
+export const columnX = (column: number): number =>
+  TABLE_LAYOUT.edge + TABLE_LAYOUT.group + TABLE_LAYOUT.row + (column + 0.5) * TABLE_LAYOUT.column
 
 /** The text of a cell, optionally with the number of columns that it spans. */
 export type TableCell = string | readonly [columns: number, words: string]

@@ -4,7 +4,7 @@
 import { AssertionFailed } from '../../sim/model/assert.ts'
 import { reportedResultOf, decodeSolution } from './code/solution.ts'
 import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
-import { playSteps } from './play.ts'
+import { replayAttemptInSteps } from './play.ts'
 import type { ImpossibleMove, AttemptOutcome } from './play.ts'
 import type { VerifiedResult } from './result.ts'
 
@@ -25,13 +25,16 @@ export interface AcceptedCode {
 export type CodeCheckResult = AcceptedCode | { ok: false; refusal: CodeRejection; name: string | null }
 
 /** Verifies a code for one of `tasks`. Yields as often as `replayAttemptInSteps`. */
-export function* checkCodeSteps(code: string, tasks: readonly HomeworkTask[]): Generator<void, CodeCheckResult, void> {
+export function* verifyCodeInSteps(
+  code: string,
+  tasks: readonly HomeworkTask[],
+): Generator<void, CodeCheckResult, void> {
   const parsed = decodeSolution(code, tasks)
   if (!parsed.ok) return { ...parsed, name: null }
   const { task, solution } = parsed
   const { name, reported } = solution
   try {
-    const played = yield* playSteps(task.mission, task.exercise, solution.moves)
+    const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
     if (!played.ok) return { ...played, name }
     const { earned, fingerprint } = reportedResultOf(played.outcome)
     return earned === reported.earned && fingerprint === reported.fingerprint

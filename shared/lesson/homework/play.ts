@@ -1,6 +1,6 @@
 // Replays a homework round, which is fully determined by the exercise and the student's moves.
 
-import { qualitySummaryAt, watchQuality } from '../../analysis/decisions/decision-quality.ts'
+import { qualitySummaryForSeat, watchDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
 import { watchEarned } from '../../analysis/earned.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
@@ -65,7 +65,7 @@ export const studentSeatOf = (mission: Mission): number => mission.setup.practic
  * stopping early could improve a score that is a ratio. Each `next()` plays at most one move or one second. Throws
  * `AssertionFailed` if there are more than `FACTS_MAX` facts.
  */
-export function* playSteps(
+export function* replayAttemptInSteps(
   mission: Mission,
   exercise: SoloRoundOptions,
   moves: readonly HomeworkMove[],
@@ -76,7 +76,7 @@ export function* playSteps(
   const endMs = settings.durationMs
   const leaders = watchLeaders(mission)
   const earned = watchEarned(mission, { seed, settings })
-  const quality = watchQuality(mission, () => sim)
+  const quality = watchDecisionQuality(mission, () => sim)
   const plan = new RunningPlan(steps)
   const inputs: Input[] = []
   const sink = (fact: Fact): void => {
@@ -107,7 +107,7 @@ export function* playSteps(
   }
   yield* runTo(endMs)
   submit({ kind: 'end', atMs: endMs })
-  const { decisionCount = 0, soundCount = 0 } = qualitySummaryAt(quality, seat) ?? {}
+  const { decisionCount = 0, soundCount = 0 } = qualitySummaryForSeat(quality, seat) ?? {}
   const recording: Recording = {
     header: createHeader(mission, seed, settings, 'Homework', 1),
     entries: inputs.map(input => ({ t: 'input', input })),

@@ -1,7 +1,7 @@
 // The worksheets of an exercise. A homework code contains only the answers, because the prefilled data follows from the
 // round.
 
-import { replaySteps } from '../../recording/replay.ts'
+import { replayIncrementally } from '../../recording/replay.ts'
 import { isSheetId } from '../sheets/ids.ts'
 import { createSheetWork, isBlank, parseSheetWork } from '../sheets/sheet-work.ts'
 import type { SheetWork } from '../sheets/sheet-work.ts'
@@ -11,13 +11,13 @@ import type { AttemptOutcome } from './play.ts'
 import { upgradeSheetWork } from '../../sim/model/stored-names.ts'
 
 /** Returns the exercise's unanswered worksheets in order, prefilled from an attempt's round. */
-export function* blankSheetSteps(
+export function* createBlankSheetsInSteps(
   { exercise, mission }: HomeworkTask,
   { recording }: AttemptOutcome,
 ): Generator<unknown, SheetWork[], void> {
   if (exercise.sheets.length === 0) return []
   const { header } = recording
-  const { facts } = yield* replaySteps(recording)
+  const { facts } = yield* replayIncrementally(recording)
   const round = { header, mission: mission, facts, node: header.nodes[studentSeatOf(mission)] ?? '' }
   return exercise.sheets.filter(isSheetId).map(id => createSheetWork(id, round))
 }

@@ -1,7 +1,7 @@
 // Timekeeping for a session. `nowMs` is always Unix ms on the server's clock.
 
 import type { RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
-import { canShorten, shortMinutes } from './cues.ts'
+import { canShorten, shortenedCueMinutes } from './cues.ts'
 import type { EffectivePlan } from './cues.ts'
 
 /** A session is late once it is this far behind its plan. */
@@ -21,7 +21,7 @@ function shortenedMinutes({ minutes, cues }: SessionStep): number {
   const share = Math.max(0, minutes - sum(timed)) / Math.max(1, cues.length - timed.length)
   const saved = cues.map(cue => {
     if (cue.late === undefined) return 0
-    if ('minutes' in cue) return cue.minutes - (cue.late === 'skip' ? 0 : shortMinutes(cue))
+    if ('minutes' in cue) return cue.minutes - (cue.late === 'skip' ? 0 : shortenedCueMinutes(cue))
     return cue.late === 'skip' ? share : share / 2
   })
   return cues.every(({ late }) => late === 'skip') ? 0 : Math.max(1, Math.round(minutes - sum(saved)))

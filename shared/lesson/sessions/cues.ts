@@ -19,7 +19,7 @@ export const isSkipped = ({ plan, shortened }: EffectivePlan, position: CuePosit
   shortened.includes(position.step) && cueAt(plan, position)?.late === 'skip'
 
 /** Returns the index of a step's first cue that is not skipped, or 0 if all are. */
-export const firstCue = (effectivePlan: EffectivePlan, step: number): number =>
+export const firstUnskippedCueIndex = (effectivePlan: EffectivePlan, step: number): number =>
   Math.max(0, effectivePlan.plan.steps[step]?.cues.findIndex((_, cue) => !isSkipped(effectivePlan, { step, cue })) ?? 0)
 
 /** Returns the positions after (`direction` 1) or before (-1) `from`, nearest first, without skipped cues. */
@@ -31,7 +31,7 @@ export function cuePositionsFrom(effectivePlan: EffectivePlan, from: CuePosition
 }
 
 /** Returns the length of a cue's short form: a round loses one minute, and a worksheet half its time. */
-export const shortMinutes = ({ kind, minutes }: Extract<Cue, { minutes: number }>): number =>
+export const shortenedCueMinutes = ({ kind, minutes }: Extract<Cue, { minutes: number }>): number =>
   Math.max(1, kind === 'round' ? minutes - 1 : Math.floor(minutes / 2))
 
 /** Returns true if a cue can be shortened, as opposed to only skipped. */

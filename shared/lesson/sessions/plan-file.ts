@@ -25,14 +25,14 @@ export type FieldConstraint =
  * `step` counts from 1, and is null for a field outside the steps. `field` is the path from that step, or from the
  * root.
  */
-export type SessionError =
+export type SessionPlanError =
   | { code: 'not-json' | 'not-a-plan' | 'too-large' }
   | { code: 'field'; step: number | null; field: string; expected: FieldConstraint }
   | ({ code: 'unknown' } & UnknownId)
 
-export type SessionParseResult = { ok: true; plan: SessionPlan } | { ok: false; error: SessionError }
+export type SessionParseResult = { ok: true; plan: SessionPlan } | { ok: false; error: SessionPlanError }
 
-export const encodeSession = (plan: SessionPlan): string => `${JSON.stringify(plan, null, 2)}\n`
+export const encodeSessionPlan = (plan: SessionPlan): string => `${JSON.stringify(plan, null, 2)}\n`
 
 function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
   switch (issue.code) {
@@ -54,7 +54,7 @@ function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
   }
 }
 
-function fieldError(issue: z.core.$ZodIssue): SessionError {
+function fieldError(issue: z.core.$ZodIssue): SessionPlanError {
   const [first, second, ...rest] = issue.path
   const isInStep = first === 'steps' && typeof second === 'number'
   return {
@@ -66,7 +66,7 @@ function fieldError(issue: z.core.$ZodIssue): SessionError {
 }
 
 /** Parses a plan from a file or link, or returns its first error. Never throws. */
-export function parseSession(text: string): SessionParseResult {
+export function parseSessionPlan(text: string): SessionParseResult {
   if (text.length > SESSION_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
   let value: unknown
   try {

@@ -1,7 +1,7 @@
 // The built-in session plans: an introductory lesson, a game session, and one class for each mission of the course.
 
 import { SESSION_FORMAT } from '../../classroom/session/plan.ts'
-import type { Cue, SessionMission, SessionPlan, SessionStep, WhenLate } from '../../classroom/session/plan.ts'
+import type { Cue, SessionMission, SessionPlan, SessionStep, LateCuePolicy } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'
 import type { CourseEntry } from '../../missions/meta.ts'
 import { courseEntries } from '../../missions/registry.ts'
@@ -39,7 +39,7 @@ const step = (kind: SessionStep['kind'], minutes: number, script: ScriptId, ...c
   script,
   cues,
 })
-const whenLate = (how: WhenLate, cue: Cue): Cue => ({ ...cue, late: how })
+const whenLate = (how: LateCuePolicy, cue: Cue): Cue => ({ ...cue, late: how })
 const card = (id: CardId): Cue => ({ kind: 'card', card: id })
 const votedCard = (id: CardId): Cue => ({ kind: 'card', card: id, isVoted: true })
 const optionalCard = (id: CardId): Cue => whenLate('skip', card(id))

@@ -12,7 +12,7 @@ import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { missions } from '../../missions/index.ts'
-import { findPosition } from '../../sim/model/view/position.ts'
+import { findStartPosition } from '../../sim/model/view/position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {
   cueAt,
@@ -20,7 +20,7 @@ import {
   isSkipped,
   cuePositionsFrom,
   nextUnplayedRound,
-  shortMinutes,
+  shortenedCueMinutes,
   unfinishedSheets,
   wasPlayed,
 } from './cues.ts'
@@ -98,7 +98,7 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
 
 /** Returns the cluster size for a round: that of its start position, or else the class's current size. */
 const clusterSizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
-  findPosition(missions[missionId], position)?.nodes ?? record.setup.clusterSize
+  findStartPosition(missions[missionId], position)?.nodes ?? record.setup.clusterSize
 
 /**
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
@@ -160,7 +160,7 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
     case 'sentences':
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
-      return isShort ? { ...slide, minutes: shortMinutes(slide) } : slide
+      return isShort ? { ...slide, minutes: shortenedCueMinutes(slide) } : slide
     case 'home':
       return { kind: 'home', sheets: [...new Set([...slide.sheets, ...unfinishedSheets(running)])] }
     default:
@@ -181,7 +181,7 @@ function briefRound(
   const { faults, ...mission } = running.plan.mission
   const cue = cuePosition && cueAt(running.plan, cuePosition)
   const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
-  const minutes = cue?.kind !== 'round' ? ROUND_MINUTES_DEFAULT : isShort ? shortMinutes(cue) : cue.minutes
+  const minutes = cue?.kind !== 'round' ? ROUND_MINUTES_DEFAULT : isShort ? shortenedCueMinutes(cue) : cue.minutes
   const startPosition = cue?.kind === 'round' ? cue.position : undefined
   const clusterSize = clusterSizeFor(record, mission.missionId, startPosition)
   const { chosen, missionId } = record.setup

@@ -9,7 +9,7 @@ export const boundedText = (charsMax: number): z.ZodString => z.string().max(cha
 /** Returns a schema for an integer from 0 to `max`. */
 export const boundedInt = (max: number): z.ZodNumber => z.number().int().min(0).max(max)
 
-export const nodeId: z.ZodType<string> = z.enum(NODE_IDS)
+export const nodeIdSchema: z.ZodType<string> = z.enum(NODE_IDS)
 
 /** A time in a round or a duration, in ms. At most one day. */
-export const timeMs = boundedInt(86_400_000)
+export const timeMsSchema = boundedInt(86_400_000)

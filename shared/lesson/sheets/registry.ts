@@ -1,23 +1,23 @@
 import { fail } from '../../sim/model/assert.ts'
-import { detector } from './detector/sheet.ts'
-import { explain } from './explain/sheet.ts'
+import { detectorWorksheet } from './detector/sheet.ts'
+import { explainWorksheet } from './explain/sheet.ts'
 import type { SheetId } from './ids.ts'
-import { leaderMap } from './leader-map/sheet.ts'
-import { partitionTable } from './partition-table/sheet.ts'
-import { reflection } from './reflection/sheet.ts'
-import { timestamps } from './timestamps/sheet.ts'
-import { timeBudget } from './time-budget/sheet.ts'
+import { leaderMapWorksheet } from './leader-map/sheet.ts'
+import { partitionTableWorksheet } from './partition-table/sheet.ts'
+import { reflectionWorksheet } from './reflection/sheet.ts'
+import { timestampsWorksheet } from './timestamps/sheet.ts'
+import { timeBudgetWorksheet } from './time-budget/sheet.ts'
 import type { Worksheet } from './worksheet.ts'
 
 /** All worksheets. To add one, create its directory, list it here and in `ids.ts`, and add its view in `client/`. */
 export const sheets: readonly Worksheet[] = [
-  partitionTable,
-  timeBudget,
-  leaderMap,
-  timestamps,
-  detector,
-  explain,
-  reflection,
+  partitionTableWorksheet,
+  timeBudgetWorksheet,
+  leaderMapWorksheet,
+  timestampsWorksheet,
+  detectorWorksheet,
+  explainWorksheet,
+  reflectionWorksheet,
 ]
 
 export const sheetOf = (id: SheetId): Worksheet =>

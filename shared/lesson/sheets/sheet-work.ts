@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { canPrefillFrom, SHEET_IDS } from './ids.ts'
 import type { SheetId } from './ids.ts'
 import { sheetOf } from './registry.ts'
-import { nodeId, boundedText, boundedInt } from './field-schemas.ts'
+import { nodeIdSchema, boundedText, boundedInt } from './field-schemas.ts'
 import { RUBRIC_LEVELS } from './worksheet.ts'
-import type { Criterion, OwnRound, RubricLevel } from './worksheet.ts'
+import type { Criterion, StudentRound, RubricLevel } from './worksheet.ts'
 
 /** Maximum length of a worksheet's JSON in characters, regardless of what its schemas allow. */
 export const SHEET_CHARS_MAX = 16_000
@@ -19,7 +19,7 @@ const originSchema = z.strictObject({
     .nullable(),
   cluster: boundedText(NAME_CHARS_MAX),
   round: boundedInt(1_000_000),
-  node: nodeId,
+  node: nodeIdSchema,
 })
 /** The round that a sheet is about, and the student's node in it. */
 export type SheetOrigin = z.infer<typeof originSchema>
@@ -41,7 +41,7 @@ export interface SheetWork {
  */
 export function createSheetWork(
   id: SheetId,
-  round: OwnRound | null = null,
+  round: StudentRound | null = null,
   recording: string | null = null,
 ): SheetWork {
   const sheet = sheetOf(id)

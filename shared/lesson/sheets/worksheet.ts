@@ -3,15 +3,15 @@
 // of this data but does not check it against the recording.
 
 import type { z } from 'zod'
-import type { Header } from '../../recording/format.ts'
+import type { RecordingHeader } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { SheetId } from './ids.ts'
 
 /** A round from one student's perspective: all facts in order, and the node that they played. */
-export interface OwnRound {
-  header: Header
+export interface StudentRound {
+  header: RecordingHeader
   mission: Mission
   facts: readonly Fact[]
   node: NodeId
@@ -33,7 +33,7 @@ export interface Criterion<Code extends string = string> {
 }
 
 /** Returns a criterion that is met if `actual` is at least `required`. */
-export function atLeast<Code extends string>(
+export function atLeastCriterion<Code extends string>(
   code: Code,
   actual: number,
   required: number,
@@ -74,7 +74,7 @@ export interface Worksheet<Prefill = unknown, Answers = unknown, Text extends Sh
    * Extracts the prefill from a round of one of the worksheet's missions (`ids.ts`). Returns null if the round lacks
    * material. Never throws.
    */
-  prefill(round: OwnRound): Prefill | null
+  prefill(round: StudentRound): Prefill | null
   /** Returns the empty answers. `question` preselects one of several questions, counting from 1. */
   blank(prefill: Prefill, question?: number): Answers
   /** Never throws for values that match the schemas, even if they do not belong together. */

@@ -1,6 +1,6 @@
 import type { CardId } from '../cards/ids.ts'
 import { SURVEY_QUESTIONS } from './questions.ts'
-import type { Four, SurveyQuestion } from './questions.ts'
+import type { PerOption, SurveyQuestion } from './questions.ts'
 
 /** Each option is either correct or reveals a misconception, which a concept card addresses. */
 export const surveyAnswerKey = {
@@ -52,7 +52,7 @@ export const surveyAnswerKey = {
     { misconceptionId: 'chances-add', card: 'tail' },
     { misconceptionId: 'average-decides', card: 'tail' },
   ],
-} as const satisfies { [Id in SurveyQuestion]: Four<'right' | { misconceptionId: string; card: CardId }> }
+} as const satisfies { [Id in SurveyQuestion]: PerOption<'right' | { misconceptionId: string; card: CardId }> }
 
 export type SurveyMisconception = Exclude<(typeof surveyAnswerKey)[SurveyQuestion][number], 'right'>['misconceptionId']
 

@@ -8,7 +8,7 @@ export const SURVEY_QUESTIONS = ['silence', 'cap', 'copies', 'lamport', 'stamps'
 export type SurveyQuestion = (typeof SURVEY_QUESTIONS)[number]
 
 /** One value for each of a question's four options. */
-export type Four<T> = readonly [T, T, T, T]
+export type PerOption<T> = readonly [T, T, T, T]
 
 /** The index of the fifth option, "I do not know". */
 export const DO_NOT_KNOW = 4
@@ -17,7 +17,7 @@ export const DO_NOT_KNOW = 4
 export const SURVEY_STUDENTS_MIN = 5
 
 /** The survey's text in one language. */
-export type SurveyText = { readonly [Id in SurveyQuestion]: { question: string; options: Four<string> } }
+export type SurveyText = { readonly [Id in SurveyQuestion]: { question: string; options: PerOption<string> } }
 
 /** Returns a uniformly random order of the options, with "I do not know" last. `random` returns numbers in [0, 1). */
 export function shuffledOptions(random: () => number): number[] {

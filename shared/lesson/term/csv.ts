@@ -2,7 +2,7 @@
 // data is an empty cell, so a column's mean excludes absent students.
 
 import { csvChunks } from '../../export/csv-dialect.ts'
-import type { Cell, CsvDialect } from '../../export/csv-dialect.ts'
+import type { CsvCell, CsvDialect } from '../../export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '../../export/spreadsheet-text.ts'
 import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
@@ -10,7 +10,7 @@ import { fullTitle, homeworkResult, itemTitle, latenessOf, missionTitle, occasio
 import type { LabelContext } from './items.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
-import { qualityPercentOf, summaryOf } from './table.ts'
+import { qualityPercentOf, summarizeStudent } from './table.ts'
 import type { Participation, StudentSummary, TermTableData } from './table.ts'
 
 /** `students` has a row per student, `rounds` per student and round, and `work` per student and item. */
@@ -37,7 +37,7 @@ const SUMMARY = [
   'pointsMean',
 ] as const satisfies (keyof StudentSummary)[]
 
-function studentRows({ rounds, items, rows }: TermTableData, context: LabelContext, points: PointScale): Cell[][] {
+function studentRows({ rounds, items, rows }: TermTableData, context: LabelContext, points: PointScale): CsvCell[][] {
   const { t } = context
   return [
     [
@@ -47,7 +47,7 @@ function studentRows({ rounds, items, rows }: TermTableData, context: LabelConte
       ...rounds.map(({ round }) => inPercent(`${t.round(round)}: ${t.summary.quality}`)),
     ],
     ...rows.map(row => {
-      const summary = summaryOf(row, points)
+      const summary = summarizeStudent(row, points)
       return [
         escapeSpreadsheetText(row.name),
         ...SUMMARY.map(key => summary[key]),
@@ -59,13 +59,13 @@ function studentRows({ rounds, items, rows }: TermTableData, context: LabelConte
 }
 
 /** Column definitions: a heading, and a function that returns the cell for an item. */
-type Columns<T> = readonly (readonly [heading: string, cell: (item: T) => Cell | undefined])[]
+type Columns<T> = readonly (readonly [heading: string, cell: (item: T) => CsvCell | undefined])[]
 
 const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) => heading)
-const cells = <T>(columns: Columns<T>, item: T | null): Cell[] =>
+const cells = <T>(columns: Columns<T>, item: T | null): CsvCell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
-function roundRows({ rounds, rows }: TermTableData, context: LabelContext): Cell[][] {
+function roundRows({ rounds, rows }: TermTableData, context: LabelContext): CsvCell[][] {
   const { t } = context
   const { head } = t
   const columns: Columns<Extract<Participation, { status: 'played' }>> = [
@@ -98,10 +98,10 @@ function roundRows({ rounds, rows }: TermTableData, context: LabelContext): Cell
   ]
 }
 
-function workRows({ items, rows }: TermTableData, context: LabelContext, points: PointScale): Cell[][] {
+function workRows({ items, rows }: TermTableData, context: LabelContext, points: PointScale): CsvCell[][] {
   const { t } = context
   const { head } = t
-  const lateness = (piece: SubmittedPiece): Cell => {
+  const lateness = (piece: SubmittedPiece): CsvCell => {
     const status = latenessOf(piece, context)
     return status === null ? null : t.lateness[status]
   }

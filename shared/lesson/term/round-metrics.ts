@@ -1,11 +1,11 @@
-import { computeQuality } from '../../analysis/decisions/decision-quality.ts'
+import { computeDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
 import { watchEarned } from '../../analysis/earned.ts'
 import { forkOriginOf } from '../../fork/run.ts'
 import { replayFromCache, parseCachedFacts } from '../../recording/cached-facts.ts'
 import { isVerified, missionOf, parseRecording, replay, compareVersion } from '../../recording/replay.ts'
 import type { ReplayResult } from '../../recording/replay.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
-import { parSteps } from '../../report/par.ts'
+import { computeParInSteps } from '../../report/par.ts'
 import type { ScoreRange } from '../../report/par.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 
@@ -82,7 +82,7 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
   const { header } = recording
   const mission = missionOf(header)
   const earned = watchEarned(mission, header)
-  const quality = round.fromCache ? [] : computeQuality(recording, mission)
+  const quality = round.fromCache ? [] : computeDecisionQuality(recording, mission)
   for (const fact of facts) earned.onFact(fact)
   return {
     level: header.settings.level,
@@ -102,9 +102,11 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
  * Computes the cluster's reference score by simulating the round 100 times with bots. Returns null if this version
  * cannot replay the round.
  */
-export function clusterPar(text: string): ScoreRange | null {
+export function computeClusterPar(text: string): ScoreRange | null {
   const round = replayFromText(text)
   const par =
-    round === null ? null : runToCompletion(parSteps(forkOriginOf(missionOf(round.recording.header), round, 0)))
+    round === null
+      ? null
+      : runToCompletion(computeParInSteps(forkOriginOf(missionOf(round.recording.header), round, 0)))
   return par === null ? null : { total: par.total, low: par.low, high: par.high }
 }

@@ -145,7 +145,7 @@ export interface StudentSummary {
   pointsMean: number | null
 }
 
-export function summaryOf({ participations, pieces }: StudentRow, points: PointScale): StudentSummary {
+export function summarizeStudent({ participations, pieces }: StudentRow, points: PointScale): StudentSummary {
   const played = participations.filter(part => part.status === 'played')
   const isPending = participations.some(part => part.status === 'pending')
   const gradePoints = pieces.flatMap(piece => pointsFor(piece, points) ?? [])

@@ -7,10 +7,10 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import { CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { Action, Cap, Message, Operation, Reply } from './state.ts'
+import type { Action, CapTypes, Message, Operation, Reply } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -264,7 +264,7 @@ const buttons = {
   creditField: 'Pay beyond your share',
 }
 
-const refusals: MissionRefusalFormatters<Cap['refusal']> = {
+const refusals: MissionRefusalFormatters<CapTypes['refusal']> = {
   'wrong-operation': () => 'This client wants something else.',
   'no-loan-needed': () => 'You need no loan for this client.',
 }
@@ -302,7 +302,7 @@ function messagePhrase(message: Message): string {
   }
 }
 
-const facts: FactText<Cap> = {
+const facts: MissionFactText<CapTypes> = {
   acted(node, action) {
     if (action.kind === 'borrow') return `${node} asks ${action.lender} for a loan.`
     return action.kind === 'set-policy'

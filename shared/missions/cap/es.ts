@@ -3,10 +3,10 @@
 import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { CapText } from './en.ts'
 import { CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
-import type { Action, Cap, Message } from './state.ts'
+import type { Action, CapTypes, Message } from './state.ts'
 
 const formatSeconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'exact', ',')
 
@@ -297,7 +297,7 @@ function messagePhrase(message: Message): string {
   }
 }
 
-const facts: FactText<Cap> = {
+const facts: MissionFactText<CapTypes> = {
   acted(node, action) {
     if (action.kind === 'borrow') return `${node} pide un préstamo a ${action.lender}.`
     return action.kind === 'set-policy'

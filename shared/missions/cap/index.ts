@@ -1,6 +1,6 @@
 // The mission `cap`: consistency against availability, in a bank and a chat. Start reading at protocol.ts.
 
-import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../sim/model/limits.ts'
+import { WRONG_ANSWER_PENALTY_KEY, WRONG_ANSWER_PENALTY_MAX } from '../../sim/model/limits.ts'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
@@ -13,7 +13,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
 import { DEFAULT_PRICES, priceOf, timings } from './state.ts'
-import type { Cap, Prices } from './state.ts'
+import type { CapTypes, Prices } from './state.ts'
 import { createView } from './view.ts'
 import { workload } from './workload.ts'
 
@@ -24,7 +24,7 @@ const PRICE_MAX = 10
  * The cluster is partitioned in halves, and then left alone for long enough that its replicas must converge. Then one
  * node is isolated, and finally the cluster is partitioned in halves again.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   { do: 'fault', atMs: 12_000, jitterMs: 8_000, type: 'partition', params: { side: ['half'] }, durationMs: 60_000 },
   { do: 'fault', atMs: 145_000, jitterMs: 10_000, type: 'partition', params: { side: ['any'] }, durationMs: 45_000 },
   { do: 'fault', atMs: 220_000, jitterMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
@@ -37,8 +37,8 @@ const priceParameter = (t: CapText, name: keyof Prices, max: number): ClusterPar
   defaultValue: () => DEFAULT_PRICES[name],
 })
 
-export const createMission = (t: CapText): Mission<Cap> =>
-  defineMission<Cap>(t, {
+export const createMission = (t: CapText): Mission<CapTypes> =>
+  defineMission<CapTypes>(t, {
     id: 'cap',
     version: 1,
     setup: {
@@ -47,13 +47,13 @@ export const createMission = (t: CapText): Mission<Cap> =>
       parameters: {
         refusalPrice: priceParameter(t, 'refusalPrice', PRICE_MAX),
         markedBalancePrice: priceParameter(t, 'markedBalancePrice', PRICE_MAX),
-        [WRONG_COSTS]: priceParameter(t, WRONG_COSTS, WRONG_COSTS_MAX),
+        [WRONG_ANSWER_PENALTY_KEY]: priceParameter(t, WRONG_ANSWER_PENALTY_KEY, WRONG_ANSWER_PENALTY_MAX),
       },
     },
     protocol,
     workload,
     // Only a node's clock decides when it gossips, so a clock fault could delay convergence.
-    faults: { plan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: false },
+    faults: { plan: faultPlan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: false },
     scoring: {
       invariants,
       metrics,

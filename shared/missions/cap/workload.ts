@@ -2,7 +2,7 @@
 
 import type { Workload, Rng } from '../../sim/model/mission.ts'
 import type { Json } from '../../sim/model/types.ts'
-import type { Cap, Operation, Post, Reply } from './state.ts'
+import type { CapTypes, Operation, Post, Reply } from './state.ts'
 
 const CHAT_CLIENTS = 2
 /** The text catalogues have this many conversations, each of `THREAD_LENGTH` posts. */
@@ -60,7 +60,7 @@ function bankOperation(client: number, n: number, rng: Rng, cash: number): Opera
     : { kind: 'withdraw', amount: 5 * rng.between('amount', `${client} ${n}`, 2, 7) }
 }
 
-export const workload: Workload<Cap> = {
+export const workload: Workload<CapTypes> = {
   clientCount: nodes => CHAT_CLIENTS + nodes,
   thinkTimeMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,

@@ -6,12 +6,12 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { Election } from './state.ts'
+import type { ElectionTypes } from './state.ts'
 
-const facts: FactText<Election> = {
+const facts: MissionFactText<ElectionTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'start-election':
@@ -320,7 +320,7 @@ const buttons = {
   redirect: 'Redirect',
 }
 
-const refusals: MissionRefusalFormatters<Election['refusal']> = {
+const refusals: MissionRefusalFormatters<ElectionTypes['refusal']> = {
   'not-candidate': () => 'Only a candidate can request votes.',
 }
 

@@ -12,14 +12,14 @@ import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
-import type { Election } from './state.ts'
+import type { ElectionTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
  * Four successive leaders are partitioned with a minority, crashed, paused and isolated. Each step waits for a leader,
  * so that the faults do not pile up in a cluster that is slow to elect one.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   onceLeaderExists(
     { atMs: 40_000, jitterMs: 10_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 40_000 },
     0,
@@ -38,8 +38,8 @@ const plan: readonly MissionStep[] = [
   ),
 ]
 
-export const createMission = (t: ElectionText): Mission<Election> =>
-  defineMission<Election>(t, {
+export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
+  defineMission<ElectionTypes>(t, {
     id: 'election',
     version: 5,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
@@ -51,7 +51,7 @@ export const createMission = (t: ElectionText): Mission<Election> =>
       operation: (client, n) => ({ kind: 'request', id: (client + 1) * 1_000 + n }),
     },
     faults: {
-      plan,
+      plan: faultPlan,
       // The extra latency is limited so that old messages do not outlive the round.
       randomLimits: {
         ...DEFAULT_FAULT_LIMITS,

@@ -9,7 +9,7 @@ import { INBOX_MAX } from '../../sim/model/limits.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { highestAckedByMajority } from '../kit/raft.ts'
 import { RECENT_HEARTBEATS_MAX } from './protocol.ts'
-import type { Election } from './state.ts'
+import type { ElectionTypes } from './state.ts'
 
 // Leadership
 
@@ -49,7 +49,7 @@ function endLeadership(terms: NodeTerms, node: NodeId): LeaderChange | null {
 
 /** Each fold returns the change of leadership that the fact shows, or null. */
 export const leadershipFolds = {
-  sent(leadership: Leadership, { node, body }: FactOf<'sent', Election>): LeaderChange | null {
+  sent(leadership: Leadership, { node, body }: FactOf<'sent', ElectionTypes>): LeaderChange | null {
     const terms = termsOf(leadership, node)
     advanceTerm(terms, body.term)
     // A heartbeat that waited for an fsync may be sent after its node has adopted a higher term.
@@ -59,14 +59,17 @@ export const leadershipFolds = {
     return { kind: 'became-leader', node, term: body.term }
   },
   /** A delivery alone changes no role: the node must act on the message first. */
-  delivered(leadership: Leadership, { node, inboxNumber: n, body: { term } }: FactOf<'delivered', Election>): null {
+  delivered(
+    leadership: Leadership,
+    { node, inboxNumber: n, body: { term } }: FactOf<'delivered', ElectionTypes>,
+  ): null {
     const { currentTerm, higherTermMessages } = termsOf(leadership, node)
     // A node can no longer act on a message that has been pushed out of its inbox.
     if (higherTermMessages.length > 0 && higherTermMessages[0]?.n === n - INBOX_MAX) higherTermMessages.shift()
     if (term > currentTerm) higherTermMessages.push({ n, term })
     return null
   },
-  acted(leadership: Leadership, { node, action }: FactOf<'acted', Election>): LeaderChange | null {
+  acted(leadership: Leadership, { node, action }: FactOf<'acted', ElectionTypes>): LeaderChange | null {
     const terms = leadership[node]
     if (terms === undefined) return null
     if (action.kind === 'step-down' || action.kind === 'start-election') return endLeadership(terms, node)
@@ -77,7 +80,7 @@ export const leadershipFolds = {
     advanceTerm(terms, term)
     return endLeadership(terms, node)
   },
-  crashed(leadership: Leadership, { node }: FactOf<'crashed', Election>): LeaderChange | null {
+  crashed(leadership: Leadership, { node }: FactOf<'crashed', ElectionTypes>): LeaderChange | null {
     const terms = leadership[node]
     if (terms === undefined) return null
     terms.currentTerm = 0
@@ -87,7 +90,7 @@ export const leadershipFolds = {
 }
 
 /** Applies `leadershipFolds` to a fact of any kind. */
-export function foldLeadership(leadership: Leadership, fact: Fact<Election>): LeaderChange | null {
+export function foldLeadership(leadership: Leadership, fact: Fact<ElectionTypes>): LeaderChange | null {
   switch (fact.kind) {
     case 'sent':
       return leadershipFolds.sent(leadership, fact)
@@ -144,7 +147,7 @@ function applyLeaderChange({ byLeader }: Leases, change: LeaderChange | null, at
 
 /** Each fold returns whether the fact started, renewed or ended a lease. */
 const leaseFolds = {
-  sent(leases: Leases, fact: FactOf<'sent', Election>): boolean {
+  sent(leases: Leases, fact: FactOf<'sent', ElectionTypes>): boolean {
     applyLeaderChange(leases, leadershipFolds.sent(leases.leadership, fact), fact.atMs)
     const { body } = fact
     if (body.kind !== 'heartbeat') return false
@@ -156,7 +159,7 @@ const leaseFolds = {
     if (lease.recentHeartbeats.length > RECENT_HEARTBEATS_MAX) lease.recentHeartbeats.shift()
     return false
   },
-  delivered(leases: Leases, fact: FactOf<'delivered', Election>, cluster: ClusterInfo<Election>): boolean {
+  delivered(leases: Leases, fact: FactOf<'delivered', ElectionTypes>, cluster: ClusterInfo<ElectionTypes>): boolean {
     leadershipFolds.delivered(leases.leadership, fact)
     const { body } = fact
     if (body.kind !== 'heartbeat-ack') return false
@@ -172,14 +175,14 @@ const leaseFolds = {
     lease.expiresAtMs = expiresAtMs
     return true
   },
-  acted: (leases: Leases, fact: FactOf<'acted', Election>): boolean =>
+  acted: (leases: Leases, fact: FactOf<'acted', ElectionTypes>): boolean =>
     applyLeaderChange(leases, leadershipFolds.acted(leases.leadership, fact), fact.atMs),
-  crashed: (leases: Leases, fact: FactOf<'crashed', Election>): boolean =>
+  crashed: (leases: Leases, fact: FactOf<'crashed', ElectionTypes>): boolean =>
     applyLeaderChange(leases, leadershipFolds.crashed(leases.leadership, fact), fact.atMs),
 }
 
 /** Updates `leases` with a fact of any kind, and returns whether the fact started, renewed or ended a lease. */
-export function foldLeases(leases: Leases, fact: Fact<Election>, cluster: ClusterInfo<Election>): boolean {
+export function foldLeases(leases: Leases, fact: Fact<ElectionTypes>, cluster: ClusterInfo<ElectionTypes>): boolean {
   switch (fact.kind) {
     case 'sent':
       return leaseFolds.sent(leases, fact)
@@ -200,7 +203,7 @@ export function foldLeases(leases: Leases, fact: Fact<Election>, cluster: Cluste
  * The cluster is stable once the last fault has ended and every message sent before then has arrived. It has recovered
  * at the first moment from then on at which a leader holds a lease.
  */
-export interface Recovery {
+export interface RecoveryState {
   leases: Leases
   activeFaults: string[]
   /** The latest arrival time of any message sent so far. */
@@ -214,7 +217,7 @@ export interface Recovery {
   recoveredAtMs: SimMs | null
 }
 
-export const createRecovery = (): Recovery => ({
+export const createRecoveryState = (): RecoveryState => ({
   leases: createLeases(),
   activeFaults: [],
   lastArrivalAtMs: 0,
@@ -228,49 +231,49 @@ export const createRecovery = (): Recovery => ({
  * Brings `recovery` up to `atMs`, and returns whether the cluster is stable but has not recovered yet. A lease that was
  * still valid when the cluster became stable counts as an immediate recovery.
  */
-function advanceTo(recovery: Recovery, atMs: SimMs): boolean {
+function advanceTo(recovery: RecoveryState, atMs: SimMs): boolean {
   if (recovery.stableAtMs === null || recovery.recoveredAtMs !== null || atMs < recovery.stableAtMs) return false
   if (latestExpiryMs(recovery.leases) <= recovery.stableAtMs) return true
   recovery.recoveredAtMs = recovery.stableAtMs
   return false
 }
 
-function recordArrival(recovery: Recovery, fact: FactNo, atMs: SimMs): void {
+function recordArrival(recovery: RecoveryState, fact: FactNo, atMs: SimMs): void {
   if (atMs <= recovery.lastArrivalAtMs) return
   recovery.lastArrivalAtMs = atMs
   recovery.lastArrivalFact = fact
 }
 
-function recordIfRecovered(recovery: Recovery, isRecovering: boolean, leaseChanged: boolean, atMs: SimMs): void {
+function recordIfRecovered(recovery: RecoveryState, isRecovering: boolean, leaseChanged: boolean, atMs: SimMs): void {
   if (isRecovering && leaseChanged && latestExpiryMs(recovery.leases) > atMs) recovery.recoveredAtMs = atMs
 }
 
 /** These folds have the signatures of an invariant's fact handlers, so that an invariant can use them directly. */
 export const recoveryFolds = {
-  sent(recovery: Recovery, fact: FactOf<'sent', Election>): void {
+  sent(recovery: RecoveryState, fact: FactOf<'sent', ElectionTypes>): void {
     const isRecovering = advanceTo(recovery, fact.atMs)
     recordIfRecovered(recovery, isRecovering, leaseFolds.sent(recovery.leases, fact), fact.atMs)
     for (const delayMs of fact.arrivals) recordArrival(recovery, fact.n, fact.atMs + delayMs)
   },
   delivered(
-    recovery: Recovery,
-    fact: FactOf<'delivered', Election>,
+    recovery: RecoveryState,
+    fact: FactOf<'delivered', ElectionTypes>,
     _checker: unknown,
-    cluster: ClusterInfo<Election>,
+    cluster: ClusterInfo<ElectionTypes>,
   ): void {
     const isRecovering = advanceTo(recovery, fact.atMs)
     recordIfRecovered(recovery, isRecovering, leaseFolds.delivered(recovery.leases, fact, cluster), fact.atMs)
   },
-  acted(recovery: Recovery, fact: FactOf<'acted', Election>): void {
+  acted(recovery: RecoveryState, fact: FactOf<'acted', ElectionTypes>): void {
     const isRecovering = advanceTo(recovery, fact.atMs)
     recordIfRecovered(recovery, isRecovering, leaseFolds.acted(recovery.leases, fact), fact.atMs)
   },
-  crashed(recovery: Recovery, fact: FactOf<'crashed', Election>): void {
+  crashed(recovery: RecoveryState, fact: FactOf<'crashed', ElectionTypes>): void {
     const isRecovering = advanceTo(recovery, fact.atMs)
     recordIfRecovered(recovery, isRecovering, leaseFolds.crashed(recovery.leases, fact), fact.atMs)
   },
   /** A message that was held back must arrive before the cluster is stable. Returns whether `stableAtMs` moved. */
-  released(recovery: Recovery, fact: FactOf<'released' | 'caught', Election>): boolean {
+  released(recovery: RecoveryState, fact: FactOf<'released' | 'caught', ElectionTypes>): boolean {
     recordArrival(recovery, fact.n, fact.atMs + fact.inMs)
     const { stableAtMs, recoveredAtMs, lastArrivalAtMs, lastArrivalFact } = recovery
     if (stableAtMs === null || recoveredAtMs !== null || lastArrivalAtMs <= stableAtMs) return false
@@ -280,13 +283,13 @@ export const recoveryFolds = {
       lastArrivalFact === null || lastArrivalFact === fact.n ? [fact.n] : [lastArrivalFact, fact.n]
     return true
   },
-  'fault-started'(recovery: Recovery, fact: FactOf<'fault-started', Election>): void {
+  'fault-started'(recovery: RecoveryState, fact: FactOf<'fault-started', ElectionTypes>): void {
     recovery.activeFaults.push(fact.fault)
     recovery.stableAtMs = null
     recovery.recoveredAtMs = null
   },
   /** Returns whether this was the last active fault. */
-  'fault-ended'(recovery: Recovery, fact: FactOf<'fault-ended', Election>): boolean {
+  'fault-ended'(recovery: RecoveryState, fact: FactOf<'fault-ended', ElectionTypes>): boolean {
     recovery.activeFaults = recovery.activeFaults.filter(fault => fault !== fact.fault)
     if (recovery.activeFaults.length > 0) return false
     const { lastArrivalAtMs, lastArrivalFact } = recovery
@@ -299,7 +302,11 @@ export const recoveryFolds = {
 }
 
 /** Applies `recoveryFolds` to a fact of any kind. */
-export function foldRecovery(recovery: Recovery, fact: Fact<Election>, cluster: ClusterInfo<Election>): void {
+export function foldRecovery(
+  recovery: RecoveryState,
+  fact: Fact<ElectionTypes>,
+  cluster: ClusterInfo<ElectionTypes>,
+): void {
   switch (fact.kind) {
     case 'sent':
       recoveryFolds.sent(recovery, fact)

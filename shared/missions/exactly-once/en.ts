@@ -4,9 +4,9 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
-import type { ExactlyOnce, Refusal } from './state.ts'
+import type { ExactlyOnceTypes, Refusal } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -196,7 +196,7 @@ const actionPhrases = {
   'ack-duplicate': 'treats the charge as a duplicate, and moves no money',
 }
 
-const facts: FactText<ExactlyOnce> = {
+const facts: MissionFactText<ExactlyOnceTypes> = {
   acted: (node, action) =>
     action.kind === 'set-backoff'
       ? `${node} sets its first timeout to ${formatSecondsWithUnit(action.initialTimeoutMs)}, and its backoff multiplier to ${action.backoffMultiplier}.`

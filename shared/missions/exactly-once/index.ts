@@ -12,11 +12,11 @@ import type { ExactlyOnceText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { bankId, nodesWithRole, protocol } from './protocol.ts'
-import { CLIENT_DEADLINE_MS, PRICES, timings } from './state.ts'
-import type { ExactlyOnce, Item } from './state.ts'
+import { CLIENT_DEADLINE_MS, ITEM_PRICES, timings } from './state.ts'
+import type { ExactlyOnceTypes, Item } from './state.ts'
 import { createView } from './view.ts'
 
-const ITEMS = Object.keys(PRICES).filter((name): name is Item => name in PRICES)
+const ITEMS = Object.keys(ITEM_PRICES).filter((name): name is Item => name in ITEM_PRICES)
 /** The chance that a client buys its favourite item. Two such purchases differ only in their keys. */
 const FAVOURITE_PERCENT = 40
 
@@ -30,7 +30,7 @@ function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
  * Each client remembers (as its session) the number of its latest answered purchase, so it repeats a purchase until it
  * gets a reply.
  */
-const workload: Workload<ExactlyOnce> = {
+const workload: Workload<ExactlyOnceTypes> = {
   // More than six clients would overload the bank.
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 26_000] : [16_000, 28_000]),
@@ -52,7 +52,7 @@ const workload: Workload<ExactlyOnce> = {
 }
 
 /** The faults produce, one after another, each reason for which a till can time out. */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   // Some first charges are duplicated, and the first responses are lost, so nearly every till soon has a timeout.
   {
     do: 'fault',
@@ -109,8 +109,8 @@ const plan: readonly MissionStep[] = [
   },
 ]
 
-export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnce> =>
-  defineMission<ExactlyOnce>(t, {
+export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
+  defineMission<ExactlyOnceTypes>(t, {
     id: 'exactly-once',
     version: 1,
     setup: {
@@ -121,7 +121,7 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnce> =>
     protocol,
     workload,
     faults: {
-      plan,
+      plan: faultPlan,
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // A fast clock would shorten the bank's service time.
       allowsClockFaults: false,

@@ -5,10 +5,10 @@ import { formatClock, formatList, formatSeconds, formatSecondsWithUnit } from '.
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
 import { peerOfTimer } from './protocol.ts'
-import type { Heartbeat } from './state.ts'
+import type { HeartbeatTypes } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -173,7 +173,7 @@ const buttons = {
   currentInterval: (seconds: number): string => `now ${seconds} s`,
 }
 
-const facts: FactText<Heartbeat> = {
+const facts: MissionFactText<HeartbeatTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'heartbeat':

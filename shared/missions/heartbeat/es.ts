@@ -2,10 +2,10 @@
 
 import { formatClock, formatList, formatSeconds, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { HeartbeatText } from './en.ts'
 import { peerOfTimer } from './protocol.ts'
-import type { Heartbeat } from './state.ts'
+import type { HeartbeatTypes } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -175,7 +175,7 @@ const buttons: HeartbeatText['buttons'] = {
   currentInterval: seconds => `ahora ${seconds} s`,
 }
 
-const facts: FactText<Heartbeat> = {
+const facts: MissionFactText<HeartbeatTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'heartbeat':

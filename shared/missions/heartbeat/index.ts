@@ -12,7 +12,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
-import type { Heartbeat } from './state.ts'
+import type { HeartbeatTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
@@ -20,7 +20,7 @@ import { createView } from './view.ts'
  * slower than the others. About every half minute a node falls silent, because its messages are held, it crashes, it is
  * partitioned in one direction, or it is paused. Its peers cannot distinguish these causes.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 0,
@@ -102,8 +102,8 @@ const randomLimits: RandomFaultLimits = {
   rate: { ...lastsUpTo(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
 }
 
-export const createMission = (t: HeartbeatText): Mission<Heartbeat> =>
-  defineMission<Heartbeat>(t, {
+export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
+  defineMission<HeartbeatTypes>(t, {
     id: 'heartbeat',
     version: 7,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
@@ -116,7 +116,7 @@ export const createMission = (t: HeartbeatText): Mission<Heartbeat> =>
       operation: () => ({ kind: 'none' }),
     },
     // Nodes measure silence on their own clocks, and the invariants assume that those are accurate.
-    faults: { plan, randomLimits, allowsClockFaults: false },
+    faults: { plan: faultPlan, randomLimits, allowsClockFaults: false },
     scoring: {
       invariants,
       metrics,

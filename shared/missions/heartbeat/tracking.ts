@@ -5,7 +5,7 @@
 import type { FactOf } from '../../sim/model/facts.ts'
 import { INBOX_MAX } from '../../sim/model/limits.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import type { Heartbeat } from './state.ts'
+import type { HeartbeatTypes } from './state.ts'
 
 /** A fact and its time. */
 export interface TimedFact {
@@ -15,7 +15,7 @@ export interface TimedFact {
 
 export type ByObserverAndPeer<T> = { [observer: NodeId]: { [peer: NodeId]: T } }
 
-export interface Detectors {
+export interface DetectorStates {
   /** The start of each current suspicion. */
   suspicions: ByObserverAndPeer<TimedFact>
   /** The latest delivery of any heartbeat. */
@@ -30,7 +30,7 @@ export interface Detectors {
   senders: { [node: NodeId]: { [inboxNumber: string]: NodeId } }
 }
 
-export const createDetectors = (): Detectors => ({
+export const createDetectorStates = (): DetectorStates => ({
   suspicions: {},
   lastHeartbeat: {},
   lastFreshHeartbeat: {},
@@ -39,7 +39,7 @@ export const createDetectors = (): Detectors => ({
   senders: {},
 })
 
-export const isSuspected = ({ suspicions }: Detectors, observer: NodeId, peer: NodeId): boolean =>
+export const isSuspected = ({ suspicions }: DetectorStates, observer: NodeId, peer: NodeId): boolean =>
   suspicions[observer]?.[peer] !== undefined
 
 export interface BeliefChange {
@@ -49,7 +49,7 @@ export interface BeliefChange {
 }
 
 /** Records an action, and returns the change of belief that it caused, if any. */
-export function trackAction(detectors: Detectors, fact: FactOf<'acted', Heartbeat>): BeliefChange | null {
+export function trackAction(detectors: DetectorStates, fact: FactOf<'acted', HeartbeatTypes>): BeliefChange | null {
   const { action, node: observer } = fact
   const suspicions = (detectors.suspicions[observer] ??= {})
   if (action.kind === 'suspect') {
@@ -69,7 +69,7 @@ export function trackAction(detectors: Detectors, fact: FactOf<'acted', Heartbea
  * Records a heartbeat, and returns whether it is fresh: its sequence number is the highest received since its sender
  * last started. A duplicate or an overtaken heartbeat carries no new information (Chen, Toueg and Aguilera, 2002).
  */
-export function trackDelivery(detectors: Detectors, fact: FactOf<'delivered', Heartbeat>): boolean {
+export function trackDelivery(detectors: DetectorStates, fact: FactOf<'delivered', HeartbeatTypes>): boolean {
   const delivery = { atMs: fact.atMs, fact: fact.n }
   const seq = fact.body.seq
   const lastFresh = (detectors.lastFreshHeartbeat[fact.node] ??= {})
@@ -83,7 +83,7 @@ export function trackDelivery(detectors: Detectors, fact: FactOf<'delivered', He
 }
 
 /** Records a crash, which erases the node's observations and suspicions. */
-export function trackCrash(detectors: Detectors, { node, atMs, n }: FactOf<'crashed'>): void {
+export function trackCrash(detectors: DetectorStates, { node, atMs, n }: FactOf<'crashed'>): void {
   detectors.crashes[node] = { atMs, fact: n }
   delete detectors.suspicions[node]
   delete detectors.lastHeartbeat[node]
@@ -92,7 +92,7 @@ export function trackCrash(detectors: Detectors, { node, atMs, n }: FactOf<'cras
 }
 
 /** Records a restart, after which the node numbers its heartbeats from 1 again. */
-export function trackRestart(detectors: Detectors, { node }: FactOf<'restarted'>): void {
+export function trackRestart(detectors: DetectorStates, { node }: FactOf<'restarted'>): void {
   delete detectors.crashes[node]
   for (const byPeer of Object.values(detectors.lastFreshHeartbeat)) {
     const heartbeat = byPeer[node]

@@ -35,7 +35,7 @@ export const defineMetric = <T extends object, S extends MissionTypes = MissionT
 ): MetricDefinition => metric
 
 /** Returns `value` and `totals` for a metric that depends only on running totals, and so works for any time window. */
-export function fromTotals<T, Totals extends MetricTotals>(
+export function metricMembersFromTotals<T, Totals extends MetricTotals>(
   at: (state: T, nowMs: SimMs) => Totals,
   value: (totals: Totals) => number | null,
 ) {
@@ -50,7 +50,7 @@ export const medianLatency = (replyKind: string, objectiveMs: number): MetricDef
     fold(histogram, fact) {
       if (fact.kind === 'replied' && fact.reply.kind === replyKind) recordDuration(histogram, fact.tookMs)
     },
-    ...fromTotals(
+    ...metricMembersFromTotals(
       ({ count, buckets }: Histogram) => ({ ...buckets, count }),
       ({ count, ...buckets }) => percentileMs({ count, buckets }, 50),
     ),

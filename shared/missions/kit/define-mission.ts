@@ -14,15 +14,15 @@ import type {
   Protocol,
   Rule,
   Scoring,
-  Setup,
+  MissionSetup,
 } from '../../sim/model/mission.ts'
 import type { InboxMessage, Level, MissionTypes, PendingRequest, Self } from '../../sim/model/types.ts'
 import type { Lesson, TimedText } from '../../sim/model/view/screen.ts'
 import type { MetricDefinition } from './checks.ts'
 import { DEFAULT_LATENCY, defaultSpeed } from './defaults.ts'
 import { isMessage, messageOf, requestOf } from './protocol.ts'
-import type { ActionDefinition, Actions, MisconceptionDefinition, RuleDefinition } from './protocol.ts'
-import type { Button, Buttons, FieldText } from './view.ts'
+import type { ActionDefinition, ActionDefinitions, MisconceptionDefinition, RuleDefinition } from './protocol.ts'
+import type { ActionButton, ActionButtons, FieldText } from './view.ts'
 
 type ById<T> = { readonly [id: string]: T }
 
@@ -47,7 +47,7 @@ export interface ProtocolDefinition<S extends MissionTypes> extends Omit<
   Protocol<S>,
   'actions' | 'refusals' | 'rules' | 'levels' | 'misconceptions'
 > {
-  actions: Actions<S>
+  actions: ActionDefinitions<S>
   rules: ById<RuleDefinition<S>>
   misconceptions: ById<MisconceptionDefinition<S>>
 }
@@ -62,13 +62,13 @@ export interface MissionDefinition<S extends MissionTypes> extends Pick<
   Mission<S>,
   'id' | 'version' | 'workload' | 'faults' | 'debrief'
 > {
-  setup: Omit<Setup<S>, 'speed' | 'latency'> & Partial<Setup<S>>
+  setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S>
   scoring: Omit<Scoring<S>, 'invariants' | 'metrics'> & {
     invariants: ById<InvariantCheck>
     metrics: ById<MetricDefinition>
   }
-  buttons: Buttons<S>
+  buttons: ActionButtons<S>
   view: ViewDefinition<S>
 }
 
@@ -122,11 +122,14 @@ type AnyAction = MissionTypes['action']
 type AnySubject = InboxMessage | PendingRequest | null
 
 /** Combines each action with its button, in the order of the buttons. */
-function createActions<S extends MissionTypes>(actions: Actions<S>, buttons: Buttons<S>): Protocol<S>['actions'] {
+function createActions<S extends MissionTypes>(
+  actions: ActionDefinitions<S>,
+  buttons: ActionButtons<S>,
+): Protocol<S>['actions'] {
   // Both tables have one entry per kind, and each entry receives only actions of its kind. The compiler cannot follow
   // that through a loop.
   const definitions = actions as ById<ActionDefinition<MissionTypes, never>>
-  return mapValues(buttons as ById<Button<MissionTypes, never>>, (button, kind) =>
+  return mapValues(buttons as ById<ActionButton<MissionTypes, never>>, (button, kind) =>
     createAction(kind, definitions[kind] ?? fail(`there is no action "${kind}"`), button),
   ) as unknown as Protocol<S>['actions']
 }
@@ -134,7 +137,7 @@ function createActions<S extends MissionTypes>(actions: Actions<S>, buttons: But
 function createAction(
   kind: string,
   { fields = {}, refusal, extraFactFields, perform, ...action }: ActionDefinition<MissionTypes, never>,
-  { label, fields: fieldText, isOffered, consequence, autofill, warning, ...button }: Button<MissionTypes, never>,
+  { label, fields: fieldText, isOffered, consequence, autofill, warning, ...button }: ActionButton<MissionTypes, never>,
 ): ActionSpec<MissionTypes, AnyAction> {
   const messageKinds = fields['message']?.type === 'message' ? fields['message'].kinds : null
   const takesRequest = 'request' in fields

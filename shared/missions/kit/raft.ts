@@ -5,7 +5,7 @@ import type { VoteCast, VoteRequestDelivered } from '../../invariants/consensus/
 import type { MessageSpec } from '../../sim/model/mission.ts'
 import type { InboxMessage, MissionTypes, NodeId } from '../../sim/model/types.ts'
 
-export type Role = 'follower' | 'candidate' | 'leader'
+export type RaftRole = 'follower' | 'candidate' | 'leader'
 
 /** How much of a node's icon is filled in each role. */
 export const ROLE_FILL = { follower: 'empty', candidate: 'third', leader: 'full' } as const

@@ -4,17 +4,17 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
 import { POLICY_RESULTS } from './metrics.ts'
-import type { LatencyBudget, Part, PartRef } from './state.ts'
+import type { LatencyBudgetTypes, PagePart, PartRef } from './state.ts'
 
 /** Lists parts with their articles, e.g. `the picture and the prices`. */
-const formatParts = (parts: readonly Part[]): string => formatList(parts.map(part => `the ${part}`))
+const formatParts = (parts: readonly PagePart[]): string => formatList(parts.map(part => `the ${part}`))
 
 const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part])} of page ${page}`
 
-const facts: FactText<LatencyBudget> = {
+const facts: MissionFactText<LatencyBudgetTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'fan-out':
@@ -184,16 +184,16 @@ const view = {
   queueStalled: 'Your queue is stalled, so its GETs have to wait.',
   queueRunning: 'Your node is working through its queue.',
   notStarted: 'No GETs sent yet.',
-  missing: (missing: readonly Part[]): string =>
+  missing: (missing: readonly PagePart[]): string =>
     missing.length === 0 ? 'All three parts are here.' : `Missing: ${formatList(missing)}.`,
   pageComplete: (page: number): string => `Page ${page} has all its parts.`,
-  partsLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${formatList(parts)}.`,
+  partsLate: (page: number, parts: readonly PagePart[]): string => `Late for page ${page}: ${formatList(parts)}.`,
   deadlineNear: (page: number): string => `The client of page ${page} times out soon.`,
-  getMessage: (peer: string, part: Part): string => `${peer} wants ${formatParts([part])}`,
+  getMessage: (peer: string, part: PagePart): string => `${peer} wants ${formatParts([part])}`,
   queueLength: (count: number, limit: number): string => `In your queue: ${count}. Limit: ${limit}.`,
-  partMessage: (peer: string, part: Part, page: number): string => `${peer} sends ${part}, page ${page}`,
-  busyMessage: (peer: string, part: Part, page: number): string => `${peer} is busy: no ${part} for page ${page}`,
-  reply: (page: number, missing: readonly Part[]): string =>
+  partMessage: (peer: string, part: PagePart, page: number): string => `${peer} sends ${part}, page ${page}`,
+  busyMessage: (peer: string, part: PagePart, page: number): string => `${peer} is busy: no ${part} for page ${page}`,
+  reply: (page: number, missing: readonly PagePart[]): string =>
     missing.length === 0 ? `page ${page}, complete` : `page ${page} without ${formatList(missing)}`,
 }
 
@@ -232,14 +232,14 @@ const histogram = {
     head: ['p99', 'Hedge', 'Give up', 'Queue'] as readonly string[],
     empty: 'Move a slider. Earlier settings then appear here with their p99.',
   },
-  misses: (missesByPart: { readonly [P in Part]: number }, missCount: number, pageCount: number): string =>
+  misses: (missesByPart: { readonly [P in PagePart]: number }, missCount: number, pageCount: number): string =>
     `${missCount} of ${pageCount} missed the budget. Late: picture ${missesByPart.picture}, text ${missesByPart.text}, prices ${missesByPart.prices}.`,
 }
 
 const buttons = {
   replyComplete: 'Send complete',
   partsReceived: (count: number): string => `you have ${count} of 3`,
-  warnIncomplete: (missing: readonly Part[]): string =>
+  warnIncomplete: (missing: readonly PagePart[]): string =>
     `You lack ${formatParts(missing)}. Press again to send it anyway.`,
   replyPartial: 'Send partial',
   earnsNothing: 'earns nothing',
@@ -248,7 +248,7 @@ const buttons = {
   getCount: (count: number): string => `${count} GETs`,
   hedge: 'Hedge',
   failOver: 'Fail over',
-  targets: (gets: readonly { part: Part; to: string }[]): string =>
+  targets: (gets: readonly { part: PagePart; to: string }[]): string =>
     gets.map(({ part, to }) => `${to} for ${part}`).join(', '),
   enqueue: 'Enqueue',
   atPosition: (position: number): string => `at position ${position}`,
@@ -256,7 +256,7 @@ const buttons = {
   reject: 'Shed load',
   senderFailsOver: (peer: string): string => `${peer} asks elsewhere`,
   serve: 'Send part',
-  partTo: (part: Part, peer: string): string => `${part} to ${peer}`,
+  partTo: (part: PagePart, peer: string): string => `${part} to ${peer}`,
   hedgeDelay: 'Hedge after',
   hedgeDelayTradeoff: 'sooner: more GETs',
   giveUpDelay: 'Give up after',
@@ -292,7 +292,7 @@ const debrief = {
     avoidedStall: (peer: string): string => `So you got past ${peer}’s stall sooner.`,
     botsFaster: (time: string): string => `A bot is ${time} faster.`,
     complete: 'It had all three parts.',
-    missing: (parts: readonly Part[]): string => `It lacked ${formatParts(parts)}.`,
+    missing: (parts: readonly PagePart[]): string => `It lacked ${formatParts(parts)}.`,
     timedOut: 'Its client could not wait any longer.',
     timedOutComplete: 'It was complete, but its client timed out.',
     down: (peer: string): string => `${peer} was not running.`,
@@ -320,7 +320,7 @@ const debrief = {
   },
 }
 
-const refusals: MissionRefusalFormatters<LatencyBudget['refusal']> = {
+const refusals: MissionRefusalFormatters<LatencyBudgetTypes['refusal']> = {
   'already-fanned-out': () => 'You have already requested the parts.',
   'no-replica-left': () => 'There is no replica left to try.',
   'page-complete': () => 'The page is already complete.',

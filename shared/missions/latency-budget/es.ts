@@ -1,21 +1,21 @@
 import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { DebriefText, LatencyBudgetText } from './en.ts'
 import { POLICY_RESULTS } from './metrics.ts'
-import type { LatencyBudget, Part, PartRef } from './state.ts'
+import type { LatencyBudgetTypes, PagePart, PartRef } from './state.ts'
 
 const PART_NAMES = { picture: 'foto', text: 'texto', prices: 'precios' } as const
 const ARTICLES = { picture: 'la', text: 'el', prices: 'los' } as const
 
 /** Lists parts with their articles, e.g. `la foto y los precios`. */
-const formatParts = (parts: readonly Part[]): string =>
+const formatParts = (parts: readonly PagePart[]): string =>
   formatList(
     parts.map(part => `${ARTICLES[part]} ${PART_NAMES[part]}`),
     'y',
   )
 
-const listPartNames = (parts: readonly Part[]): string =>
+const listPartNames = (parts: readonly PagePart[]): string =>
   formatList(
     parts.map(part => PART_NAMES[part]),
     'y',
@@ -23,7 +23,7 @@ const listPartNames = (parts: readonly Part[]): string =>
 
 const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part])} de la página ${page}`
 
-const facts: FactText<LatencyBudget> = {
+const facts: MissionFactText<LatencyBudgetTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'fan-out':

@@ -11,15 +11,15 @@ import type { LatencyBudgetText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
-import { DEADLINE_MS, timings, tunedPolicy } from './state.ts'
-import type { LatencyBudget } from './state.ts'
+import { CLIENT_DEADLINE_MS, timings, tunedPolicy } from './state.ts'
+import type { LatencyBudgetTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
  * In addition to the periodic stalls, one node is slow, then 4% of the messages are very late, and then 4% are lost. No
  * node crashes, to show that a long tail needs no outage.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 10_000,
@@ -54,8 +54,8 @@ const plan: readonly MissionStep[] = [
   },
 ]
 
-export const createMission = (t: LatencyBudgetText): Mission<LatencyBudget> =>
-  defineMission<LatencyBudget>(t, {
+export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes> =>
+  defineMission<LatencyBudgetTypes>(t, {
     id: 'latency-budget',
     version: 1,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings, parTimings: tunedPolicy },
@@ -64,7 +64,7 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudget> =>
       clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
       thinkTimeMs: level =>
         level === 'L3' ? [6_000, 12_000] : handlesMessagesManually(level) ? [12_000, 18_000] : [8_000, 14_000],
-      deadlineMs: DEADLINE_MS,
+      deadlineMs: CLIENT_DEADLINE_MS,
       operation: (client, n, rng, _session, { hedgeDelayMs, giveUpDelayMs }) => ({
         kind: 'page',
         page: rng.between('page', `${client} ${n}`, 10, 99),
@@ -74,7 +74,7 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudget> =>
       outcome: ({ kind }) => (kind === 'complete' ? 'served' : 'refused'),
     },
     faults: {
-      plan,
+      plan: faultPlan,
       randomLimits: DEFAULT_FAULT_LIMITS,
       // A node with a faulty clock could not meet its deadlines.
       allowsClockFaults: false,

@@ -4,12 +4,12 @@
 import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../sim/model/types.ts'
 import { createHistogram, percentileMs, recordDuration } from '../kit/histogram.ts'
-import { BUDGET_MS, DEADLINE_MS, PARTS, UNTUNED_POLICY } from './state.ts'
-import type { LatencyBudget, Part, Policy } from './state.ts'
+import { LATENCY_BUDGET_MS, CLIENT_DEADLINE_MS, PAGE_PARTS, UNTUNED_POLICY } from './state.ts'
+import type { LatencyBudgetTypes, PagePart, ClusterPolicy } from './state.ts'
 
 /** The range of latencies that one column of the histogram covers. */
-export const COLUMN_MS = 2_000
-export const COLUMN_COUNT = DEADLINE_MS / COLUMN_MS
+export const HISTOGRAM_COLUMN_MS = 2_000
+export const HISTOGRAM_COLUMN_COUNT = CLIENT_DEADLINE_MS / HISTOGRAM_COLUMN_MS
 /** The number of latest pages that are kept as latency samples. Five of them are then slower than the p99. */
 export const SAMPLES_MAX = 500
 /** With fewer pages than this, the p99 is simply the maximum. */
@@ -24,10 +24,10 @@ const HISTORY_LENGTH_MAX = 6
 interface Sample {
   latencyMs: number
   /** The parts that had not arrived when the budget ended, or at the reply if that came first. */
-  lateParts: Part[]
+  lateParts: PagePart[]
 }
 
-export type Distribution = {
+export type LatencyDistribution = {
   pageCount: number
   /** The number of pages in each column of the histogram. */
   columns: number[]
@@ -35,25 +35,25 @@ export type Distribution = {
   p99Ms: number
   /** The number of pages with at least one late part. */
   missCount: number
-  missesByPart: { [P in Part]: number }
+  missesByPart: { [P in PagePart]: number }
 }
 
-type PolicyResult = { policy: Policy; pageCount: number; p99Ms: number }
+type PolicyResult = { policy: ClusterPolicy; pageCount: number; p99Ms: number }
 
 export type LatencySummary = {
   /** Null until a request has finished under the current policy. */
-  current: Distribution | null
+  current: LatencyDistribution | null
   /** The distribution under the newest policy in `history`, or null if there is none. */
-  previous: Distribution | null
+  previous: LatencyDistribution | null
   /** Earlier policies, newest first. */
   history: PolicyResult[]
 }
 
 export interface LatencyTracker extends Omit<LatencySummary, 'current'> {
-  policy: Policy
+  policy: ClusterPolicy
   /** Each client's pending request, if it arrived under the current policy. `local` is its number at `node`. */
   pending: {
-    [client: string]: { id: RequestId; node: NodeId; local: number; budgetEndsAtMs: SimMs; lateParts: Part[] }
+    [client: string]: { id: RequestId; node: NodeId; local: number; budgetEndsAtMs: SimMs; lateParts: PagePart[] }
   }
   samples: Sample[]
 }
@@ -66,18 +66,18 @@ export const createLatencyTracker = (): LatencyTracker => ({
   history: [],
 })
 
-function distributionOf(samples: readonly Sample[]): Distribution | null {
+function distributionOf(samples: readonly Sample[]): LatencyDistribution | null {
   const histogram = createHistogram()
-  const columns = Array.from({ length: COLUMN_COUNT }, () => 0)
+  const columns = Array.from({ length: HISTOGRAM_COLUMN_COUNT }, () => 0)
   for (const { latencyMs } of samples) {
-    const column = Math.max(0, Math.ceil(latencyMs / COLUMN_MS) - 1)
+    const column = Math.max(0, Math.ceil(latencyMs / HISTOGRAM_COLUMN_MS) - 1)
     columns[column] = (columns[column] ?? 0) + 1
     recordDuration(histogram, latencyMs)
   }
   const p50Ms = percentileMs(histogram, 50)
   const p99Ms = percentileMs(histogram, 99)
   if (p50Ms === null || p99Ms === null) return null
-  const countMisses = (part: Part): number => samples.filter(({ lateParts }) => lateParts.includes(part)).length
+  const countMisses = (part: PagePart): number => samples.filter(({ lateParts }) => lateParts.includes(part)).length
   return {
     pageCount: samples.length,
     columns,
@@ -88,12 +88,12 @@ function distributionOf(samples: readonly Sample[]): Distribution | null {
   }
 }
 
-export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudget>): void {
+export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudgetTypes>): void {
   switch (fact.kind) {
     case 'requested': {
       const { request: id, node, local, deadlineAtMs } = fact
-      const budgetEndsAtMs = deadlineAtMs - DEADLINE_MS + BUDGET_MS
-      tracker.pending[fact.client] = { id, node, local, budgetEndsAtMs, lateParts: [...PARTS] }
+      const budgetEndsAtMs = deadlineAtMs - CLIENT_DEADLINE_MS + LATENCY_BUDGET_MS
+      tracker.pending[fact.client] = { id, node, local, budgetEndsAtMs, lateParts: [...PAGE_PARTS] }
       return
     }
     case 'delivered': {
@@ -112,7 +112,7 @@ export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudget>)
       if (request?.id !== fact.request) return
       delete tracker.pending[fact.client]
       // Timeouts count as samples. Omitting them would make the worst cluster look the best.
-      const latencyMs = fact.kind === 'replied' ? fact.tookMs : DEADLINE_MS
+      const latencyMs = fact.kind === 'replied' ? fact.tookMs : CLIENT_DEADLINE_MS
       tracker.samples.push({ latencyMs, lateParts: request.lateParts })
       if (tracker.samples.length > SAMPLES_MAX) tracker.samples.shift()
       return

@@ -4,9 +4,9 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
-import type { Action, Lease, Message } from './state.ts'
+import type { Action, LeaseTypes, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -244,7 +244,7 @@ function describeMessage(message: Message): string {
   }
 }
 
-const facts: FactText<Lease> = {
+const facts: MissionFactText<LeaseTypes> = {
   acted: (node, action) => `${node} ${describeAction(action)}.`,
   sent: (from, to, message) => `${from} sends ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} receives ${describeMessage(message)} from ${from}.`,
@@ -514,7 +514,7 @@ const debrief = {
   },
 }
 
-const refusals: MissionRefusalFormatters<Lease['refusal']> = {
+const refusals: MissionRefusalFormatters<LeaseTypes['refusal']> = {
   'wrong-phase': () => 'That is not your next step any more.',
   'stale-message': () => 'This message no longer needs a response.',
   'not-first-in-queue': () => 'That worker is no longer the first in the queue.',

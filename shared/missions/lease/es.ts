@@ -1,9 +1,9 @@
 import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { LeaseText } from './en.ts'
-import type { Action, Lease, Message } from './state.ts'
+import type { Action, LeaseTypes, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -259,7 +259,7 @@ function describeMessage(message: Message): string {
   }
 }
 
-const facts: FactText<Lease> = {
+const facts: MissionFactText<LeaseTypes> = {
   acted: (node, action) => `${node} ${describeAction(action)}.`,
   sent: (from, to, message) => `${from} envía a ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${describeMessage(message)}.`,

@@ -12,14 +12,14 @@ import type { LeaseText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
-import { assignRoles, fileServer, lockService, nodesWithRole, timings } from './state.ts'
-import type { Lease } from './state.ts'
+import { assignRoles, fileServerId, lockServiceId, nodesWithRole, timings } from './state.ts'
+import type { LeaseTypes } from './state.ts'
 import { createView } from './view.ts'
 
 const CLIENTS_PER_NODE = 9
 
 /** Many clients with long think times, so that a slow cluster receives as many requests as a fast one. */
-const workload: Workload<Lease> = {
+const workload: Workload<LeaseTypes> = {
   clientCount: nodes => CLIENTS_PER_NODE * nodes,
   thinkTimeMs: () => [280_000, 320_000],
   // Some clients start at once, so that the workers do not begin the round idle.
@@ -29,7 +29,7 @@ const workload: Workload<Lease> = {
   contactNodes: roles => nodesWithRole('worker', roles),
   operation: (_client, _n, _rng, _session, _timings, roles) => ({
     kind: 'increment',
-    dependencies: [lockService(roles), fileServer(roles)],
+    dependencies: [lockServiceId(roles), fileServerId(roles)],
   }),
   dependencies: ({ dependencies }) => ({ nodes: dependencies }),
 }
@@ -48,7 +48,7 @@ const duplicateToFileServer = {
  * bring it stale tokens without making anyone wait. One holder is paused until its lease has expired. A later one
  * writes in time, but its write is delayed by 40 s. The rest of the round lets the cluster work off its backlog.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   { ...duplicateToFileServer, atMs: 0 },
   { ...duplicateToFileServer, atMs: 500 },
   {
@@ -111,8 +111,8 @@ const lockTracker: LockTracker = {
   },
 }
 
-export const createMission = (t: LeaseText): Mission<Lease> =>
-  defineMission<Lease>(t, {
+export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
+  defineMission<LeaseTypes>(t, {
     id: 'lease',
     version: 1,
     setup: {
@@ -125,7 +125,7 @@ export const createMission = (t: LeaseText): Mission<Lease> =>
     protocol,
     workload,
     faults: {
-      plan,
+      plan: faultPlan,
       randomLimits: DEFAULT_FAULT_LIMITS,
       // Leases are safe only if all clocks run at the same rate.
       allowsClockFaults: false,

@@ -5,10 +5,10 @@ import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { LogicalClocks, Refusal, Relation } from './state.ts'
+import type { LogicalClocksTypes, Refusal, CausalRelation } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -144,7 +144,7 @@ const view = {
   comparedEntry: (name: string, command: string, timestamp: string): string => `${name}, ${command}: ${timestamp}`,
   tooFew: 'too few operations are known',
   placed: (name: string, timestamp: string): string => `${name}, timestamp ${timestamp}`,
-  relation: (first: string, second: string, relation: Relation): string =>
+  relation: (first: string, second: string, relation: CausalRelation): string =>
     relation === 'concurrent' ? `${first} and ${second} are concurrent` : `${first} is ${relation} ${second}`,
 }
 
@@ -226,7 +226,7 @@ const invariantText: { readonly [Id in InvariantId]: InvariantText } = {
   },
 }
 
-const facts: FactText<LogicalClocks> = {
+const facts: MissionFactText<LogicalClocksTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'create-operation':

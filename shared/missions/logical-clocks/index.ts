@@ -12,8 +12,8 @@ import type { LogicalClocksText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
-import { ORDERS, timings, VERBS } from './state.ts'
-import type { ClientSession, LogicalClocks } from './state.ts'
+import { PURCHASE_ORDERS, timings, VERBS } from './state.ts'
+import type { ClientSession, LogicalClocksTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /** Recovers the type of a value from `sessionFrom`, which the engine stores as plain JSON. */
@@ -24,7 +24,7 @@ function parseSession(session: Json): ClientSession | null {
 }
 
 /** One request in four asks for a comparison. The others place a random operation on a random order. */
-const workload: Workload<LogicalClocks> = {
+const workload: Workload<LogicalClocksTypes> = {
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.max(2, nodes >> 1) : nodes),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 20_000] : [9_000, 15_000]),
   deadlineMs: 40_000,
@@ -36,7 +36,7 @@ const workload: Workload<LogicalClocks> = {
     return {
       kind: 'place',
       verb: VERBS[rng.between('verb', key, 0, VERBS.length - 1)] ?? 'create',
-      order: ORDERS[rng.between('order', key, 0, ORDERS.length - 1)] ?? 1,
+      order: PURCHASE_ORDERS[rng.between('order', key, 0, PURCHASE_ORDERS.length - 1)] ?? 1,
       session: parseSession(session),
     }
   },
@@ -45,7 +45,7 @@ const workload: Workload<LogicalClocks> = {
 }
 
 /** Messages are reordered for most of the round, and lost for part of it. A partition and a crash follow. */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 5_000,
@@ -69,14 +69,14 @@ const plan: readonly MissionStep[] = [
 // A power failure can lose a timestamp that was not yet persisted, and so set back the clock of a correct node.
 const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 
-export const createMission = (t: LogicalClocksText): Mission<LogicalClocks> =>
-  defineMission<LogicalClocks>(t, {
+export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes> =>
+  defineMission<LogicalClocksTypes>(t, {
     id: 'logical-clocks',
     version: 7,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,
-    faults: { plan, randomLimits, allowsClockFaults: true },
+    faults: { plan: faultPlan, randomLimits, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

@@ -1,13 +1,13 @@
 // Extracts the protocol's events from the facts of a run, for the invariants and the metrics.
 
-import type { Delivery } from '../../invariants/causality/causal-delivery.ts'
+import type { DeliveryEvent } from '../../invariants/causality/causal-delivery.ts'
 import type { LamportEvent } from '../../invariants/causality/clock-condition.ts'
 import type { VectorEvent } from '../../invariants/causality/vector-exactness.ts'
 import type { Extractor } from '../../invariants/common/extractors.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { lamportClock, vectorClock } from './state.ts'
-import type { LogicalClocks, Timestamp } from './state.ts'
+import type { LogicalClocksTypes, Timestamp } from './state.ts'
 
 /**
  * The creation or the application of an operation. A client's session adds no edge to happened-before, because a node
@@ -22,7 +22,7 @@ interface ClockEvent {
   timestamp: Timestamp
 }
 
-function eventOf({ node, action, message }: FactOf<'acted', LogicalClocks>): ClockEvent | null {
+function eventOf({ node, action, message }: FactOf<'acted', LogicalClocksTypes>): ClockEvent | null {
   if (action.kind === 'create-operation')
     return { name: `${node}${action.request}`, node, applies: null, timestamp: action.timestamp }
   if (action.kind !== 'apply') return null
@@ -31,7 +31,7 @@ function eventOf({ node, action, message }: FactOf<'acted', LogicalClocks>): Clo
   return applies === undefined ? null : { name: `${applies}@${node}`, node, applies, timestamp: action.timestamp }
 }
 
-const mapEvents = <E>(map: (event: ClockEvent) => E): Extractor<E, LogicalClocks> => ({
+const mapEvents = <E>(map: (event: ClockEvent) => E): Extractor<E, LogicalClocksTypes> => ({
   acted(fact) {
     const event = eventOf(fact)
     return event === null ? null : map(event)
@@ -52,7 +52,7 @@ export const vectorEvents = mapEvents<VectorEvent>(({ name, node, applies, times
   vector: vectorClock(timestamp),
 }))
 
-export const deliveries = mapEvents<Delivery>(({ name, node, applies }) =>
+export const deliveryEvents = mapEvents<DeliveryEvent>(({ name, node, applies }) =>
   applies === null
     ? { change: 'made', operation: name, node, after: [], held: false }
     : { change: 'applied', operation: applies, node },

@@ -4,12 +4,13 @@ import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
 import { parseNodes } from './state.ts'
-import type { AcceptorState, Decision, Gate, Message, Paxos, Proposal, Report } from './state.ts'
+import type { AcceptorState, Decision, Gate, Message, PaxosTypes, Proposal, PromiseReport } from './state.ts'
 
-const formatProposal = (report: Report): string => (report === null ? 'nothing' : `${report.value} #${report.ballot}`)
+const formatProposal = (report: PromiseReport): string =>
+  report === null ? 'nothing' : `${report.value} #${report.ballot}`
 
 const lesson: Lesson = {
   brief:
@@ -167,7 +168,7 @@ const view = {
     promisedBallot === 0
       ? 'You have promised nothing.'
       : `You promised ${promisedBallot}, and accepted ${formatProposal(accepted)}.`,
-  reported: (report: Report): string => `It had accepted ${formatProposal(report)}.`,
+  reported: (report: PromiseReport): string => `It had accepted ${formatProposal(report)}.`,
   rejectorPromise: (ballot: number): string => `Its promise is ${ballot}.`,
   clientWants: (requested: Gate): string => `The client wants ${requested}.`,
   promiseCount: (count: number, total: number, ballot: number): string => `${count} of ${total} promised ${ballot}.`,
@@ -259,7 +260,7 @@ const buttons = {
   backoffTradeoff: 'shorter: proposers duel',
 }
 
-const refusals: MissionRefusalFormatters<Paxos['refusal']> = {
+const refusals: MissionRefusalFormatters<PaxosTypes['refusal']> = {
   'already-responded': () => 'You have already responded to this message.',
   'already-prepared': () => 'You have already sent Prepare for this flight.',
   'not-prepared': () => 'Send Prepare first.',
@@ -297,7 +298,7 @@ function messagePhrase(message: Message): string {
   }
 }
 
-const facts: FactText<Paxos> & { stored(node: NodeId, acceptor: AcceptorState): string } = {
+const facts: MissionFactText<PaxosTypes> & { stored(node: NodeId, acceptor: AcceptorState): string } = {
   acted: (node, action) =>
     action.kind === 'set-backoff'
       ? `${node} sets its backoff to ${formatSecondsWithUnit(action.backoffMs)}, plus up to ${formatSecondsWithUnit(action.jitterMs)} of jitter.`
@@ -453,7 +454,7 @@ const positions = {
     },
   },
   outcome: {
-    cell: (accepted: Report): string => (accepted === null ? '–' : `${accepted.value}\u00a0#${accepted.ballot}`),
+    cell: (accepted: PromiseReport): string => (accepted === null ? '–' : `${accepted.value}\u00a0#${accepted.ballot}`),
     lost: 'Struck out: another gate took its place.',
     decision: (message: Message, time: string): string =>
       'value' in message

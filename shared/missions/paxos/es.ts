@@ -3,7 +3,7 @@ import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
 import type { PaxosText } from './en.ts'
 import { parseGate, parseNodes } from './state.ts'
-import type { Decision, Message, Proposal, Report } from './state.ts'
+import type { Decision, Message, Proposal, PromiseReport } from './state.ts'
 
 const gates: PaxosText['gates'] = { north: 'norte', south: 'sur', west: 'oeste' }
 
@@ -161,7 +161,7 @@ function messageCard(from: string, message: Message): string {
   }
 }
 
-const describeAccepted = (report: Report): string =>
+const describeAccepted = (report: PromiseReport): string =>
   report === null ? 'no aceptaste nada' : `aceptaste ${formatProposal(report)}`
 
 const view: PaxosText['view'] = {

@@ -10,11 +10,11 @@ import { english } from './en.ts'
 import type { PaxosText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createLateMessage } from './positions/late-message.ts'
-import { createTwoGates } from './positions/two-gates.ts'
+import { createLateMessagePosition } from './positions/late-message.ts'
+import { createTwoGatesPosition } from './positions/two-gates.ts'
 import { protocol } from './protocol.ts'
 import { GATES, parseGate, timings } from './state.ts'
-import type { Paxos } from './state.ts'
+import type { PaxosTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
@@ -22,7 +22,7 @@ import { createView } from './view.ts'
  * does. Most proposers therefore find an accepted value that differs from their client's. They also start at about the
  * same time, so they duel.
  */
-const workload: Workload<Paxos> = {
+const workload: Workload<PaxosTypes> = {
   clientCount: (nodes, level) => Math.min(nodes, handlesMessagesManually(level) ? 3 : 4),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,
@@ -46,26 +46,29 @@ const delayOneSender = {
  * partitioned, and returns with outdated ballots. A power failure tests whether promises were persisted. Finally, one
  * node's messages are delayed again.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   { ...delayOneSender, atMs: 25_000, jitterMs: 10_000, durationMs: 60_000 },
   { do: 'fault', atMs: 110_000, jitterMs: 8_000, type: 'partition', params: { side: ['half'] }, durationMs: 25_000 },
   { do: 'fault', atMs: 175_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['half'] }, durationMs: 6_000 },
   { ...delayOneSender, atMs: 210_000, jitterMs: 10_000, durationMs: 60_000 },
 ]
 
-export const createMission = (t: PaxosText): Mission<Paxos> =>
-  defineMission<Paxos>(t, {
+export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
+  defineMission<PaxosTypes>(t, {
     id: 'paxos',
     version: 2,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
-      positions: { 'two-gates': createTwoGates(t.positions), 'late-letter': createLateMessage(t.positions) },
+      positions: {
+        'two-gates': createTwoGatesPosition(t.positions),
+        'late-letter': createLateMessagePosition(t.positions),
+      },
     },
     protocol,
     workload,
     // The safety of Paxos does not depend on clocks.
-    faults: { plan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

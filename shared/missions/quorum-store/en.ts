@@ -3,11 +3,11 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import { LATENCY_BY_QUORUM_SIZES } from './metrics.ts'
-import type { Operation, QuorumStore, Refusal, Reply } from './state.ts'
+import type { Operation, QuorumStoreTypes, Refusal, Reply } from './state.ts'
 
 const lesson: Lesson = {
   brief:
@@ -220,7 +220,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
 
 const formatValue = (value: string | null): string => value ?? 'nothing'
 
-const facts: FactText<QuorumStore> = {
+const facts: MissionFactText<QuorumStoreTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'query':

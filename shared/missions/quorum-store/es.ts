@@ -1,10 +1,10 @@
 import { capitalize, formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import { linearizableInSpanish } from '../kit/invariants-es.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { QuorumStoreText } from './en.ts'
 import { LATENCY_BY_QUORUM_SIZES } from './metrics.ts'
-import type { QuorumStore } from './state.ts'
+import type { QuorumStoreTypes } from './state.ts'
 
 const formatVersion = (value: Json | undefined): string =>
   Array.isArray(value) ? (value.length === 0 ? 'ninguna' : value.join('-')) : String(value)
@@ -58,7 +58,7 @@ const invariants: QuorumStoreText['invariants'] = {
 
 const formatValue = (value: string | null): string => value ?? 'nada'
 
-const facts: FactText<QuorumStore> = {
+const facts: MissionFactText<QuorumStoreTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'query':

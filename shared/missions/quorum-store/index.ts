@@ -8,14 +8,14 @@ import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
 import type { QuorumStoreText } from './en.ts'
-import { history, invariants } from './invariants.ts'
+import { historySpec, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, timings } from './state.ts'
-import type { QuorumStore } from './state.ts'
+import type { QuorumStoreTypes } from './state.ts'
 import { createView } from './view.ts'
 
-const workload: Workload<QuorumStore> = {
+const workload: Workload<QuorumStoreTypes> = {
   clientCount: (nodes, level) => Math.max(2, nodes - (handlesMessagesManually(level) ? 2 : 1)),
   thinkTimeMs: level => (handlesMessagesManually(level) ? [10_000, 18_000] : [8_000, 14_000]),
   deadlineMs: 40_000,
@@ -29,7 +29,7 @@ const workload: Workload<QuorumStore> = {
       ? { kind: 'read', key, ...sizes }
       : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...sizes }
   },
-  history,
+  history: historySpec,
   outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.hadNoEffect ? 'refused' : 'unknown'),
 }
 
@@ -37,7 +37,7 @@ const workload: Workload<QuorumStore> = {
  * One clock jumps ahead, the cluster is partitioned in two, one node's messages are delayed, all nodes lose power, and
  * finally one node is isolated.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 10_000,
@@ -70,8 +70,8 @@ const plan: readonly MissionStep[] = [
 /** The range of R and of W. The default is a majority. */
 const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: (nodes: number) => (nodes >> 1) + 1 }
 
-export const createMission = (t: QuorumStoreText): Mission<QuorumStore> =>
-  defineMission<QuorumStore>(t, {
+export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
+  defineMission<QuorumStoreTypes>(t, {
     id: 'quorum-store',
     version: 7,
     setup: {
@@ -89,7 +89,7 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStore> =>
     protocol,
     workload,
     // The safety of the correct protocol does not depend on clocks.
-    faults: { plan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

@@ -4,13 +4,21 @@ import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { Role } from '../kit/raft.ts'
-import type { FactText } from '../kit/view.ts'
+import type { RaftRole } from '../kit/raft.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import { asCommand, invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import { english as positions } from './positions/en.ts'
 import { lastNewIndex } from './protocol.ts'
-import type { Command, EntryId, FactTypes, Message, Operation, ReplicatedLog, Reply } from './state.ts'
+import type {
+  Command,
+  EntryId,
+  ReplicatedLogFactTypes,
+  Message,
+  Operation,
+  ReplicatedLogTypes,
+  Reply,
+} from './state.ts'
 
 const formatRange = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`
@@ -129,13 +137,13 @@ const lesson: Lesson = {
 }
 
 const view = {
-  role: (role: Role, term: number): string => `${role} in term ${term}`,
+  role: (role: RaftRole, term: number): string => `${role} in term ${term}`,
   peerRole: {
     leader: (term: number): string => `leads term ${term}`,
     candidate: (term: number): string => `candidate, term ${term}`,
     follower: (term: number): string => `in term ${term}`,
   },
-  badge: (role: Role, length: number): string => `${role}, ${formatEntryCount(length)}`,
+  badge: (role: RaftRole, length: number): string => `${role}, ${formatEntryCount(length)}`,
   statePanel: { term: 'Term', entries: 'Entries', commitIndex: 'Commit index' },
   electionCountdown: (term: number): string => `term ${term} ends`,
   electionTimedOut: 'Your election timeout has expired.',
@@ -268,7 +276,7 @@ const actionPhrases = {
   reply: 'answers the client',
 }
 
-const facts: FactText<FactTypes> = {
+const facts: MissionFactText<ReplicatedLogFactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'become-leader':
@@ -429,7 +437,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
   },
 }
 
-const refusals: MissionRefusalFormatters<ReplicatedLog['refusal']> = {
+const refusals: MissionRefusalFormatters<ReplicatedLogTypes['refusal']> = {
   'not-candidate': () => 'You are not a candidate.',
   'not-leader': () => 'You are not the leader.',
   'no-such-entry': ({ logLength }) => `Choose an entry that is not committed yet. Your log ends at ${logLength}.`,

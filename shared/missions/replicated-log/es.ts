@@ -4,13 +4,13 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
 import { linearizableInSpanish, votingInvariantsInSpanish } from '../kit/invariants-es.ts'
-import type { FactText } from '../kit/view.ts'
+import type { MissionFactText } from '../kit/view.ts'
 import type { ReplicatedLogText } from './en.ts'
 import { asCommand } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import { spanish as positions } from './positions/es.ts'
 import { lastNewIndex } from './protocol.ts'
-import type { Command, EntryId, FactTypes, Message } from './state.ts'
+import type { Command, EntryId, ReplicatedLogFactTypes, Message } from './state.ts'
 
 const formatRange = (first: number, last: number): string =>
   first === last ? `la entrada ${first}` : `las entradas ${first} a ${last}`
@@ -275,7 +275,7 @@ const actionPhrases = {
   reply: 'responde al cliente',
 }
 
-const facts: FactText<FactTypes> = {
+const facts: MissionFactText<ReplicatedLogFactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'become-leader':

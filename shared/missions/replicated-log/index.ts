@@ -9,18 +9,18 @@ import { createDebrief } from './debrief.ts'
 import { drawLogs } from './drawing.ts'
 import { english } from './en.ts'
 import type { ReplicatedLogText } from './en.ts'
-import { history, invariants } from './invariants.ts'
+import { historySpec, invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createFigure7 } from './positions/figure-7.ts'
-import { createFigure8, createFigure8e } from './positions/figure-8.ts'
+import { createFigure7Position } from './positions/figure-7.ts'
+import { createFigure8Position, createFigure8ePosition } from './positions/figure-8.ts'
 import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
-import type { ReplicatedLog } from './state.ts'
+import type { ReplicatedLogTypes } from './state.ts'
 import { createView } from './view.ts'
 
 const READ_PERCENT = 40
 
-const workload: Workload<ReplicatedLog> = {
+const workload: Workload<ReplicatedLogTypes> = {
   // Every node has to decide on every entry, so a larger cluster cannot serve more clients.
   clientCount: (_nodes, level) => (handlesMessagesManually(level) ? 2 : 3),
   thinkTimeMs: () => [22_000, 34_000],
@@ -32,10 +32,10 @@ const workload: Workload<ReplicatedLog> = {
       ? { kind: 'read', ...common }
       : { kind: 'write', ...common, value: draw('value', 1, 99) }
   },
-  history,
+  history: historySpec,
 }
 
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   // Followers miss entries, so later messages fail the consistency check.
   onceLeaderExists(
     {
@@ -71,22 +71,22 @@ const plan: readonly MissionStep[] = [
   { do: 'fault', atMs: 234_000, jitterMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
 ]
 
-export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLog> =>
-  defineMission<ReplicatedLog>(t, {
+export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes> =>
+  defineMission<ReplicatedLogTypes>(t, {
     id: 'replicated-log',
     version: 1,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       positions: {
-        'figure-7': createFigure7(t.positions),
-        'figure-8': createFigure8(t.positions),
-        'figure-8e': createFigure8e(t.positions),
+        'figure-7': createFigure7Position(t.positions),
+        'figure-8': createFigure8Position(t.positions),
+        'figure-8e': createFigure8ePosition(t.positions),
       },
     },
     protocol,
     workload,
-    faults: { plan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: true, leaderTracker },
+    faults: { plan: faultPlan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: true, leaderTracker },
     scoring: {
       invariants,
       metrics,

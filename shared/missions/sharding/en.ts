@@ -6,10 +6,10 @@ import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { ReplyCounts } from '../../sim/model/view/counterfactual.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
-import type { FactText } from '../kit/view.ts'
-import { GRACE_MS, invariants } from './invariants.ts'
+import type { MissionFactText } from '../kit/view.ts'
+import { LOST_SHARD_GRACE_MS, invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { Message, Operation, Reply, Sharding } from './state.ts'
+import type { Message, Operation, Reply, ShardingTypes } from './state.ts'
 
 const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
@@ -203,7 +203,7 @@ const buttons = {
   overloadThreshold: 'Move at queue length',
 }
 
-const refusals: MissionRefusalFormatters<Sharding['refusal']> = {
+const refusals: MissionRefusalFormatters<ShardingTypes['refusal']> = {
   busy: () => 'You are still serving a request.',
   'shard-not-owned': () => 'You do not have this shard.',
   'no-other-owner': () => 'No other node is known to serve this shard.',
@@ -234,7 +234,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
     statement: 'No shard is lost in a move: it is always on some disk.',
     prevention: 'Keep your copy until the new owner acknowledges it, and persist a shard before you acknowledge it.',
     sentence: values =>
-      `${values['node']} deleted its copy of shard ${values['shardId']}. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
+      `${values['node']} deleted its copy of shard ${values['shardId']}. ${formatSecondsWithUnit(LOST_SHARD_GRACE_MS)} later no other node had taken it over.`,
   },
 }
 
@@ -251,7 +251,7 @@ function describeMessage(message: Message): string {
   }
 }
 
-const facts: FactText<Sharding> = {
+const facts: MissionFactText<ShardingTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'serve':

@@ -4,7 +4,7 @@ import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { ReplyCounts } from '../../sim/model/view/counterfactual.ts'
 import { linearizableInSpanish } from '../kit/invariants-es.ts'
 import type { ShardingText } from './en.ts'
-import { GRACE_MS } from './invariants.ts'
+import { LOST_SHARD_GRACE_MS } from './invariants.ts'
 import type { Message } from './state.ts'
 
 const formatTimes = (count: number): string => (count === 1 ? 'una vez' : `${count} veces`)
@@ -246,7 +246,7 @@ const invariants: ShardingText['invariants'] = {
     prevention:
       'Guarda tu copia hasta que el nuevo dueño confirme el fragmento, y persiste un fragmento antes de confirmarlo.',
     sentence: values =>
-      `${values['node']} borró su copia del fragmento ${values['shardId']}. ${formatSecondsWithUnit(GRACE_MS)} después ningún otro nodo lo había asumido.`,
+      `${values['node']} borró su copia del fragmento ${values['shardId']}. ${formatSecondsWithUnit(LOST_SHARD_GRACE_MS)} después ningún otro nodo lo había asumido.`,
   },
 }
 

@@ -12,7 +12,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
-import type { Sharding } from './state.ts'
+import type { ShardingTypes } from './state.ts'
 import { createView } from './view.ts'
 import { workload } from './workload.ts'
 
@@ -22,14 +22,14 @@ const messageLoss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['
  * Messages are lost while the first shards move. Then a node crashes, which makes its shards unavailable but does not
  * lose them. Finally, messages are lost again.
  */
-const plan: readonly MissionStep[] = [
+const faultPlan: readonly MissionStep[] = [
   { ...messageLoss, atMs: 10_000, jitterMs: 8_000, durationMs: 80_000 },
   { do: 'fault', atMs: 140_000, jitterMs: 10_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
   { ...messageLoss, atMs: 200_000, jitterMs: 10_000, durationMs: 60_000 },
 ]
 
-export function createMission(t: ShardingText): Mission<Sharding> {
-  const mission: Mission<Sharding> = defineMission<Sharding>(t, {
+export function createMission(t: ShardingText): Mission<ShardingTypes> {
+  const mission: Mission<ShardingTypes> = defineMission<ShardingTypes>(t, {
     id: 'sharding',
     version: 2,
     setup: {
@@ -41,7 +41,7 @@ export function createMission(t: ShardingText): Mission<Sharding> {
     protocol,
     workload,
     faults: {
-      plan,
+      plan: faultPlan,
       randomLimits: { ...DEFAULT_FAULT_LIMITS, loss: { ...DEFAULT_FAULT_LIMITS.loss, ...lastsUpTo(90_000) } },
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,

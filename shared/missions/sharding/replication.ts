@@ -22,7 +22,7 @@ import {
   shouldMoveShard,
 } from './protocol.ts'
 import { shardIdOf } from './state.ts'
-import type { Operation, Shard, ShardId, Sharding } from './state.ts'
+import type { Operation, Shard, ShardId, ShardingTypes } from './state.ts'
 
 interface Replica {
   shard: Shard
@@ -47,10 +47,13 @@ type Action =
   | { kind: 'serve'; request: number }
   | { kind: 'redirect-to-follower'; request: number }
 
-interface Replication extends Omit<Sharding, 'disk' | 'message' | 'action'> {
-  disk: Sharding['disk'] & { followers: { [shardId: ShardId]: Follower }; replicas: { [shardId: ShardId]: Replica } }
+interface Replication extends Omit<ShardingTypes, 'disk' | 'message' | 'action'> {
+  disk: ShardingTypes['disk'] & {
+    followers: { [shardId: ShardId]: Follower }
+    replicas: { [shardId: ShardId]: Replica }
+  }
   message:
-    | Sharding['message']
+    | ShardingTypes['message']
     | ({ kind: 'replica' } & Replica)
     | { kind: 'applied'; shardId: ShardId; version: number }
   action: Action
@@ -193,7 +196,7 @@ const rules = {
 }
 
 /** Returns the mission with replication instead of moves. Its workload, gossip, offers and invariants are unchanged. */
-export function withReplication(sharding: Mission<Sharding>): Mission {
+export function withReplication(sharding: Mission<ShardingTypes>): Mission {
   // This design only adds disk keys and kinds of message, which the inherited functions ignore. The compiler cannot
   // check that, because `Mission` both reads and produces these types.
   const base = sharding as unknown as Mission<Replication>

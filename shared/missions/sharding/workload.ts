@@ -1,6 +1,6 @@
 import type { Workload, HistorySpec } from '../../sim/model/mission.ts'
 import { SHARD_IDS } from './state.ts'
-import type { Sharding } from './state.ts'
+import type { ShardingTypes } from './state.ts'
 
 /** The share of requests that go to the hot shard, in addition to its share of the uniformly distributed rest. */
 const HOT_PERCENT = 20
@@ -10,7 +10,7 @@ const REQUESTS_PER_HOT_PHASE = 8
 const KEY_SUFFIXES = [4, 7]
 
 /** Each key is one register. */
-export const history: HistorySpec<Sharding> = {
+export const historySpec: HistorySpec<ShardingTypes> = {
   model: 'register',
   init: 0,
   call: operation =>
@@ -21,7 +21,7 @@ export const history: HistorySpec<Sharding> = {
 }
 
 /** The load exceeds the capacity of the node that starts with the most shards, but not that of the whole cluster. */
-export const workload: Workload<Sharding> = {
+export const workload: Workload<ShardingTypes> = {
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   thinkTimeMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
@@ -38,7 +38,7 @@ export const workload: Workload<Sharding> = {
       ? { kind: 'write', key, value: 100 * n + client + 1 }
       : { kind: 'read', key }
   },
-  history,
+  history: historySpec,
   // A request that fails because its shard's owner is down still counts against the cluster: that is the cost of having
   // no replicas.
   dependencies: () => 'itself',

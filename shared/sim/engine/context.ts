@@ -5,7 +5,7 @@ import type { Disk } from './disk.ts'
 import type { Fact } from '../model/facts.ts'
 import { fail } from '../model/assert.ts'
 import { FACTS_MAX } from '../model/limits.ts'
-import { push } from './event-queue.ts'
+import { heapPush } from './event-queue.ts'
 import type { FactNo, SimMs } from '../model/types.ts'
 import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
 
@@ -28,7 +28,7 @@ export function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
 }
 
 /** Like `emit`, and records the fact as the node's latest. */
-export function emitAt(run: Run, node: NodeWorld, fact: Fact, previousDisk?: Disk): FactNo {
+export function emitAtNode(run: Run, node: NodeWorld, fact: Fact, previousDisk?: Disk): FactNo {
   const n = emit(run, fact, previousDisk)
   node.lastFact = n
   return n
@@ -46,7 +46,7 @@ export function predecessorsOf(node: NodeWorld, also = -1): FactNo[] {
 }
 
 export function schedule(run: Run, atMs: SimMs, event: ScheduledEvent): void {
-  push(run.world.queue, { atMs, sequence: run.world.nextSequence++, event })
+  heapPush(run.world.queue, { atMs, sequence: run.world.nextSequence++, event })
 }
 
 /** Returns the node at `seat`. Throws if there is none. */

@@ -4,7 +4,7 @@
 
 import { diffDisk } from './disk.ts'
 import type { Disk } from './disk.ts'
-import { finalizeHash, hashOnce, hashText, mix } from './hash.ts'
+import { finalizeHash, hashOneOffText, hashText, mix } from './hash.ts'
 import type { Fact } from '../model/facts.ts'
 
 /** Type tags, added to the hash state before a value so that values of different types hash differently. */
@@ -133,7 +133,10 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
     case 'sent':
       return mixNumbers(
         mixMessage(
-          mix(mixCommonFields(SENT, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashOnce(fact.message)),
+          mix(
+            mixCommonFields(SENT, fact.n, fact.atMs, fact.node, fact.before, fact.because),
+            hashOneOffText(fact.message),
+          ),
           fact.body,
         ),
         fact.arrivals,

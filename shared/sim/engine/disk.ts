@@ -46,7 +46,7 @@ function commonEnds(before: readonly unknown[], after: readonly unknown[]): { he
  * Returns a shallow copy of `list`, or `earlier` if that has identical entries. Neither `earlier` nor the result may be
  * mutated afterwards.
  */
-export const copyList = <T>(list: readonly T[], earlier: T[] | undefined): T[] =>
+export const copyListIfChanged = <T>(list: readonly T[], earlier: T[] | undefined): T[] =>
   earlier?.length === list.length && earlier.every((entry, index) => entry === list[index]) ? earlier : [...list]
 
 /**
@@ -60,7 +60,7 @@ export function snapshotDisk(disk: Disk, earlier: Disk, immutableLists: readonly
     const value = disk[part]
     const before = earlier[part]
     if (Array.isArray(value) && immutableLists.includes(part))
-      copy[part] = copyList(value as Json[], Array.isArray(before) ? (before as Json[]) : undefined)
+      copy[part] = copyListIfChanged(value as Json[], Array.isArray(before) ? (before as Json[]) : undefined)
     else if (isDeepEqual(before, value)) copy[part] = before
     else if (Array.isArray(before) && Array.isArray(value)) {
       const { head, tail } = commonEnds(before, value)

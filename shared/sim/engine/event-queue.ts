@@ -11,7 +11,7 @@ function precedes(a: HeapEntry, b: HeapEntry): boolean {
 }
 
 /** Adds an item in logarithmic time. */
-export function push<T extends HeapEntry>(heap: T[], item: T): void {
+export function heapPush<T extends HeapEntry>(heap: T[], item: T): void {
   let index = heap.length
   heap.push(item)
   while (index > 0) {
@@ -25,7 +25,7 @@ export function push<T extends HeapEntry>(heap: T[], item: T): void {
 }
 
 /** Removes and returns the earliest item, or undefined when the heap is empty; logarithmic time. */
-export function pop<T extends HeapEntry>(heap: T[]): T | undefined {
+export function heapPop<T extends HeapEntry>(heap: T[]): T | undefined {
   const first = heap[0]
   const last = heap.pop()
   if (first === undefined || last === undefined || heap.length === 0) return first
@@ -43,8 +43,8 @@ export function pop<T extends HeapEntry>(heap: T[]): T | undefined {
 }
 
 /** Removes an arbitrary item by rebuilding the heap, in O(n log n). Meant for rare use. */
-export function remove<T extends HeapEntry>(heap: T[], item: T): void {
+export function heapRemove<T extends HeapEntry>(heap: T[], item: T): void {
   const rest = heap.filter(entry => entry !== item)
   heap.length = 0
-  for (const entry of rest) push(heap, entry)
+  for (const entry of rest) heapPush(heap, entry)
 }

@@ -31,7 +31,7 @@ function mixText(h: number, text: string): number {
 }
 
 /** Returns the unsigned 32-bit hash of a string that is unlikely to recur. Only the latest result is cached. */
-export function hashOnce(text: string): number {
+export function hashOneOffText(text: string): number {
   if (text.length === lastText.length && text === lastText) return lastHash
   lastHash = finalizeHash(mixText(text.length, text))
   lastText = text
@@ -52,16 +52,16 @@ export function hashParts(whole: string, first: string, second: string, third: s
 export function hashText(text: string): number {
   // Fast path for node names.
   if (text.length === 1) return finalizeHash(mix(1, text.charCodeAt(0)))
-  if (text.length > 32) return hashOnce(text)
+  if (text.length > 32) return hashOneOffText(text)
   const cached = cache.get(text)
   if (cached !== undefined) return cached
   if (cache.size >= CACHE_SIZE_MAX) cache.clear()
-  const value = hashOnce(text)
+  const value = hashOneOffText(text)
   cache.set(text, value)
   return value
 }
 
 /** Returns a string's hash as eight hexadecimal digits. Used as the checksum of a line in a recording. */
 export function checksumHex(text: string): string {
-  return hashOnce(text).toString(16).padStart(8, '0')
+  return hashOneOffText(text).toString(16).padStart(8, '0')
 }

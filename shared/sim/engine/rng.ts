@@ -1,10 +1,10 @@
 import { drawHashed, scaleToRange } from './random.ts'
 import type { Seed } from '../model/types.ts'
-import { hashOnce, hashText } from './hash.ts'
+import { hashOneOffText, hashText } from './hash.ts'
 import type { Rng } from '../model/mission.ts'
 
 /** A generator that always returns the minimum, for evaluating a rule or an initial state without real draws. */
-export const MIN_RNG: Rng = { between: (_purpose, _key, min) => min }
+export const ALWAYS_MIN_RNG: Rng = { between: (_purpose, _key, min) => min }
 
 /**
  * Creates the random number generator of a node or a client. Draws are keyed by `name`, so generators are independent.
@@ -19,6 +19,6 @@ export function createRng(seed: Seed, name: string): Rng {
   }
   return {
     between: (purpose, key, min, max) =>
-      scaleToRange(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOnce(key), 0), min, max),
+      scaleToRange(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOneOffText(key), 0), min, max),
   }
 }

@@ -2,7 +2,7 @@ import type { FactKind, FactOf, Severity } from './facts.ts'
 import type { FactNo, Json, MissionTypes, NodeId, Roles, SimMs, TimingsOf } from './types.ts'
 
 /** The interface through which an invariant reports violations and schedules checks. */
-export interface Checker {
+export interface InvariantContext {
   readonly nowMs: SimMs
   /**
    * Reports a violation, at most once per `key`. `witness` is the smallest set of facts found that still shows the
@@ -28,7 +28,7 @@ export interface ClusterInfo<S extends MissionTypes = MissionTypes> {
 export type FactHandlers<T, S extends MissionTypes = MissionTypes> = {
   // Method syntax makes the parameters bivariant, so a mission's typed handlers fit the engine without a cast.
   readonly [K in FactKind]?: {
-    handle(state: T, fact: FactOf<K, S>, checker: Checker, cluster: ClusterInfo<S>): void
+    handle(state: T, fact: FactOf<K, S>, checker: InvariantContext, cluster: ClusterInfo<S>): void
   }['handle']
 }
 
@@ -37,7 +37,7 @@ export type FactHandlers<T, S extends MissionTypes = MissionTypes> = {
  * exercised by an event after which a wrong rule would violate it, never by the mere passing of time. Only the code
  * that displays invariants does this counting. The simulation does not, so no fact or digest depends on it.
  */
-export interface Coverage {
+export interface InvariantCoverage {
   init(cluster: ClusterInfo): CoverageState
   /** Handlers with the same time bounds as the invariant's. Their `checker` supplies the time and ignores reports. */
   folds: FactHandlers<CoverageState>
@@ -69,10 +69,10 @@ export interface InvariantCheck<T = unknown, S extends MissionTypes = MissionTyp
   /** The lesson concept that the invariant illustrates. */
   concept: string
   /** Returns the initial state. May schedule a check through `checker`. */
-  init(cluster: ClusterInfo<S>, checker: Checker): T
+  init(cluster: ClusterInfo<S>, checker: InvariantContext): T
   folds: FactHandlers<T, S>
-  onCheckDue?(state: T, key: string, checker: Checker, cluster: ClusterInfo<S>): void
-  coverage: Coverage
+  onCheckDue?(state: T, key: string, checker: InvariantContext, cluster: ClusterInfo<S>): void
+  coverage: InvariantCoverage
 }
 
 /** An invariant with its text in one language. */

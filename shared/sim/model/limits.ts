@@ -49,7 +49,7 @@ export const INTERCEPT_DELAY_MS = 20_000
 export const PHASE_MS_MIN = 200
 
 /** Name of the parameter for the penalty per wrong answer, in served requests. It can be set in every mission. */
-export const WRONG_COSTS = 'wrongCosts'
-export const WRONG_COSTS_MAX = 200
+export const WRONG_ANSWER_PENALTY_KEY = 'wrongCosts'
+export const WRONG_ANSWER_PENALTY_MAX = 200
 /** Maximum duration of one pause of a node. */
 export const PAUSE_MS_MAX = 45_000

@@ -4,7 +4,7 @@
 // docs/contributors/writing-a-mission.md.
 
 import type {
-  Badge,
+  NodeBadge,
   Bet,
   BotLogLine,
   DebriefSpec,
@@ -231,7 +231,7 @@ export interface Workload<S extends MissionTypes> {
    * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
    * not have served.
    */
-  dependencies?(operation: S['operation']): Dependency
+  dependencies?(operation: S['operation']): RequestDependency
   /** Classifies a reply. If absent, every reply counts as served. */
   outcome?(reply: S['reply']): Outcome
   /** Absent if no consistency checker models the clients' operations. */
@@ -273,7 +273,7 @@ export interface HistorySpec<S extends MissionTypes> {
 }
 
 /** What the contacted node must reach to serve a request: a majority, no other node, or specific nodes. */
-export type Dependency = 'majority' | 'itself' | { nodes: readonly NodeId[] }
+export type RequestDependency = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /**
  * Tracks which nodes act as leader: `fold` updates its state with each fact. A node leads until it steps down or
@@ -319,7 +319,7 @@ export type MissionRefusalFormatters<R extends { readonly code: string }> = {
 }
 
 /** How a round is set up: its nodes, timings, roles and network. */
-export interface Setup<S extends MissionTypes = MissionTypes> {
+export interface MissionSetup<S extends MissionTypes = MissionTypes> {
   nodes: { min: number; defaultCount: number; max: number }
   /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
   timings(level: Level): TimingsOf<S>
@@ -454,7 +454,7 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    * witness, `violation` is the violation that it belongs to.
    */
   describeFact?(fact: Fact, violation?: FactOf<'violated'>): string | null
-  badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
+  badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
 }
 
 /** What students predict during a round and review after it. */
@@ -480,7 +480,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   version: number
   title: string
   lesson: Lesson
-  setup: Setup<S>
+  setup: MissionSetup<S>
   protocol: Protocol<S>
   workload: Workload<S>
   faults: MissionFaults

@@ -1,7 +1,7 @@
 import type { World } from './world.ts'
 import type { Rule, Mission, Effects, Rng } from './mission.ts'
 import type { Fact } from './facts.ts'
-import type { Invariant, Checker, ClusterInfo } from './invariant.ts'
+import type { Invariant, InvariantContext, ClusterInfo } from './invariant.ts'
 import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
 import type { Seed, SimMs, FactNo, LatencyDistribution, NodeId, MissionTypes } from './types.ts'
 
@@ -20,7 +20,7 @@ export interface Channel {
  * The effects of the active faults on one directed link, in the order that `LinkEffect` documents. Each `purpose` is
  * hashed in advance for the random draws.
  */
-export interface Link {
+export interface LinkFaultEffects {
   partition: FactNo | null
   losses: { ppm: number; purpose: number; fact: FactNo }[]
   bursts: { burst: BurstLoss; channel: Channel; purpose: number; fact: FactNo }[]
@@ -40,7 +40,7 @@ export interface Link {
 }
 
 /** Links indexed by `from * nodes + to`. Null for a link without faults. */
-export type LinkTable = readonly (Link | null)[]
+export type LinkTable = readonly (LinkFaultEffects | null)[]
 
 /** The common prefix of the ids of all messages of one kind on one directed link, with its hash. */
 export interface MessageIdPrefix {
@@ -55,14 +55,14 @@ export type MessageIdPrefixCache = Map<string, MessageIdPrefix>[]
 export interface BoundInvariant {
   id: string
   invariant: Invariant
-  checker: Checker
+  checker: InvariantContext
 }
 
 /** An invariant's handler for one kind of fact, with the state that it updates. */
 export interface BoundFactHandler {
-  fold(state: unknown, fact: Fact, checker: Checker, cluster: ClusterInfo): void
+  fold(state: unknown, fact: Fact, checker: InvariantContext, cluster: ClusterInfo): void
   state: unknown
-  checker: Checker
+  checker: InvariantContext
 }
 
 type RuleEntries = readonly { id: string; rule: Rule<never> }[]

@@ -94,9 +94,9 @@ export interface NodeWorld {
 
 interface PendingSync {
   disk: MissionTypes['disk']
-  out: Outgoing[]
+  out: OutgoingMessage[]
 }
-export type Outgoing =
+export type OutgoingMessage =
   | { kind: 'send'; to: number; body: MissionTypes['message'] }
   | { kind: 'reply'; localNumber: number; request: RequestId; reply: MissionTypes['reply'] }
   | { kind: 'redirect'; localNumber: number; request: RequestId; to: number }

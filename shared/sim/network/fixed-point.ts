@@ -3,7 +3,7 @@
 // tables with linear interpolation instead, as Linux's `tc netem` does for its distributions.
 
 /** The value 1 in fixed point, with 20 fractional bits. */
-export const ONE = 1_048_576
+export const FIXED_POINT_ONE = 1_048_576
 
 /** log2(1 + i/256) for i = 0 to 256, in fixed point. */
 const LOG2: readonly number[] = [
@@ -101,7 +101,7 @@ export function fixedLog2(value: number): number {
   const cell = (normalized >>> 23) & 0xff
   const fraction = (normalized >>> 7) & 0xffff
   const low = LOG2[cell] as number
-  return exponent * ONE + low + Math.floor((((LOG2[cell + 1] as number) - low) * fraction) / 65_536)
+  return exponent * FIXED_POINT_ONE + low + Math.floor((((LOG2[cell + 1] as number) - low) * fraction) / 65_536)
 }
 
 /**
@@ -109,16 +109,16 @@ export function fixedLog2(value: number): number {
  * 2^52. An exponent above 32 counts as 32, and one below -32 gives 0.
  */
 export function timesExp2(scale: number, power: number): number {
-  const exponent = Math.floor(power / ONE)
+  const exponent = Math.floor(power / FIXED_POINT_ONE)
   if (exponent < -32) return 0
-  const rest = exponent > 32 ? 0 : power - exponent * ONE
+  const rest = exponent > 32 ? 0 : power - exponent * FIXED_POINT_ONE
   const cell = rest >> 12
   const low = EXP2[cell] as number
   const mantissa = low + ((((EXP2[cell + 1] as number) - low) * (rest & 0xfff)) >> 12)
   const product = scale * mantissa
   return exponent >= 0
-    ? Math.floor((product * (POWERS[Math.min(exponent, 32)] as number)) / ONE)
-    : Math.floor(product / (ONE * (POWERS[-exponent] as number)))
+    ? Math.floor((product * (POWERS[Math.min(exponent, 32)] as number)) / FIXED_POINT_ONE)
+    : Math.floor(product / (FIXED_POINT_ONE * (POWERS[-exponent] as number)))
 }
 
 /**
@@ -154,5 +154,5 @@ function interpolateNormal(index: number, octave: number, step: number, fraction
  */
 export function exponentialQuantile(bits: number): number {
   const above = 4_294_967_295 - bits
-  return 32 * ONE - fixedLog2((above | 1) >>> 0)
+  return 32 * FIXED_POINT_ONE - fixedLog2((above | 1) >>> 0)
 }

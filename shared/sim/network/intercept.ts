@@ -1,7 +1,7 @@
 // Manual interception of a single message in flight, which can be dropped, delayed, sped up or duplicated.
 
 import { emit, schedule } from '../engine/context.ts'
-import { remove } from '../engine/event-queue.ts'
+import { heapRemove } from '../engine/event-queue.ts'
 import { INTERCEPT_DELAY_MS, COPIES_MAX } from '../model/limits.ts'
 import type { InterceptMode } from '../model/inputs.ts'
 import type { Run } from '../model/run.ts'
@@ -63,7 +63,7 @@ export function interceptMessage(run: Run, message: MessageId, copy: number, how
     schedule(run, world.nowMs + inMs, { kind: 'deliver', packet: { ...packet, copy: copy + COPIES_MAX } })
     return
   }
-  remove(world.queue, delivery)
+  heapRemove(world.queue, delivery)
   if (how === 'lose') dropPacket(run, packet, 'caught', [because])
   else schedule(run, world.nowMs + inMs, { kind: 'deliver', packet })
 }

@@ -5,7 +5,7 @@
 import { scaleToRange } from '../engine/random.ts'
 import { unreachable } from '../model/assert.ts'
 import { LATENCY_MS_MAX } from '../model/limits.ts'
-import { exponentialQuantile, fixedLog2, normalQuantile, ONE, timesExp2 } from './fixed-point.ts'
+import { exponentialQuantile, fixedLog2, normalQuantile, FIXED_POINT_ONE, timesExp2 } from './fixed-point.ts'
 import type { LatencyDistribution, TailDistribution } from '../model/types.ts'
 
 /**
@@ -75,13 +75,15 @@ function sampleTailMs(of: TailDistribution, medianMs: number, spreadMs: number, 
     case 'normal':
       return medianMs + Math.floor((spreadMs * normalQuantile(bits)) / 65_536)
     case 'exponential':
-      return medianMs + Math.floor((spreadMs * (exponentialQuantile(bits) - ONE)) / SPREAD_HALVINGS)
+      return medianMs + Math.floor((spreadMs * (exponentialQuantile(bits) - FIXED_POINT_ONE)) / SPREAD_HALVINGS)
     case 'log-normal':
       return timesExp2(medianMs, Math.floor((logSpreadRatio(medianMs, spreadMs) * normalQuantile(bits)) / 65_536))
     case 'pareto':
       return timesExp2(
         medianMs,
-        Math.floor((logSpreadRatio(medianMs, spreadMs) * (exponentialQuantile(bits) - ONE)) / SPREAD_HALVINGS),
+        Math.floor(
+          (logSpreadRatio(medianMs, spreadMs) * (exponentialQuantile(bits) - FIXED_POINT_ONE)) / SPREAD_HALVINGS,
+        ),
       )
     default:
       return unreachable(of)

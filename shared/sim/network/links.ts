@@ -4,11 +4,11 @@
 
 import { drawHashed } from '../engine/random.ts'
 import type { BurstLoss, FaultRegistry, LinkEffect } from '../model/fault.ts'
-import { hashOnce, hashText } from '../engine/hash.ts'
+import { hashOneOffText, hashText } from '../engine/hash.ts'
 import { COPIES_MAX } from '../model/limits.ts'
 import { sampleLatencyMs } from './latency.ts'
 import type { FactNo, NodeId, SimMs } from '../model/types.ts'
-import type { Channel, Link, LinkTable } from '../model/run.ts'
+import type { Channel, LinkFaultEffects, LinkTable } from '../model/run.ts'
 import type { ActiveFault, Reordering, World } from '../model/world.ts'
 
 // Link conditions that change from second to second: the state of a Gilbert-Elliott channel, and correlated latency.
@@ -60,7 +60,7 @@ export function lastRedrawSecond(channel: Channel, correlationPpm: number, atMs:
 const MILLION = 1_000_000
 
 function addEffect(
-  link: Link,
+  link: LinkFaultEffects,
   effect: LinkEffect,
   { id, fact, startedMs }: ActiveFault,
   world: World,
@@ -104,8 +104,8 @@ function buildLink(
   ids: readonly NodeId[],
   from: number,
   to: number,
-): Link | null {
-  let link: Link | null = null
+): LinkFaultEffects | null {
+  let link: LinkFaultEffects | null = null
   for (const active of faults) {
     const effect =
       registry[active.type]?.link?.(active.params, ids[from] as NodeId, ids[to] as NodeId, {
@@ -134,7 +134,7 @@ export function buildLinkTable(world: World, registry: FaultRegistry, ids: reado
   if (world.faults.length === 0) return null
   // Sort by id, so that the precedence among faults does not depend on which began first.
   const faults = world.faults.toSorted((a, b) => (a.id < b.id ? -1 : 1))
-  const table: (Link | null)[] = []
+  const table: (LinkFaultEffects | null)[] = []
   for (let from = 0; from < ids.length; from++)
     for (let to = 0; to < ids.length; to++)
       table.push(from === to ? null : buildLink(world, faults, registry, ids, from, to))
@@ -142,7 +142,7 @@ export function buildLinkTable(world: World, registry: FaultRegistry, ids: reado
 }
 
 /** Returns the fault effects on a directed link, or null if there are none. */
-export function linkAt(table: LinkTable | null, nodes: number, from: number, to: number): Link | null {
+export function linkAt(table: LinkTable | null, nodes: number, from: number, to: number): LinkFaultEffects | null {
   return table === null ? null : (table[from * nodes + to] ?? null)
 }
 
@@ -162,7 +162,7 @@ export interface CopyOutcome {
 export type SendOutcome = { lost: 'cut' | 'loss'; because: FactNo } | { copies: CopyOutcome[]; because: FactNo[] }
 
 /** Returns the loss if a partition or a lossy link drops the message on sending, otherwise null. */
-function drawLoss(world: World, link: Link, key: number): SendOutcome | null {
+function drawLoss(world: World, link: LinkFaultEffects, key: number): SendOutcome | null {
   if (link.partition !== null) return { lost: 'cut', because: link.partition }
   for (const loss of link.losses) {
     if (isBelowPpm(drawHashed(world.seed, loss.purpose, key, 0), loss.ppm)) return { lost: 'loss', because: loss.fact }
@@ -174,7 +174,7 @@ function drawLoss(world: World, link: Link, key: number): SendOutcome | null {
   return null
 }
 
-function drawExtraLatencyMs(world: World, link: Link, key: number, copy: number): number {
+function drawExtraLatencyMs(world: World, link: LinkFaultEffects, key: number, copy: number): number {
   let ms = 0
   for (const latency of link.latencies) {
     if (!isBelowPpm(drawHashed(world.seed, latency.selectionPurpose, key, copy), latency.ppm)) continue
@@ -192,7 +192,7 @@ function drawExtraLatencyMs(world: World, link: Link, key: number, copy: number)
   return ms
 }
 
-function drawCopyOutcome(world: World, link: Link, key: number, copy: number): CopyOutcome {
+function drawCopyOutcome(world: World, link: LinkFaultEffects, key: number, copy: number): CopyOutcome {
   const applies = ({ purpose, ppm }: { purpose: number; ppm: number }): boolean =>
     isBelowPpm(drawHashed(world.seed, purpose, key, copy), ppm)
   const corruption = link.corruptions.find(applies)
@@ -206,8 +206,8 @@ function drawCopyOutcome(world: World, link: Link, key: number, copy: number): C
 }
 
 /** Decides what happens to a message on sending, in the order that `LinkEffect` documents. */
-export function drawSendOutcome(world: World, link: Link, message: string): SendOutcome {
-  const key = hashOnce(message)
+export function drawSendOutcome(world: World, link: LinkFaultEffects, message: string): SendOutcome {
+  const key = hashOneOffText(message)
   const lost = drawLoss(world, link, key)
   if (lost !== null) return lost
   const because: FactNo[] = []
@@ -224,7 +224,7 @@ export function drawSendOutcome(world: World, link: Link, message: string): Send
 
 /** Returns the message's latency on a link without faults. */
 export function faultFreeLatencyMs(world: World, message: string): number {
-  return drawBaseLatencyMs(world, hashOnce(message), 0)
+  return drawBaseLatencyMs(world, hashOneOffText(message), 0)
 }
 
 function drawBaseLatencyMs(world: World, key: number, copy: number): number {

@@ -1,7 +1,7 @@
 import { assert } from '../model/assert.ts'
 import { countAttempt } from './attempts.ts'
 import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts'
-import { hashOnce, hashParts, hashText, mix } from '../engine/hash.ts'
+import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageSpec } from '../model/mission.ts'
 import type { FactNo, MessageId, MissionTypes, NodeId } from '../model/types.ts'
 import { cloneJson } from '../model/json.ts'
@@ -9,7 +9,7 @@ import { drawSendOutcome, faultFreeLatencyMs, linkAt } from './links.ts'
 import type { CopyOutcome } from './links.ts'
 import { sendRateLimited } from './rate-limit.ts'
 import { dropPacket } from './held-messages.ts'
-import { emitAt, nodeAt, predecessorsOf, schedule } from '../engine/context.ts'
+import { emitAtNode, nodeAt, predecessorsOf, schedule } from '../engine/context.ts'
 import type { NodeWorld, Packet } from '../model/world.ts'
 
 /** Returns the cached id prefix for messages of this kind from seat `from` to seat `to`. */
@@ -32,7 +32,7 @@ export function getIdPrefix(
 
 /** Returns the hash under which attempts to send this message are counted. */
 export function attemptKey(prefix: MessageIdPrefix, subject: string): number {
-  return mix(prefix.hash, hashOnce(subject))
+  return mix(prefix.hash, hashOneOffText(subject))
 }
 
 const FIRST_ATTEMPT_SUFFIX = ' #1'
@@ -94,7 +94,7 @@ export function transmit(run: Run, seat: number, to: number, body: MissionTypes[
 }
 
 function emitSent({ run, node, target, message, body }: SendContext, latenciesMs: number[], because: FactNo[]): FactNo {
-  return emitAt(run, node, {
+  return emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'sent',

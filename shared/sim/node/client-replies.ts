@@ -1,7 +1,7 @@
 import { REDIRECTS_MAX } from '../model/limits.ts'
-import { schedule, nodeAt, predecessorsOf, emitAt, emit } from '../engine/context.ts'
+import { schedule, nodeAt, predecessorsOf, emitAtNode, emit } from '../engine/context.ts'
 import type { Rng } from '../model/mission.ts'
-import type { SimulatedClient, Outgoing } from '../model/world.ts'
+import type { SimulatedClient, OutgoingMessage } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { RequestId, NodeId } from '../model/types.ts'
 
@@ -32,7 +32,7 @@ export function finishRequest(run: Run, client: number): void {
 }
 
 /** Passes a reply or a redirect to the client. Does nothing if the request has timed out. */
-export function sendToClient(run: Run, seat: number, out: Exclude<Outgoing, { kind: 'send' }>): void {
+export function sendToClient(run: Run, seat: number, out: Exclude<OutgoingMessage, { kind: 'send' }>): void {
   const pending = findPendingRequest(run, out.request)
   if (pending === null) return
   const client = clientOf(out.request)
@@ -49,7 +49,7 @@ export function sendToClient(run: Run, seat: number, out: Exclude<Outgoing, { ki
     because: [],
   }
   if (out.kind === 'reply') {
-    state.lastFact = emitAt(run, node, {
+    state.lastFact = emitAtNode(run, node, {
       ...common,
       kind: 'replied',
       reply: out.reply,
@@ -61,7 +61,7 @@ export function sendToClient(run: Run, seat: number, out: Exclude<Outgoing, { ki
     finishRequest(run, client)
     return
   }
-  state.lastFact = emitAt(run, node, { ...common, kind: 'redirected', to: run.ids[out.to] as NodeId })
+  state.lastFact = emitAtNode(run, node, { ...common, kind: 'redirected', to: run.ids[out.to] as NodeId })
   state.preferredSeat = out.to
   pending.seat = null
   pending.localNumber = null

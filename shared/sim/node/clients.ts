@@ -7,14 +7,14 @@ import { finishRequest, clientRng, requestIdOf, findPendingRequest } from './cli
 import { clockAt } from '../engine/clock.ts'
 import { createRng } from '../engine/rng.ts'
 import { BACKLOG_MAX, PENDING_REQUESTS_MAX } from '../model/limits.ts'
-import { emit, emitAt, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
+import { emit, emitAtNode, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import { handleEvent } from './node.ts'
 import { isPausedOrSlow, addToBacklog } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
 import type { SimulatedClient } from '../model/world.ts'
-import { findPosition } from '../model/view/position.ts'
+import { findStartPosition } from '../model/view/position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
 function contactSeats({ ids, mission, cluster, seatById }: Run): readonly number[] {
@@ -35,7 +35,8 @@ export function startRequest(run: Run, client: number): void {
   // The round-robin position depends only on the random draws, so it advances identically in a fork.
   const roundRobinIndex = isSticky ? state.roundRobinIndex : state.roundRobinIndex++
   const next = seats[roundRobinIndex % seats.length] ?? 0
-  const scripted = n === 1 ? findPosition(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
+  const scripted =
+    n === 1 ? findStartPosition(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
   const defaultSeat = isSticky && state.preferredSeat !== null ? state.preferredSeat : next
   const seat = scripted === undefined ? defaultSeat : (run.seatById.get(scripted.node) ?? defaultSeat)
   const now = run.world.nowMs
@@ -128,7 +129,7 @@ export function deliverRequest(run: Run, client: number, n: number, seat: number
   }
   node.self.requests.push(request)
   node.requestIds[localNumber] = requestIdOf(client, n)
-  pending.fact = emitAt(run, node, {
+  pending.fact = emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'requested',
@@ -154,7 +155,7 @@ export function expireRequest(run: Run, client: number, n: number): void {
   const nodeObserves = node !== null && node.isUp && node.pausedAtMs === null && pending.localNumber !== null
   if (nodeObserves) {
     removeRequest(run, pending.seat as number, pending.localNumber as number)
-    emitAt(run, node, {
+    emitAtNode(run, node, {
       n: 0,
       atMs: 0,
       kind: 'expired',
@@ -196,7 +197,7 @@ function removeRequest(run: Run, seat: number, localNumber: number): void {
  * Drops the requests that timed out during a pause. Uses the clients' deadlines in true time, because the node's clock
  * may have jumped.
  */
-export function dropExpired(run: Run, seat: number): void {
+export function dropExpiredRequests(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   for (const { n } of [...node.self.requests]) {
     const requestId = node.requestIds[n]

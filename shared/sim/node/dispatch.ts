@@ -5,7 +5,7 @@ import { isPausedOrSlow, addToBacklog, scheduleProcessing } from './backlog.ts'
 import { deliverRequest } from './clients.ts'
 import { BACKLOG_MAX } from '../model/limits.ts'
 import { performStudentAction } from './student-action.ts'
-import { deliver, completeSync, handleEvent } from './node.ts'
+import { deliverToInbox, completeSync, handleEvent } from './node.ts'
 import { nodeAt } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
@@ -26,7 +26,7 @@ function handle(run: Run, seat: number, item: BacklogItem): void {
   switch (item.kind) {
     // The message has already reached the machine, so a partition that began since then does not affect it.
     case 'deliver':
-      return deliver(run, item.packet)
+      return deliverToInbox(run, item.packet)
     case 'act':
       return performStudentAction(run, seat, item.action)
     case 'request':

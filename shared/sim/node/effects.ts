@@ -1,16 +1,16 @@
-import { emitAt, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
+import { emitAtNode, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
 import { snapshotDisk } from '../engine/disk.ts'
 import type { Disk } from '../engine/disk.ts'
 import { fail } from '../model/assert.ts'
 import type { Run } from '../model/run.ts'
 import type { Effects } from '../model/mission.ts'
 import type { MissionTypes } from '../model/types.ts'
-import type { Outgoing } from '../model/world.ts'
+import type { OutgoingMessage } from '../model/world.ts'
 import { transmit } from '../network/send.ts'
 import { sendToClient } from './client-replies.ts'
 
 /** Sends a message, reply or redirect now. The caller must have waited for any preceding fsync. */
-export function sendOutgoing(run: Run, seat: number, out: Outgoing): void {
+export function sendOutgoing(run: Run, seat: number, out: OutgoingMessage): void {
   if (out.kind === 'send') transmit(run, seat, out.to, out.body)
   else sendToClient(run, seat, out)
 }
@@ -28,7 +28,7 @@ function setParameters(run: Run, seat: number, values: { readonly [name: string]
   for (const node of world.nodes) {
     node.self.timings = timings
     if (node.isUp && node.pausedAtMs === null)
-      emitAt(run, node, {
+      emitAtNode(run, node, {
         n: 0,
         atMs: 0,
         kind: 'chosen',
@@ -44,7 +44,7 @@ function setParameters(run: Run, seat: number, values: { readonly [name: string]
 /** Creates the interface through which a seat's actions send, reply and sync. Called once per seat. */
 export function createEffects(run: Run, seat: number): Effects<MissionTypes> {
   const node = nodeAt(run, seat)
-  const sendOrHold = (out: Outgoing): void => {
+  const sendOrHold = (out: OutgoingMessage): void => {
     const { pendingSyncs } = node
     // Check the length first, because reading index -1 of an empty array is slow.
     if (pendingSyncs.length === 0) sendOutgoing(run, seat, out)

@@ -1,8 +1,8 @@
 import { cloneJson } from '../model/json.ts'
-import { dropExpired } from './clients.ts'
-import { runRulesOnFiredTimers, runRulesOnPending, refuse } from './node.ts'
+import { dropExpiredRequests } from './clients.ts'
+import { runRulesOnFiredTimers, runRulesOnPending, emitRefusal } from './node.ts'
 import { dropPacket } from '../network/held-messages.ts'
-import { emitAt, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
+import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import type { Rng } from '../model/mission.ts'
@@ -13,7 +13,7 @@ import { drainBacklog, dispatchToNode } from './dispatch.ts'
  * Crashes a node, erasing its memory, inbox and backlog. Its pending requests will time out. Unsynced writes survive a
  * process crash, because the operating system has them, but not a power failure (`lostWrite`).
  */
-export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolean): void {
+export function crashNode(run: Run, seat: number, because: FactNo, lostWrite: boolean): void {
   const node = nodeAt(run, seat)
   const backlog = node.backlog
   node.isUp = false
@@ -40,7 +40,7 @@ export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolea
       client.pending.localNumber = null
     }
   }
-  emitAt(run, node, {
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'crashed',
@@ -49,12 +49,12 @@ export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolea
     before: predecessorsOf(node),
     because: [because],
   })
-  for (const item of backlog) if (item.kind === 'act') refuse(run, node, item.action as Json, { code: 'crashed' })
+  for (const item of backlog) if (item.kind === 'act') emitRefusal(run, node, item.action as Json, { code: 'crashed' })
   rescheduleTimers(run, seat)
 }
 
 /** Restarts a node with its surviving disk and fresh memory. If `paused`, it starts in a pause. */
-export function restart(run: Run, seat: number, because: FactNo, paused: boolean): void {
+export function restartNode(run: Run, seat: number, because: FactNo, paused: boolean): void {
   const node = nodeAt(run, seat)
   node.isUp = true
   node.runningSinceMs = run.world.nowMs
@@ -71,9 +71,16 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
     true,
     run.nodeRngs[seat] as Rng,
   ).memory
-  emitAt(run, node, { n: 0, atMs: 0, kind: 'restarted', node: id, before: predecessorsOf(node), because: [because] })
+  emitAtNode(run, node, {
+    n: 0,
+    atMs: 0,
+    kind: 'restarted',
+    node: id,
+    before: predecessorsOf(node),
+    because: [because],
+  })
   if (paused) {
-    pause(run, seat, because)
+    pauseNode(run, seat, because)
     node.backlog.push({ kind: 'start', restarted: true })
     return
   }
@@ -81,12 +88,12 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
 }
 
 /** Pauses a node. Everything that arrives is queued until `resumeNode`. */
-export function pause(run: Run, seat: number, because: FactNo): void {
+export function pauseNode(run: Run, seat: number, because: FactNo): void {
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
   node.processedAtMs = null
   node.pausedAtMs = run.world.nowMs
-  emitAt(run, node, {
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'paused',
@@ -101,14 +108,14 @@ export function pause(run: Run, seat: number, because: FactNo): void {
  * Resumes a node. It handles its backlog in arrival order, including the student's actions, and then its timers. This
  * happens at once unless the node is also slow.
  */
-export function resume(run: Run, seat: number, because: FactNo): void {
+export function resumeNode(run: Run, seat: number, because: FactNo): void {
   const node = nodeAt(run, seat)
   const pausedMs = run.world.nowMs - (node.pausedAtMs as number)
   node.pausedAtMs = null
   node.runningSinceMs = run.world.nowMs
   updateClockReading(run, node)
-  dropExpired(run, seat)
-  emitAt(run, node, {
+  dropExpiredRequests(run, seat)
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'resumed',

@@ -7,7 +7,7 @@ import type { Disk } from '../engine/disk.ts'
 import { isReserved, withoutReserved } from '../engine/reserved-decisions.ts'
 import { findInboxIndex } from '../engine/inbox.ts'
 import { sendOutgoing } from './effects.ts'
-import { emitAt, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
+import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import type { RuleIndex, Run } from '../model/run.ts'
 import type { ActionSpec, Effects, Mission, Rng, Rule } from '../model/mission.ts'
 import type { InboxMessage, Json, MissionTypes, NodeEvent, Self } from '../model/types.ts'
@@ -70,7 +70,7 @@ function getRuleIndex(run: Run, node: NodeWorld): RuleIndex {
 }
 
 /** Returns a seat's rules by trigger. Cached until the seat's level, misconception or player changes. */
-export function ruleCardAtLevel(run: Run, seat: number): RuleIndex {
+export function ruleIndexForSeat(run: Run, seat: number): RuleIndex {
   return (run.rules[seat] ??= getRuleIndex(run, nodeAt(run, seat)))
 }
 
@@ -104,7 +104,7 @@ export function checkAction(
 }
 
 /** Performs an action and returns true, or emits `refused` and returns false. `rule` is null for a student's action. */
-export function perform(run: Run, seat: number, action: MissionTypes['action'], rule: string | null): boolean {
+export function performAction(run: Run, seat: number, action: MissionTypes['action'], rule: string | null): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
   const spec = (run.mission.protocol.actions as ActionSpecs)[action.kind]
@@ -113,11 +113,11 @@ export function perform(run: Run, seat: number, action: MissionTypes['action'], 
   const message = inboxIndex < 0 ? undefined : self.inbox[inboxIndex]
   const refusal = checkAction(self, spec, action, message)
   if (refusal !== null) {
-    refuse(run, node, action as unknown as Json, refusal)
+    emitRefusal(run, node, action as unknown as Json, refusal)
     return false
   }
   if (message !== undefined) message.handled = true
-  emitAt(run, node, {
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'acted',
@@ -134,8 +134,8 @@ export function perform(run: Run, seat: number, action: MissionTypes['action'], 
 }
 
 /** Emits the fact that an action was refused. */
-export function refuse(run: Run, node: NodeWorld, action: Json, reason: Refusal): void {
-  emitAt(run, node, {
+export function emitRefusal(run: Run, node: NodeWorld, action: Json, reason: Refusal): void {
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'refused',
@@ -149,7 +149,7 @@ export function refuse(run: Run, node: NodeWorld, action: Json, reason: Refusal)
 
 /** Runs the active rules that an event triggers, in order. If `only` is given, runs just those rules. */
 function runRules(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<string>): void {
-  const rules = rulesTriggeredBy(ruleCardAtLevel(run, seat), event)
+  const rules = rulesTriggeredBy(ruleIndexForSeat(run, seat), event)
   if (rules === undefined) return
   const node = nodeAt(run, seat)
   const self = node.self as never
@@ -161,7 +161,7 @@ function runRules(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<s
     if (skipsReserved && isReserved(node, event)) continue
     const view = skipsReserved ? (withoutReserved(node) as never) : self
     if (!rule.when(view, event as never)) continue
-    for (const action of rule.act(view, event as never, run.nodeRngs[seat] as Rng)) perform(run, seat, action, id)
+    for (const action of rule.act(view, event as never, run.nodeRngs[seat] as Rng)) performAction(run, seat, action, id)
   }
 }
 
@@ -173,7 +173,7 @@ export function handleEvent(run: Run, seat: number, event: NodeEvent): void {
 }
 
 /** Puts a message in a running node's inbox and runs the node's rules. */
-export function deliver(run: Run, packet: Packet): void {
+export function deliverToInbox(run: Run, packet: Packet): void {
   const node = nodeAt(run, packet.to)
   const self = node.self
   updateClockReading(run, node)
@@ -185,7 +185,7 @@ export function deliver(run: Run, packet: Packet): void {
     self.inbox.shift()
     node.origins.shift()
   }
-  emitAt(run, node, {
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'delivered',
@@ -211,7 +211,7 @@ export function completeSync(run: Run, seat: number): void {
   const previousDisk = node.lastReportedDisk ?? node.syncedDisk
   node.syncedDisk = sync.disk
   delete node.lastReportedDisk
-  emitAt(
+  emitAtNode(
     run,
     node,
     { n: 0, atMs: 0, kind: 'stored', node: node.self.id, disk: sync.disk, before: predecessorsOf(node), because: [] },
@@ -243,7 +243,7 @@ export function fireTimer(run: Run, seat: number): void {
   }
   assert(name !== null, 'a timer was expected and none is due')
   recordFired(node, name, dueMs)
-  emitAt(run, node, {
+  emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'timer',

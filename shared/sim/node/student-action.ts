@@ -3,7 +3,7 @@ import { fail } from '../model/assert.ts'
 import { parseFields } from '../model/fields.ts'
 import type { RecordedAction } from '../model/inputs.ts'
 import { toInboxNumber, findInboxIndex } from '../engine/inbox.ts'
-import { perform, checkAction, refuse } from './node.ts'
+import { performAction, checkAction, emitRefusal } from './node.ts'
 import type { ActionSpecs } from './node.ts'
 import { nodeAt, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
@@ -56,8 +56,8 @@ export function performStudentAction(run: Run, seat: number, action: RecordedAct
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
   const parsed = parseStudentAction(run, node, action)
-  if (!parsed.ok) return refuse(run, node, action as Json, parsed.refusal)
-  perform(run, seat, parsed.action, null)
+  if (!parsed.ok) return emitRefusal(run, node, action as Json, parsed.refusal)
+  performAction(run, seat, parsed.action, null)
   rescheduleTimers(run, seat)
 }
 

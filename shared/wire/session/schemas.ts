@@ -10,13 +10,13 @@ import {
   STEP_MINUTES_MAX,
   STEP_TEXT_LENGTH_MAX,
   STEPS_MAX,
-  WHEN_LATE,
+  LATE_CUE_POLICIES,
 } from '../../classroom/session/plan.ts'
 import type { SessionPlan } from '../../classroom/session/plan.ts'
 import { RESULT_PARTS, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { LEVELS } from '../../sim/model/types.ts'
-import { singleLineText } from '../single-line-text.ts'
+import { singleLineTextSchema } from '../single-line-text.ts'
 
 const HOME_SHEETS_MAX = 8
 const QUESTIONS_MAX = 5
@@ -44,7 +44,7 @@ const slide = z.discriminatedUnion('kind', [
   variant('demo').extend({ missionId: id }),
 ]) satisfies z.ZodType<Slide>
 
-const late = { late: z.enum(WHEN_LATE).exactOptional() }
+const late = { late: z.enum(LATE_CUE_POLICIES).exactOptional() }
 const cue = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'sentences', 'demo', 'rules', 'replay', 'lab']), ...late }),
   card.extend({ isVoted: z.boolean().exactOptional(), ...late }),
@@ -59,14 +59,14 @@ const step = z.strictObject({
   minutes,
   cues: z.array(cue).min(1).max(CUES_MAX),
   script: id.exactOptional(),
-  students: singleLineText(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
-  say: singleLineText(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+  students: singleLineTextSchema(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+  say: singleLineTextSchema(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
 })
 
 export const sessionPlanSchema = z.strictObject({
   format: z.literal(SESSION_FORMAT),
   ready: id,
-  title: singleLineText(TITLE_LENGTH_MAX).exactOptional(),
+  title: singleLineTextSchema(TITLE_LENGTH_MAX).exactOptional(),
   mission: z.strictObject({
     missionId: id,
     level: z.enum(LEVELS),

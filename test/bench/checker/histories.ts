@@ -1,9 +1,9 @@
 import { checkHistory } from '#shared/consistency/index.ts'
 import { groupBy } from '#shared/consistency/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { StepMeter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
+import { StepMeter, DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { largeHistory } from '../../shared/consistency/large.ts'
 import { loadHistory } from '../../shared/consistency/load.ts'
 import { operationsOf, generateTraffic } from '../../shared/consistency/online/events.ts'
@@ -51,7 +51,7 @@ export function generateEtcdLike(): HistoryFixture[] {
     return {
       name: `seed ${seed}`,
       history: { model: { type: ETCD_LIKE.type, init }, operations: observed },
-      linearizable: isLinearizable(model, observed, new StepMeter({ steps: Infinity })) === 'fine',
+      linearizable: checkLinearizability(model, observed, new StepMeter({ steps: Infinity })) === 'fine',
     }
   })
 }
@@ -87,7 +87,7 @@ export function generateKeyValue(): { right: HistoryFixture; wrong: HistoryFixtu
  */
 export function checkAll(fixtures: readonly HistoryFixture[]): number {
   for (const { name, history, linearizable } of fixtures) {
-    const { verdict } = checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS })
+    const { verdict } = checkHistory(history, 'linearizable', { steps: DEFAULT_STEP_BUDGET })
     if (verdict !== (linearizable ? 'fine' : 'violated')) throw new Error(`${name} is ${verdict}`)
   }
   return fixtures.length
@@ -104,9 +104,9 @@ export function decideAll(fixtures: readonly HistoryFixture[]): number {
     linearizable,
   } of fixtures) {
     const model = models[type]!.create(init)
-    const meter = new StepMeter({ steps: DEFAULT_STEPS })
+    const meter = new StepMeter({ steps: DEFAULT_STEP_BUDGET })
     const parts = [...groupBy(operations, operation => model.partition(operation)).values()]
-    if (parts.every(part => isLinearizable(model, part, meter) === 'fine') !== linearizable)
+    if (parts.every(part => checkLinearizability(model, part, meter) === 'fine') !== linearizable)
       throw new Error(`${name} was decided wrongly`)
   }
   return fixtures.length

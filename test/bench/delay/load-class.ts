@@ -2,7 +2,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
-import type { InstructorCluster, InstructorCommand, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import { openClassAt, until } from '../../server/harness/classroom.ts'
 import { sleep } from '../server-process.ts'
 import { LoadClient, decodeFrame, frameTypeOf } from './load-client.ts'
@@ -69,7 +69,7 @@ export class LoadClass {
   readonly plan: LoadPlan
   readonly #students: Student[] = []
   readonly #frameLog = new FrameLog()
-  readonly #answers = new Map<number, ToClient['nack'] | null>()
+  readonly #answers = new Map<number, MessagesToClient['nack'] | null>()
   readonly #timers = new Set<NodeJS.Timeout>()
   readonly #pingTimers: NodeJS.Timeout[] = []
   #instructor: LoadClient | null = null

@@ -1,7 +1,7 @@
 import { Protocol } from '@colyseus/core'
 import { pack, unpack } from 'msgpackr'
 import { WebSocket } from 'ws'
-import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
+import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import { timestampUncertaintyMs } from './stall-detector.ts'
 
 /** First byte of an empty MessagePack fixstr (a string of up to 31 bytes). */
@@ -16,7 +16,9 @@ export interface Frame {
   uncertaintyMs: number
   bytes: Buffer
 }
-export type ServerMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
+export type ServerMessage = {
+  [K in keyof MessagesToClient]: { type: K; body: MessagesToClient[K] }
+}[keyof MessagesToClient]
 
 /**
  * Minimal WebSocket client for load tests. It timestamps each frame on arrival, leaves decoding to the caller and
@@ -83,7 +85,7 @@ export class LoadClient {
   }
 
   /** Sends a message and returns its size in bytes. */
-  send<K extends keyof ToServer>(type: K, body: ToServer[K]): number {
+  send<K extends keyof MessagesToServer>(type: K, body: MessagesToServer[K]): number {
     const bytes = Buffer.concat([Uint8Array.of(Protocol.ROOM_DATA), pack(type), pack(body)])
     if (this.open) this.#socket.send(bytes)
     return bytes.length

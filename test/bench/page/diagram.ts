@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { median } from '../measure.ts'
@@ -98,7 +98,14 @@ export async function measureDiagram(browser: Browser, url: string): Promise<Dia
   const openedMs = await openFile(
     page,
     encodeRecording(
-      recordRound(mission, { seed: 3, nodes: 7, durationMs: ROUND_MS, rules: 'good', chaos: 'random', level: 'L2' }),
+      recordHeadlessRound(mission, {
+        seed: 3,
+        nodes: 7,
+        durationMs: ROUND_MS,
+        rules: 'good',
+        chaos: 'random',
+        level: 'L2',
+      }),
     ),
   )
   await page.locator('.diagram-plot').focus()

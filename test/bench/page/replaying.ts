@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { median } from '../measure.ts'
@@ -39,7 +39,9 @@ export interface FuturesCost {
 const recordRoundText = (id: string, rules: string, durationMs: number): string => {
   const mission = missions[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
-  return encodeRecording(recordRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'random', level: 'L2' }))
+  return encodeRecording(
+    recordHeadlessRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'random', level: 'L2' }),
+  )
 }
 
 /** Opens a recording in the page and returns the ms until it is displayed. */

@@ -1,5 +1,5 @@
 import { faults } from '#shared/faults/index.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -20,7 +20,7 @@ const mission = missions['election']
 if (mission === undefined) throw new Error('the mission election is gone')
 if (globalThis.gc === undefined) throw new Error('run this with --expose-gc')
 const text = encodeRecording(
-  recordRound(mission, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'random' }),
+  recordHeadlessRound(mission, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'random' }),
 )
 const decoded = decodeRecording(
   text,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LINE_HEIGHT, layOutStateMachine } from '#client/components/sheets/views/detector/layout.ts'
-import { ARROWS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/schema.ts'
+import { ARROWS_MAX, ARROW_CONDITION_CHARS_MAX } from '#shared/lesson/sheets/detector/schema.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
 const SAMPLE_TEXT = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellschaftskapitän and it says so'
@@ -13,7 +13,7 @@ test('draws every arrow with its full label, between its ends and without overla
     const typed = Array.from({ length: pick(ARROWS_MAX) }, () => ({
       from: pick(5),
       to: pick(5),
-      when: SAMPLE_TEXT.slice(0, pick(WHEN_CHARS_MAX)),
+      when: SAMPLE_TEXT.slice(0, pick(ARROW_CONDITION_CHARS_MAX)),
     }))
     const connected = typed.filter(({ from, to }) => states[from] !== '' && states[to] !== '')
     const { arrows, height } = layOutStateMachine({ states, arrows: typed })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { orderHandlers } from '#client/link/room/ordered-handlers.ts'
+import { withPrerequisites } from '#client/link/room/ordered-handlers.ts'
 
 const flushMicrotasks = async (): Promise<void> => {
   for (let n = 0; n < 20; n++) await Promise.resolve()
@@ -8,7 +8,7 @@ const flushMicrotasks = async (): Promise<void> => {
 test('delivers messages in order behind ones that wait for a dependency', async () => {
   const received: string[] = []
   const resolvers = new Map<string, () => void>()
-  const handlers = orderHandlers(
+  const handlers = withPrerequisites(
     {
       a: (text: string) => {
         received.push(text)

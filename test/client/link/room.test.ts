@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { classifyFailure, connect, elapsedMsAt, remainingMsAt } from '#client/link/room/connection.ts'
+import { classifyFailure, connectToRoom, elapsedMsAt, remainingMsAt } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { DialError } from '#client/link/room/join-room.ts'
 import type { Dial, RoomSocket, RoomSocketEvents } from '#client/link/room/join-room.ts'
@@ -7,10 +7,10 @@ import { toLobbyView } from '#client/link/room/lobby-view.ts'
 import { createRequestQueue, PENDING_REQUESTS_MAX } from '#client/link/room/requests.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import type { JoinOptions, ToServer } from '#shared/wire/messages.ts'
+import type { JoinOptions, MessagesToServer } from '#shared/wire/messages.ts'
 
 describe('request queue', () => {
-  const act = (kind: string): Omit<ToServer['act'], 'seq'> => ({ action: { kind } })
+  const act = (kind: string): Omit<MessagesToServer['act'], 'seq'> => ({ action: { kind } })
   function setup() {
     const sent: unknown[] = []
     return {
@@ -147,7 +147,7 @@ describe('room connection', () => {
   async function connectStudent(
     options: () => JoinOptions = () => ({ role: 'student', name: 'Ann' }),
   ): Promise<RoomConnection> {
-    const link = connect('ABC234', options, {}, room.dial)
+    const link = connectToRoom('ABC234', options, {}, room.dial)
     links.push(link)
     await advance()
     return link
@@ -263,7 +263,7 @@ describe('room connection', () => {
   test('reports a hanging socket as slow, then as blocked on the second attempt, until it opens', async () => {
     const resolvers: (() => void)[] = []
     let fail: ((error: DialError) => void) | undefined
-    const link = connect(
+    const link = connectToRoom(
       'ABC234',
       () => ({ role: 'student', name: 'Ann' }),
       {},
@@ -329,7 +329,7 @@ describe('room connection', () => {
             resolvers.push(() => resolve(wire))
           }),
       )
-    const link = connect('ABC234', () => ({ role: 'student', name: 'Ann' }), {}, slow)
+    const link = connectToRoom('ABC234', () => ({ role: 'student', name: 'Ann' }), {}, slow)
     links.push(link)
     await advance()
     resolvers.shift()?.()
@@ -394,7 +394,7 @@ describe('room connection', () => {
         abortSignals.push(signal)
         return new Promise(() => undefined)
       }
-      links.push(connect('ABC234', () => ({ role: 'student', name: 'Ann', ...seat }), {}, silent))
+      links.push(connectToRoom('ABC234', () => ({ role: 'student', name: 'Ann', ...seat }), {}, silent))
       await advance(1_500)
       await sleep(600_000)
       await advance(300)
@@ -421,7 +421,7 @@ describe('room connection', () => {
 
   test('ignores messages from an abandoned connection', async () => {
     const received: string[] = []
-    const link = connect(
+    const link = connectToRoom(
       'ABC234',
       () => ({ role: 'student', name: 'Ann' }),
       {

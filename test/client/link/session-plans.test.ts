@@ -7,9 +7,9 @@ import {
   readSessionFile,
   decodeSessionFragment,
 } from '#client/link/storage/session-plans.ts'
-import { formatSessionError } from '#client/pages/instructor/session/plans/format-error.ts'
+import { formatSessionPlanError } from '#client/pages/instructor/session/plans/format-error.ts'
 import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
-import { encodeSession, parseSession } from '#shared/lesson/sessions/plan-file.ts'
+import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { coursePlans, presetPlans } from '#shared/lesson/sessions/presets.ts'
 
 const { lesson } = presetPlans
@@ -19,7 +19,7 @@ const longStep = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.rep
 
 test('a plan round-trips through a file and a link', async () => {
   for (const plan of [...Object.values(presetPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
-    expect(await readSessionFile(new Blob([`\uFEFF${encodeSession(plan)}`]))).toEqual({ ok: true, plan })
+    expect(await readSessionFile(new Blob([`\uFEFF${encodeSessionPlan(plan)}`]))).toEqual({ ok: true, plan })
     expect(await decodeSessionFragment((await encodeSessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
   }
   expect(await decodeSessionFragment((await encodeSessionFragment(lesson))?.slice(0, -9) ?? '')).toBeNull()
@@ -52,8 +52,8 @@ test.each([
   ],
   ['a book', ' '.repeat(100_000), 'too large'],
 ])('rejects %s with an explanation', (_what, text, expected) => {
-  const result = parseSession(text)
-  expect(result.ok || formatSessionError(result.error)).toContain(expected)
+  const result = parseSessionPlan(text)
+  expect(result.ok || formatSessionPlanError(result.error)).toContain(expected)
 })
 
 test('stores plans by title and preserves one that this version cannot read', () => {

@@ -9,10 +9,10 @@ import { saveSeat } from '#client/link/storage/seats.ts'
 import { listShares, createShare, revokeShare } from '#client/link/api/shares.ts'
 import { loadRecordingFile, loadRecordingById } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
-import { ShareSheet } from '#client/pages/replay/panels/share.tsx'
+import { ShareRoundDialog } from '#client/pages/replay/panels/share.tsx'
 import { texts } from '#client/texts/replay.ts'
 import { readBearerKeys } from '#server/http/bearer-keys.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
@@ -55,7 +55,7 @@ function stubServer(...responses: readonly { status: number; body?: unknown }[])
 }
 
 const text = encodeRecording(
-  recordRound(election, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'random' }),
+  recordHeadlessRound(election, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'random' }),
 )
 const publicInfo = { viewer: 'anyone', clusters: [], seats: [] }
 
@@ -304,7 +304,7 @@ describe('ShareSheet', () => {
   }
   const sheet = (viewer: RecordingViewer | null, id: string | null = 'id'): string[] =>
     collectRendered(
-      ShareSheet({
+      ShareRoundDialog({
         id,
         info: viewer === null ? null : { viewer, clusters: [], seats: [] },
         text,

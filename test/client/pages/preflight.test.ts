@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { probeConnection } from '#client/pages/preflight/connection-probe.ts'
 import {
   assessClock,
-  assessAll,
+  assessMeasurements,
   assessConnection,
   remainingWatchMs,
   INITIAL_MEASUREMENTS,
@@ -72,17 +72,21 @@ describe('preflight findings', () => {
   )
 
   test('reports a bad verdict at once and a good one only at the end', () => {
-    expect(overallVerdict(assessAll(INITIAL_MEASUREMENTS, 'h', false))).toBeNull()
-    expect(overallVerdict(assessAll({ line: connection, join, picture: rendering, clock }, 'h', false))).toBeNull()
+    expect(overallVerdict(assessMeasurements(INITIAL_MEASUREMENTS, 'h', false))).toBeNull()
+    expect(
+      overallVerdict(assessMeasurements({ line: connection, join, picture: rendering, clock }, 'h', false)),
+    ).toBeNull()
     expect(
       overallVerdict(
-        assessAll({ line: { ...connection, state: 'shut' }, join, picture: rendering, clock }, 'h', false),
+        assessMeasurements({ line: { ...connection, state: 'shut' }, join, picture: rendering, clock }, 'h', false),
       ),
     ).toBe('bad')
-    expect(overallVerdict(assessAll({ line: connection, join, picture: rendering, clock }, 'h', true))).toBe('good')
+    expect(overallVerdict(assessMeasurements({ line: connection, join, picture: rendering, clock }, 'h', true))).toBe(
+      'good',
+    )
     expect(
       overallVerdict(
-        assessAll(
+        assessMeasurements(
           { line: { ...connection, state: 'busy', roundTripsMs: [] }, join, picture: rendering, clock },
           'h',
           true,
@@ -141,7 +145,7 @@ describe('preflight findings', () => {
   test('formats a full text report with the server and the browser', () => {
     expect(
       formatPreflightReport(
-        assessAll(
+        assessMeasurements(
           { line: { ...connection, state: 'shut', roundTripsMs: [] }, join, picture: rendering, clock },
           'school:2567',
           true,
@@ -175,7 +179,7 @@ test.each([
   [{ state: 'joining' }, 'untested', 'Test again'],
   [{ isStorageBlocked: true }, 'fair', 'cannot store data'],
 ] as const)('a good connection is not enough when the join is %j', (overrides, verdict, expectedText) => {
-  const findings = assessAll(
+  const findings = assessMeasurements(
     { line: connection, join: { ...join, ...overrides }, picture: rendering, clock },
     'school.example',
     true,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { countFittingSentences, layOutGrid, layOutRing, layOutArc, cellScale } from '#client/pages/projector/layout.ts'
-import type { Cell, Point } from '#client/pages/projector/layout.ts'
+import type { GridCell, Point } from '#client/pages/projector/layout.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
 
@@ -35,26 +35,28 @@ describe.each(['lobby', 'round'] as const)('projector layout in the %s', phase =
       for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
         for (let nodes = 3; nodes <= 7; nodes++) {
           const places = layOutGrid(clusters, viewport, phase === 'lobby' ? 1 : undefined)
-          const clusterLayouts: { name: Point; heightPx: number; circles: Circle[] }[] = places.map((place: Cell) => {
-            if (phase === 'lobby') {
-              const { points, radiusPx, nameY } = layOutRing(nodes, place)
-              return {
-                name: { x: place.x, y: place.y + nameY },
-                heightPx: Math.max(15, 0.8 * radiusPx),
-                circles: points.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
+          const clusterLayouts: { name: Point; heightPx: number; circles: Circle[] }[] = places.map(
+            (place: GridCell) => {
+              if (phase === 'lobby') {
+                const { points, radiusPx, nameY } = layOutRing(nodes, place)
+                return {
+                  name: { x: place.x, y: place.y + nameY },
+                  heightPx: Math.max(15, 0.8 * radiusPx),
+                  circles: points.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
+                }
               }
-            }
-            const { points, radiusPx, height } = layOutArc(nodes, place)
-            const heightPx = Math.max(18, 28 * cellScale(place))
-            // During a round, a cluster's content is centred in its cell.
-            const top =
-              place.y - (height + 1.35 * (heightPx + Math.max(32, 64 * cellScale(place))) + 28 * cellScale(place)) / 2
-            return {
-              name: { x: place.x, y: top + height + 0.6 * heightPx },
-              heightPx,
-              circles: points.map(({ x, y }) => ({ x: place.x + x, y: top + y, radiusPx })),
-            }
-          })
+              const { points, radiusPx, height } = layOutArc(nodes, place)
+              const heightPx = Math.max(18, 28 * cellScale(place))
+              // During a round, a cluster's content is centred in its cell.
+              const top =
+                place.y - (height + 1.35 * (heightPx + Math.max(32, 64 * cellScale(place))) + 28 * cellScale(place)) / 2
+              return {
+                name: { x: place.x, y: top + height + 0.6 * heightPx },
+                heightPx,
+                circles: points.map(({ x, y }) => ({ x: place.x + x, y: top + y, radiusPx })),
+              }
+            },
+          )
           const all = clusterLayouts.flatMap(({ circles }) => circles)
           expect(all).toHaveLength(clusters * nodes)
           const isOff = ({ x, y, radiusPx }: Circle): boolean =>

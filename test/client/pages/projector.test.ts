@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { initialView } from '#client/pages/report/document.tsx'
 import { ClusterCard, ProblemList, listProblems } from '#client/pages/projector/cluster-card.tsx'
-import { Scores } from '#client/pages/play/round/scores.tsx'
-import type { NamedSeat } from '#shared/report/names.ts'
+import { ScoreMeters } from '#client/pages/play/round/scores.tsx'
+import type { VisibleSeat } from '#shared/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 
@@ -35,7 +35,7 @@ test('says when no invariant was exercised, on the projector and on student page
   expect(rendered({ score: scoreWith(false) })).toContain('No invariant violated.')
   expect(rendered({ score: scoreWith(false, null) })).toContain('No invariant exercised.')
   expect(rendered({ score: scoreWith(false, null) })).not.toContain('No invariant violated.')
-  expect(JSON.stringify(Scores({ score: scoreWith(false, null), hasClients: true }))).toContain('not exercised')
+  expect(JSON.stringify(ScoreMeters({ score: scoreWith(false, null), hasClients: true }))).toContain('not exercised')
 })
 
 test('shows the p99 with enough responses, and the slowest response otherwise', () => {
@@ -43,7 +43,7 @@ test('shows the p99 with enough responses, and the slowest response otherwise', 
   expect(rendered({ score: scoreWith(true) })).toContain('The slowest answer took 2.5 s')
   expect(rendered({ score: scoreWith(true) })).not.toContain('99 of 100')
   const meters = (hasFewSamples: boolean): string =>
-    JSON.stringify(Scores({ score: scoreWith(hasFewSamples), hasClients: true }))
+    JSON.stringify(ScoreMeters({ score: scoreWith(hasFewSamples), hasClients: true }))
   expect(
     [meters(false), meters(true)].map(text => [text.includes('"99% within"'), text.includes('"Slowest"')]),
   ).toEqual([
@@ -76,7 +76,11 @@ test('lists each violated invariant and missed objective before repeated violati
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {
-  const seats = ['A', 'B'].map(node => ({ seat: { node }, name: null, isOwn: node === 'B' })) as unknown as NamedSeat[]
+  const seats = ['A', 'B'].map(node => ({
+    seat: { node },
+    name: null,
+    isOwn: node === 'B',
+  })) as unknown as VisibleSeat[]
   expect(initialView('#own', seats)).toEqual({ node: 'B' })
   expect([initialView('', seats), initialView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])
 })

@@ -5,7 +5,7 @@ import { describeMoment } from '#client/localized/debrief-text.ts'
 import { ActionButtons } from '#client/pages/play/round/action-buttons.tsx'
 import { RequestsPanel } from '#client/pages/play/round/requests.tsx'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 
@@ -32,7 +32,7 @@ test.each([
   const mission = missions['paxos']!
   const shortDeadlineMission = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } }
   const { recording } = playWithStudents(shortDeadlineMission, { seed: 1, level, seats: [0], durationMs: 60_000 })
-  const timeoutMoment = runToCompletion(debriefSteps(shortDeadlineMission, recording, 0)).moments.find(
+  const timeoutMoment = runToCompletion(buildDebriefInSteps(shortDeadlineMission, recording, 0)).moments.find(
     ({ kind }) => kind === 'left',
   )
   expect(describeMoment(timeoutMoment!, shortDeadlineMission)[1]).toContain(expectedText)

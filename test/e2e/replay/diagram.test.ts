@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
-import { createChart, NO_FILTER } from '#client/model/diagram/chart.ts'
+import { createSpaceTimeChart, NO_FILTER } from '#client/model/diagram/chart.ts'
 import { searchFacts, buildSearchIndex } from '#client/model/diagram/search.ts'
 import { defaultRange, pageToPosition, fullRange, clampRange, zoomRange } from '#client/model/diagram/view.ts'
 import { violationIndicesBySeverity, buildReplayRound } from '#client/model/replay/replay.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -20,7 +20,7 @@ import { setUpApp } from '../browser.ts'
 const round = runToCompletion(
   buildReplayRound(
     replay(
-      recordRound(missions['quorum-store']!, {
+      recordHeadlessRound(missions['quorum-store']!, {
         seed: 5,
         nodes: 5,
         durationMs: 300_000,
@@ -30,8 +30,8 @@ const round = runToCompletion(
     ),
   ),
 )
-const chart = createChart(round, 'true')
-const logical = createChart(round, 'logical')
+const chart = createSpaceTimeChart(round, 'true')
+const logical = createSpaceTimeChart(round, 'logical')
 /** The B key jumps to the first violation, whereas the page opens at the worst. */
 const firstViolation = round.violations[0]!
 const worst = round.violations[violationIndicesBySeverity(round)[0]!]!
@@ -188,7 +188,13 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
 
   test('fits at every size and collapses its toolbar on a small page', async () => {
     const page = await openReplay(
-      recordRound(missions['election']!, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
+      recordHeadlessRound(missions['election']!, {
+        seed: 7,
+        nodes: 5,
+        durationMs: 300_000,
+        rules: 'good',
+        chaos: 'default',
+      }),
     )
     await page.getByRole('radio', { name: 'C', exact: true }).click()
     for (const [width, height] of [

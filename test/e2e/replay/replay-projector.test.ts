@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
@@ -25,7 +25,9 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     const path = join(app.folder, 'broken.jsonl')
     writeFileSync(
       path,
-      encodeRecording(recordRound(election, { seed: 25, nodes: 5, durationMs: 300_000, rules: 'eager', chaos })),
+      encodeRecording(
+        recordHeadlessRound(election, { seed: 25, nodes: 5, durationMs: 300_000, rules: 'eager', chaos }),
+      ),
     )
     const page = await app.visit('/replay?projector')
     await page.locator('input[type="file"]').first().setInputFiles(path)

@@ -6,8 +6,8 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
-import { formats } from '#shared/export/index.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -40,7 +40,7 @@ const replayReportSchema = z.object({
 const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')
 const record = (plan: Partial<HeadlessOptions>): Recording =>
-  recordRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })
+  recordHeadlessRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })
 
 /** One recording with a misconception, which has violations to inspect, and one with correct bots. */
 const eager = record({})
@@ -404,7 +404,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       ['ShiViz', 'shiviz', 'recording-0-shiviz.log'],
       ['Facts', 'facts', 'recording-0-facts.json'],
     ] as const) {
-      const written = formats[format].write(
+      const written = exportFormats[format].write(
         { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },
         { key: null },
       )

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -32,7 +32,7 @@ const short = play(missions['election']!, {
     { kind: 'bookmark', atMs: 33_000, text: 'The first leader' },
   ],
 }).recording
-const long = recordRound(missions['quorum-store']!, {
+const long = recordHeadlessRound(missions['quorum-store']!, {
   seed: 3,
   nodes: 5,
   durationMs: 1_800_000,

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { QUIET_MS } from '#shared/seat/bet.ts'
+import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
@@ -72,7 +72,7 @@ test('limits a seat to as many bets as could have been offered, without affectin
   const answers = await Promise.all(Array.from({ length: 15 }, (_, n) => bet(ann, n + 1)))
   expect(await bet(bob, 1)).toEqual({ ok: true })
   const { bets, endMs } = await endAndReadRecording(instructor)
-  const allowed = 1 + Math.floor(endMs / QUIET_MS)
+  const allowed = 1 + Math.floor(endMs / QUIET_BEFORE_BET_MS)
   expect(answers.filter(({ ok }) => ok)).toHaveLength(allowed)
   expect(answers.at(-1)).toEqual(CLOSED_REPLY)
   expect(bets).toHaveLength(allowed + 1)

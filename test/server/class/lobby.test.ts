@@ -1,13 +1,13 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
-import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { writeLobby } from '#server/class/lobby.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { createTestSession } from '../harness/session.ts'
 import { until } from '../harness/classroom.ts'
@@ -17,7 +17,7 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
   const lobby = new Lobby()
   const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
   const connectedIds = new Set<string>()
-  const record = { ...newClass('Title', { coInstructorHash: '', projectorHash: '' }), phase: 'round' }
+  const record = { ...createClassRecord('Title', { coInstructorHash: '', projectorHash: '' }), phase: 'round' }
   const elapsedAfter = (elapsedMs: number, isRead = false): number => {
     round.elapsedMs = elapsedMs
     writeLobby(
@@ -56,7 +56,7 @@ async function createRound(
   const mission = missions['election']!
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
   const beganMs = performance.now()
-  return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_PLAN, {
+  return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_FAULT_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     now: () => performance.now() - beganMs,
     pageAt: () => null,

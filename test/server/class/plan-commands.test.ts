@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import type { InitialPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
 import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
@@ -29,17 +29,17 @@ const header = (seed: number, durationMs: number) =>
   )
 
 class ClusterRun {
-  readonly log: Entry[]
+  readonly log: RecordingEntry[]
   readonly facts: Fact[] = []
   readonly cluster: Cluster
   wallMs = 0
   /** Writes that are not yet durable, in order. */
-  #writes: { entry: Entry; settle(): void }[] = []
+  #writes: { entry: RecordingEntry; settle(): void }[] = []
 
   constructor(
     seed: number,
-    log: readonly Entry[],
-    initialPlan: InitialPlan = { steps: mission.faults.plan, name: '', seed: null },
+    log: readonly RecordingEntry[],
+    initialPlan: InitialFaultPlan = { steps: mission.faults.plan, name: '', seed: null },
     durationMs = 300_000,
   ) {
     this.log = [...log]
@@ -53,7 +53,7 @@ class ClusterRun {
     this.cluster.pace.run(0)
   }
 
-  #write(entry: Entry, settle: () => void): void {
+  #write(entry: RecordingEntry, settle: () => void): void {
     this.#writes.push({ entry, settle })
   }
 
@@ -113,7 +113,7 @@ test('a restored cluster starts its faults at the same random times', () => {
   }))
   const planned = withOverrides(mission, { faults: { plan: faultPlan } })
   for (const seed of [1, 2, 3]) {
-    const runUntil = (log: readonly Entry[], untilMs: number): ClusterRun => {
+    const runUntil = (log: readonly RecordingEntry[], untilMs: number): ClusterRun => {
       const run = new ClusterRun(seed, log, { steps: faultPlan, name: '', seed: null })
       while (run.cluster.nowMs < untilMs) {
         run.sync()
@@ -225,7 +225,7 @@ const steps: readonly PlanStep[] = [
   },
   { do: 'fault', id: 'last', atMs: 90_000, type: 'hold', params: { from: ['all'], to: ['leader'] }, durationMs: 9_000 },
 ]
-const initialPlan: InitialPlan = { steps, name: 'own', seed: 5 }
+const initialPlan: InitialFaultPlan = { steps, name: 'own', seed: 5 }
 
 test('a cluster killed at any point of two conditional plans keeps its facts and runs each step once', () => {
   const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
@@ -291,7 +291,9 @@ test('refuses to restore a log whose digest does not match', () => {
   }
   expect(run.log.some(entry => entry.t === 'digest')).toBe(true)
   expect(new ClusterRun(1, run.log).facts.slice(0, run.facts.length)).toEqual(run.facts)
-  const other = run.log.map((entry): Entry => (entry.t === 'digest' ? { ...entry, digest: '0'.repeat(16) } : entry))
+  const other = run.log.map((entry): RecordingEntry =>
+    entry.t === 'digest' ? { ...entry, digest: '0'.repeat(16) } : entry,
+  )
   expect(() => new ClusterRun(1, other)).toThrow(/fact 999 or one before it is not what the log says/)
 })
 

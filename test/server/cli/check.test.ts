@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { checkHelp } from '#server/cli/commands/check.ts'
 import { checkFile, formatFileReport } from '#server/cli/commands/check/report.ts'
-import { buildClientHistory, validateMission } from '#server/cli/commands/check/source.ts'
+import { buildClientHistory, validateMissionHistory } from '#server/cli/commands/check/source.ts'
 import { escapeXml } from '#shared/consistency/diagram/text.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
@@ -455,8 +455,8 @@ describe('a recording', () => {
     const options = { model: null, init: undefined, keyed: false, nil: 'unknown' } as const
     const linearizable = checks['linearizable']
     if (linearizable === undefined) throw new Error('linearizability is gone')
-    expect(validateMission(shop, options)).toBeNull()
-    expect(validateMission(shop, { ...options, model: 'kv' })).toMatch(
+    expect(validateMissionHistory(shop, options)).toBeNull()
+    expect(validateMissionHistory(shop, { ...options, model: 'kv' })).toMatch(
       /use an object of the model cas-register, not kv/,
     )
     const verdicts = [1, 2, 3, 4].map(seed => {

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { formatInteger } from '#server/cli/print.ts'
-import { formats } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
 import { encodeLine } from '#shared/recording/format.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { historyErrors } from '../../shared/export/jepsen-validators.ts'
 import { logErrors, readLog } from '../../shared/export/shiviz-reader.ts'
@@ -41,7 +41,7 @@ const factsOf = (text: string): unknown[] => {
 
 describe('netsplit export', () => {
   test('exports a round with violations in every applicable format and exits 0', async () => {
-    for (const format of Object.keys(formats).filter(name => name !== 'elle')) {
+    for (const format of Object.keys(exportFormats).filter(name => name !== 'elle')) {
       const { status, out, err } = await runExport('round.jsonl', '--format', format)
       expect([format, status, err]).toEqual([format, 0, ''])
       expect(out.endsWith('\n')).toBe(true)
@@ -110,7 +110,7 @@ describe('netsplit export', () => {
       .split('\n')
       .map(line =>
         line.includes('"t":"digest"')
-          ? encodeLine({ t: 'digest', fact: 999, digest: '0123456789abcdef' } satisfies Entry)
+          ? encodeLine({ t: 'digest', fact: 999, digest: '0123456789abcdef' } satisfies RecordingEntry)
           : line,
       )
       .join('\n')
@@ -160,10 +160,10 @@ describe('netsplit export', () => {
         t: 'input',
         input: { kind: 'prediction', atMs: 0, seat: 0, n: 1, question: 'who', answer: 'Ada', confidence: 50 },
       },
-    ] satisfies Entry[]
+    ] satisfies RecordingEntry[]
     const text = [head, ...written.map(encodeLine), ...rest].join('\n')
     expect(text).toContain('Ada')
-    for (const format of Object.keys(formats).filter(name => name !== 'elle')) {
+    for (const format of Object.keys(exportFormats).filter(name => name !== 'elle')) {
       const { status, out } = await exportText(text, '--format', format)
       expect([format, status, out.includes('Ada')]).toEqual([format, 0, false])
     }
@@ -180,7 +180,7 @@ describe('netsplit export', () => {
   test('--help lists every format', async () => {
     const { status, out } = await runExport('--help')
     expect(status).toBe(0)
-    for (const [name, { title }] of Object.entries(formats))
+    for (const [name, { title }] of Object.entries(exportFormats))
       expect(out).toMatch(new RegExp(`^ +${name} +${title.replaceAll(/[().]/g, '.')}$`, 'm'))
   })
 })

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { commandFor, parseSimRequest } from '#server/cli/sim-request.ts'
+import { reproductionCommand, parseSimRequest } from '#server/cli/sim-request.ts'
 import { netsplit } from './run.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
@@ -37,6 +37,6 @@ test.each([
 
 test('--rules all runs a misconception from the start position that it needs', () => {
   const request = parseSimRequest([...REPLICATED_LOG_ARGS, '--rules', 'all', '--nodes', '3'])!
-  expect(commandFor(request, 1, 'counts-old-terms')).toMatch(/--nodes 5 .*--position figure-8$/)
-  expect(commandFor(request, 1, 'any-log')).toMatch(/--nodes 3 --level L2$/)
+  expect(reproductionCommand(request, 1, 'counts-old-terms')).toMatch(/--nodes 5 .*--position figure-8$/)
+  expect(reproductionCommand(request, 1, 'any-log')).toMatch(/--nodes 3 --level L2$/)
 })

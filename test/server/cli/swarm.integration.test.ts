@@ -6,10 +6,10 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
-import { Progress, progressLine, TERMINAL_EVERY_MS } from '#server/cli/swarm/progress.ts'
+import { ProgressReporter, progressLine, TERMINAL_REDRAW_INTERVAL_MS } from '#server/cli/swarm/progress.ts'
 import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { swarmJson, formatSwarmReport } from '#server/cli/swarm/swarm-report.ts'
-import { runAndSummarize, Totals } from '#server/cli/swarm/tally.ts'
+import { runAndSummarize, SwarmTotals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -322,7 +322,7 @@ describe('a seed whose simulation throws', () => {
   }
 
   test('is reported with the command that reproduces it, and the other seeds still count', () => {
-    const totals = new Totals(brokenMission, 'good')
+    const totals = new SwarmTotals(brokenMission, 'good')
     for (let seed = 1; seed <= 20; seed++) totals.add(seed, runAndSummarize(brokenMission, planOf('good', seed)))
     const [first] = totals.errors
     expect(totals.seeds).toBe(20)
@@ -356,24 +356,24 @@ describe('a seed whose simulation throws', () => {
 
 describe('progress', () => {
   test('reports the seeds done, the rate, the violations and the time left', () => {
-    const totals = new Totals(election, 'eager')
+    const totals = new SwarmTotals(election, 'eager')
     for (let seed = 1; seed <= 10; seed++) totals.add(seed, runAndSummarize(election, planOf('eager', seed)))
     const violations = totals.invariants.get('quorum-to-lead')?.violations ?? 0
     expect(progressLine(totals, 1_010, 500)).toMatch(
       new RegExp(`^eager: 10 of 1,010 seeds, 20 a second, .*quorum-to-lead ${violations}.*, 50 s left$`),
     )
-    expect(progressLine(new Totals(election, 'good'), 5, 0)).toBe('good: 0 of 5 seeds, 0 a second, no violation')
+    expect(progressLine(new SwarmTotals(election, 'good'), 5, 0)).toBe('good: 0 of 5 seeds, 0 a second, no violation')
   })
 
   test('redraws one line on a terminal, prints periodic lines elsewhere, and can be disabled', () => {
     const outputFor = (isTerminal: boolean): string[] => {
       const texts: string[] = []
       let nowMs = 0
-      const progress = new Progress(
+      const progress = new ProgressReporter(
         {
           isTerminal,
           width: 40,
-          everyMs: isTerminal ? TERMINAL_EVERY_MS : 10_000,
+          everyMs: isTerminal ? TERMINAL_REDRAW_INTERVAL_MS : 10_000,
           write: text => {
             texts.push(text)
           },
@@ -381,7 +381,7 @@ describe('progress', () => {
         100,
         () => nowMs,
       )
-      for (nowMs = 0; nowMs <= 25_000; nowMs += 100) progress.show(new Totals(election, 'good'))
+      for (nowMs = 0; nowMs <= 25_000; nowMs += 100) progress.show(new SwarmTotals(election, 'good'))
       progress.clear()
       return texts
     }
@@ -392,6 +392,6 @@ describe('progress', () => {
     expect(terminal.at(-1)).toBe('\r\x1b[K')
     expect(outputFor(false)).toHaveLength(2)
     for (const text of outputFor(false)) expect(text.endsWith('\n') && !text.includes('\x1b')).toBe(true)
-    new Progress(null, 100, () => 1e9).show(new Totals(election, 'good'))
+    new ProgressReporter(null, 100, () => 1e9).show(new SwarmTotals(election, 'good'))
   })
 })

@@ -14,14 +14,16 @@ import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import type { InstructorCommand, JoinOptions, CreatedClass, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, JoinOptions, CreatedClass, MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
-export type ReceivedMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
+export type ReceivedMessage = {
+  [K in keyof MessagesToClient]: { type: K; body: MessagesToClient[K] }
+}[keyof MessagesToClient]
 export type Reply = { ok: true } | { ok: false; reason: string }
 
 /** Default timeout. Generous, because a server starts slowly on a busy machine. */
@@ -82,14 +84,14 @@ export class TestPage {
     return this.room.state
   }
 
-  all<K extends keyof ToClient>(type: K): ToClient[K][] {
-    return this.received.flatMap(item => (item.type === type ? [item.body as ToClient[K]] : []))
+  all<K extends keyof MessagesToClient>(type: K): MessagesToClient[K][] {
+    return this.received.flatMap(item => (item.type === type ? [item.body as MessagesToClient[K]] : []))
   }
 
-  async first<K extends keyof ToClient>(
+  async first<K extends keyof MessagesToClient>(
     type: K,
-    matches: (body: ToClient[K]) => boolean = () => true,
-  ): Promise<ToClient[K]> {
+    matches: (body: MessagesToClient[K]) => boolean = () => true,
+  ): Promise<MessagesToClient[K]> {
     return until(`a message ${type}`, () => this.all(type).find(matches))
   }
 
@@ -157,7 +159,7 @@ export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
   ])
 
 /** Formats a nack, a notice or a reason, which may be encoded, as an English page would display it. */
-export function textOf(value: ToClient['nack' | 'notice'] | ServerReason | string | null | undefined): string {
+export function textOf(value: MessagesToClient['nack' | 'notice'] | ServerReason | string | null | undefined): string {
   if (value === null || value === undefined) return ''
   if (typeof value === 'string') return textOf(decodeReason(value)) || value
   if ('code' in value) return formatServerReason(value)

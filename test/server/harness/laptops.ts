@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { connect } from '#client/link/room/connection.ts'
+import { connectToRoom } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
 import { textOf } from './classroom.ts'
@@ -135,7 +135,7 @@ class Laptop {
     const { report } = this
     // A link subscribes to the global `addEventListener`, so point that at this laptop.
     Object.assign(globalThis, { addEventListener: this.#browser.addEventListener.bind(this.#browser) })
-    const link = connect(
+    const link = connectToRoom(
       this.#code,
       () => ({ role: 'student', name: report.name, ...(this.#token === null ? {} : { token: this.#token }) }),
       {

@@ -5,8 +5,8 @@ import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
 import type { Page } from '#server/round/page.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
-import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
+import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 import { textOf } from './classroom.ts'
 
@@ -18,7 +18,7 @@ const SECRET = 'secret'
 /** Creates a class in this process. */
 export async function createTestSession(overrides: Partial<ClassSessionOptions> = {}): Promise<ClassSession> {
   const store = overrides.store ?? memoryStore()
-  const record = newClass('Thursday group')
+  const record = createClassRecord('Thursday group')
   const { ownerEpoch } = await store.createClass({
     classId: CODE,
     createdAtMs: 1,
@@ -43,7 +43,7 @@ export async function createTestSession(overrides: Partial<ClassSessionOptions> 
 export class FakePage implements Page {
   readonly network: string
   closed: number | null = null
-  readonly received: { [K in keyof ToClient]?: ToClient[K][] } = {}
+  readonly received: { [K in keyof MessagesToClient]?: MessagesToClient[K][] } = {}
   readonly #session: ClassSession
   #who: Identity | null = null
   #seq = 0
@@ -67,8 +67,8 @@ export class FakePage implements Page {
   get id(): string {
     return this.#who?.role === 'student' ? this.#who.id : ''
   }
-  send<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
-    const all = (this.received[type] ??= []) as ToClient[K][]
+  send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
+    const all = (this.received[type] ??= []) as MessagesToClient[K][]
     all.push(body)
   }
   close(code: number): void {

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { metadataFor } from '#server/http/recordings.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
-import type { Header } from '#shared/recording/format.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
+import type { RecordingHeader } from '#shared/recording/format.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
@@ -31,7 +31,7 @@ afterAll(async () => {
 
 test('flags clusters with the same seed, and gives no name to a seat that is not in the record', async () => {
   const stored = { ...(await store.readRecording(mainClass.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
-  const header = stored.header as Header
+  const header = stored.header as RecordingHeader
   const sibling = (recordingId: string, cluster: number, seed: number) => ({
     ...stored,
     recordingId,
@@ -39,7 +39,10 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
     header: { ...header, cluster: recordingId, seed },
   })
   const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
-  const info = metadataFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'primary' })
+  const info = metadataFor(
+    { stored, record: createClassRecord('A class'), round },
+    { role: 'instructor', rank: 'primary' },
+  )
   expect(info.clusters).toEqual([
     { id: stored.recordingId, name: 'Heron', sameSeed: true },
     { id: 'same', name: 'same', sameSeed: true },

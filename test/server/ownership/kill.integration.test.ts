@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until, textOf } from '../harness/classroom.ts'
@@ -157,7 +157,7 @@ describe('a server killed in the middle of a round', () => {
       .trim()
       .split('\n')
       .slice(1)
-      .map(line => (JSON.parse(line) as [string, Entry])[1])
+      .map(line => (JSON.parse(line) as [string, RecordingEntry])[1])
     expect(entries.at(-1)).toMatchObject({ t: 'input', input: { kind: 'end' } })
   })
 })

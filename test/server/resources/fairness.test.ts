@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream'
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
 import { createDiskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
-import { Downloads } from '#server/http/downloads/downloads.ts'
+import { RecordingDownloads } from '#server/http/downloads/downloads.ts'
 import { chooseClassToEvict } from '#server/ownership/eviction.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -58,7 +58,7 @@ test('reads a download once for all requesters, skips closed ones, and isolates 
     read.push(id)
     return new Uint8Array(10)
   }
-  const downloads = new Downloads({ ...memoryStore(), readFacts }, 20)
+  const downloads = new RecordingDownloads({ ...memoryStore(), readFacts }, 20)
   const download = (classId: string, round: number, response = slow) =>
     downloads.facts({ classId, recordingId: `${classId}${round}`, round, cluster: 0, header: {} }, response)
   const pending = [download('A', 1), download('A', 1), download('A', 9, gone), download('A', 2)]

@@ -3,8 +3,8 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
-import type { Tenant } from '#server/class/resources/memory-budget.ts'
-import { UNWATCHED_MS, LINGER_MS } from '#server/class/resources/round-loader.ts'
+import type { MemoryTenant } from '#server/class/resources/memory-budget.ts'
+import { UNLOAD_UNWATCHED_AFTER_MS, FINISHED_ROUND_LINGER_MS } from '#server/class/resources/round-loader.ts'
 import { buildProjectorView } from '#server/http/projector.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
@@ -54,7 +54,7 @@ async function startRunningClass(disk = createDiskLimits()) {
   }
 }
 
-function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
+function tenant(network: string, heapBytes: number, isInUse = true): MemoryTenant {
   const created = { network, heapBytes, isInUse, check() {}, evict: () => void (created.heapBytes = 0) }
   return created
 }
@@ -65,11 +65,11 @@ test('keeps a round through a one-minute outage, unloads an unwatched one and re
   const { session, instructor, ana, memory, advance } = await startRunningClass()
   const factsBefore = factsIn(session)
   instructor.leave()
-  advance(2 * UNWATCHED_MS)
+  advance(2 * UNLOAD_UNWATCHED_AFTER_MS)
   ana.leave()
   advance(65_000)
   expect(session.round?.running).toBe(true)
-  advance(UNWATCHED_MS)
+  advance(UNLOAD_UNWATCHED_AFTER_MS)
   expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
   await ana.rejoin()
   await session.roundLoader.loading
@@ -84,7 +84,7 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   const projector = buildProjectorView(session).clusters
   const facts = factsIn(session)
   const clustersInHeap = queryObjects(Cluster, { format: 'count' })
-  advance(LINGER_MS)
+  advance(FINISHED_ROUND_LINGER_MS)
   expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
   ana.leave()
   await ana.rejoin()

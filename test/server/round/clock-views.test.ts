@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import type { Page } from '#server/round/page.ts'
 import { Round } from '#server/round/round.ts'
@@ -8,13 +8,13 @@ import { SeatView } from '#shared/seat/seat-view.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
-type SentMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
+type SentMessage = { [K in keyof MessagesToClient]: { type: K; body: MessagesToClient[K] } }[keyof MessagesToClient]
 
 /**
  * Creates a cluster that allows clock faults, without a disk or sockets. There are no actions or clients, so only clock
@@ -33,7 +33,7 @@ function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: Sent
     hasClients: false,
   }
   const views: SeatView[] = []
-  const cluster = new Cluster(0, createHeader(bendable, 3, settings, 'Heron', 1), [], 1, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(bendable, 3, settings, 'Heron', 1), [], 1, NO_FAULT_PLAN, {
     fact: fact => views.forEach(view => view.observe(fact)),
     entry() {},
     due() {},
@@ -44,7 +44,7 @@ function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: Sent
   const sent: SentMessage[] = []
   const page = {
     close() {},
-    send: (type: keyof ToClient, body: unknown) => {
+    send: (type: keyof MessagesToClient, body: unknown) => {
       sent.push({ type, body } as SentMessage)
     },
   }
@@ -165,12 +165,12 @@ test('timestamps past facts with the clock at that time when a round is restored
       'Heron',
       1,
     )
-    const entries: Entry[] = [
+    const entries: RecordingEntry[] = [
       { t: 'input', input: bump(40_000, 25_000) },
       { t: 'watermark', toMs: 50_000 },
     ]
     const live: SeatView[] = []
-    const cluster = new Cluster(0, header, [], 1, NO_PLAN, {
+    const cluster = new Cluster(0, header, [], 1, NO_FAULT_PLAN, {
       fact: fact => live.forEach(view => view.observe(fact)),
       entry() {},
       due() {},
@@ -179,7 +179,7 @@ test('timestamps past facts with the clock at that time when a round is restored
     cluster.sim.submit(bump(40_000, 25_000))
     cluster.sim.runUntil(50_000)
     const log = new ClassLog(memoryStore(), 'K7QX2M', 1, { failed() {}, recovered() {}, lost() {} })
-    const round = new Round([{ header, entries }], 1, NO_PLAN, {
+    const round = new Round([{ header, entries }], 1, NO_FAULT_PLAN, {
       log,
       now: () => 0,
       pageAt: () => null,

@@ -4,15 +4,15 @@ import type { ClassSession } from '#server/class/class-session.ts'
 import { lobbyFields } from '#server/class/lobby.ts'
 import { entriesOf } from '#server/class/resources/stored-round.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import type { Round } from '#server/round/round.ts'
 import { forkOriginOf, runFork } from '#shared/fork/run.ts'
 import { encodeRecording, inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
-import type { Entry, Recording } from '#shared/recording/format.ts'
+import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { parseRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
-import { parRounds } from '#shared/report/par.ts'
+import { createParRunner } from '#shared/report/par.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -39,10 +39,10 @@ async function stepTo(instructor: FakePage, round: Round, atMs: number): Promise
 }
 
 /** Restores a cluster from these entries, and collects the planned inputs that fall due. */
-function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
+function restored(...entries: RecordingEntry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
   const events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) }
-  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, events)
+  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_FAULT_PLAN, events)
   cluster.advance(0)
   return { cluster, due }
 }
@@ -68,7 +68,7 @@ test('extends every cluster by a minute, records that, and replays to the same d
 })
 
 test('restores a round within its extra minute and ends it at the new time', () => {
-  const extended: Entry = { t: 'input', input: EXTENDED }
+  const extended: RecordingEntry = { t: 'input', input: EXTENDED }
   const within = restored(extended, { t: 'watermark', toMs: 90_000 })
   expect([within.cluster.nowMs, within.cluster.durationMs, within.due]).toEqual([90_000, 120_000, []])
   expect(restored(extended, { t: 'watermark', toMs: 120_000 }).due).toEqual([{ kind: 'end', atMs: 120_000 }])
@@ -96,7 +96,7 @@ test('gives the same facts, forks and par as a round that had that length from t
     return {
       digest: played.digest,
       forkEndMs: runFork(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
-      par: parRounds(forkOriginOf(mission, played, 0))(1),
+      par: createParRunner(forkOriginOf(mission, played, 0))(1),
     }
   }
   const extended = outcome(recordInputs(mission, 1, settings, [EXTENDED, end]))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hasUsedShare } from '#server/round/cluster/fact-budget.ts'
+import { hasUsedFactShare } from '#server/round/cluster/fact-budget.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 
 test.each([
@@ -9,5 +9,5 @@ test.each([
   ['all who flood in step', 480_000, 0, [9_000, 9_000, 9_000], [0, 1, 2]],
   ['nobody, where faults filled it', 490_000, 0, [40, 3, 0], []],
 ])('a nearly full replay blocks %s', (_, facts, leftMs, actionCounts, stopped) => {
-  expect([0, 1, 2].filter(seat => hasUsedShare({ facts, actionCounts, leftMs }, seat))).toEqual(stopped)
+  expect([0, 1, 2].filter(seat => hasUsedFactShare({ facts, actionCounts, leftMs }, seat))).toEqual(stopped)
 })

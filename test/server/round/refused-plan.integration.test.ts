@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, expect, test } from 'vitest'
-import type { InitialPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { Store } from '#server/store/types.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -17,7 +17,7 @@ import { memoryStore } from '../store/memory.ts'
 
 const mission = missions['election'] as Mission
 const ID = 'K7QX2M'
-const initialPlan: InitialPlan = {
+const initialPlan: InitialFaultPlan = {
   steps: [{ do: 'fault', id: 'cut', atMs: 100, type: 'partition', params: { side: ['A'] }, durationMs: null }],
   name: 'own',
   seed: 1,
@@ -41,7 +41,9 @@ async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round
     ...memory,
     append: async (classId, ownerEpoch, firstSeq, records) => {
       const isPlanned = records.some(
-        ({ body }) => (body as Entry).t === 'input' && (body as Extract<Entry, { t: 'input' }>).input.kind === 'fault',
+        ({ body }) =>
+          (body as RecordingEntry).t === 'input' &&
+          (body as Extract<RecordingEntry, { t: 'input' }>).input.kind === 'fault',
       )
       if (isPlanned && ++attempts > ATTEMPTS_MAX) return new Promise(() => {})
       if (isPlanned && isFull()) throw new StoreError('overloaded', 'The test wants it so.')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -9,7 +9,7 @@ import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 /** Watermarks are written up to one second ahead, which is four simulated seconds at speed 4. */
-const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }
+const WATERMARK: RecordingEntry = { t: 'watermark', toMs: 10_000 }
 const PLAN_START_MS = 500
 
 const mission = missions['election'] as Mission
@@ -23,15 +23,15 @@ const partitionStep = (step: Partial<PlannedFault>): PlannedFault => ({
   durationMs: null,
   ...step,
 })
-const planEntry = (...steps: PlannedFault[]): Entry => ({
+const planEntry = (...steps: PlannedFault[]): RecordingEntry => ({
   t: 'input',
   input: { kind: 'plan', atMs: PLAN_START_MS, id: 'p1', steps, seed: 1 },
 })
 
 /** Restores a paused cluster from these entries, and collects the planned inputs that are due. */
-function restoreFrom(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
+function restoreFrom(...entries: RecordingEntry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
-  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_FAULT_PLAN, {
     fact() {},
     entry() {},
     due: input => due.push(input),
@@ -56,11 +56,11 @@ test('a restore evaluates a condition at its original time', () => {
 })
 
 test('a restore resubmits neither a logged step nor one that a halt cancelled', () => {
-  const fault: Entry = {
+  const fault: RecordingEntry = {
     t: 'input',
     input: { kind: 'fault', atMs: 7_500, id: 'p1.cut', type: 'partition', params: { side: ['A'] }, durationMs: null },
   }
-  const halt: Entry = { t: 'input', input: { kind: 'halt', atMs: 7_520 } }
+  const halt: RecordingEntry = { t: 'input', input: { kind: 'halt', atMs: 7_520 } }
   for (const last of [fault, halt]) {
     const { cluster, due } = restoreFrom(planEntry(partitionStep({ atMs: 7_000 })), last, WATERMARK)
     expect(cluster.nowMs).toBe(WATERMARK.t === 'watermark' ? WATERMARK.toMs : 0)

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
-import type { InitialPlan } from '#server/round/cluster/cluster-plans.ts'
-import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import type { Page } from '#server/round/page.ts'
 import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const mission = missions['election'] as Mission
 const ID = 'K7QX2M'
 /** A plan whose condition, that there is no leader, becomes true in the middle of the first step. */
-const initialPlan: InitialPlan = {
+const initialPlan: InitialFaultPlan = {
   steps: [
     {
       do: 'fault',
@@ -44,7 +44,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
   const page: Page = {
     close() {},
     send: (type, body) => {
-      if (type === 'step') clocks.push((body as ToClient['step']).clockMs)
+      if (type === 'step') clocks.push((body as MessagesToClient['step']).clockMs)
     },
   }
   const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
@@ -78,7 +78,7 @@ test('healing a hold while paused delivers its messages at once, and the next st
     hasClients: false,
     latency: { shape: 'constant', ms: 40 },
   } as const
-  const entries: Entry[] = [
+  const entries: RecordingEntry[] = [
     {
       t: 'input',
       input: {
@@ -101,7 +101,7 @@ test('healing a hold while paused delivers its messages at once, and the next st
     entry() {},
     due() {},
   }
-  const cluster = new Cluster(0, header, entries, 1, NO_PLAN, events)
+  const cluster = new Cluster(0, header, entries, 1, NO_FAULT_PLAN, events)
   const heal = { t: 'input', input: { kind: 'heal', atMs: cluster.nextTimestamp(0), id: 'h1' } } as const
   cluster.enqueue(heal.input).settle(true)
   cluster.advance(0)
@@ -109,6 +109,6 @@ test('healing a hold while paused delivers its messages at once, and the next st
   expect(cluster.stepMs()).toBeGreaterThan(3_000)
   // A cluster restored at this point has the same deliveries.
   const factsBefore = facts.splice(0)
-  expect(new Cluster(0, header, [...entries, heal], 1, NO_PLAN, events).nowMs).toBe(3_000)
+  expect(new Cluster(0, header, [...entries, heal], 1, NO_FAULT_PLAN, events).nowMs).toBe(3_000)
   expect(facts).toEqual(factsBefore)
 })

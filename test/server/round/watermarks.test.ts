@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
@@ -26,7 +26,7 @@ function runWithStalls(seed: number, speed: number, marksDisplayed: boolean, sta
   const fresh: Fact[] = []
   let wallMs = 0
   let stalls = 0
-  const cluster = new Cluster(0, createHeader(mission, seed, settings, 'Heron', 1), [], speed, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(mission, seed, settings, 'Heron', 1), [], speed, NO_FAULT_PLAN, {
     fact: fact => {
       fresh.push(fact)
     },
@@ -97,7 +97,7 @@ function createQuietCluster(latencyMs: number): { cluster: Cluster; timesOf(kind
     latency: { shape: 'constant', ms: latencyMs },
   } as const
   const facts: Fact[] = []
-  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), [], 1, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), [], 1, NO_FAULT_PLAN, {
     fact: fact => {
       facts.push(fact)
     },

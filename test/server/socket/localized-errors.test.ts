@@ -26,9 +26,9 @@ afterEach(() => {
 })
 
 async function connectPage(code: string, options: JoinOptions) {
-  const { connect } = await import('#client/link/room/connection.ts')
+  const { connectToRoom } = await import('#client/link/room/connection.ts')
   const { createDialer } = await import('#client/link/room/join-room.ts')
-  return connect(
+  return connectToRoom(
     code,
     () => options,
     {},

@@ -6,11 +6,11 @@ import { describe, expect, test } from 'vitest'
 import { reachableAddresses } from '#server/infra/reachable-addresses.ts'
 import { matchesHash, hashSecret, studentIdOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
 import { networkOf } from '#server/infra/networks.ts'
-import { TokenBucket, WindowCounter } from '#server/infra/rate-limits.ts'
-import { isPageFrame } from '#server/socket/upgrade-guard.ts'
-import { ClassLog, NotStored } from '#server/round/class-log.ts'
+import { TokenBucket, FixedWindowLimiter } from '#server/infra/rate-limits.ts'
+import { isValidClientFrame } from '#server/socket/upgrade-guard.ts'
+import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
-import { quietLogger } from '#server/socket/library-log.ts'
+import { createColyseusLogger } from '#server/socket/library-log.ts'
 import { diffSelf as patchTo } from '#shared/seat/seat-view.ts'
 import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
@@ -112,7 +112,7 @@ describe('codes and tokens', () => {
 
 describe('rate limits', () => {
   test('WindowCounter limits each network per window and then resets', () => {
-    const counter = new WindowCounter(3, 1_000)
+    const counter = new FixedWindowLimiter(3, 1_000)
     for (let n = 0; n < 3; n++) {
       expect(counter.isLimitReached('a', n)).toBe(false)
       counter.record('a', n)
@@ -134,7 +134,7 @@ describe('rate limits', () => {
   test('quietLogger truncates library messages to one line and limits their rate', () => {
     const lines: string[] = []
     let now = 0
-    const logger = quietLogger(
+    const logger = createColyseusLogger(
       line => lines.push(line),
       () => now,
     )
@@ -190,7 +190,7 @@ describe('ClassLog', () => {
         return memory.append(...args)
       },
     })
-    await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
+    await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStoredError)
     expect(log.priorAppend('host', 1)).toBeUndefined()
     full = false
     await log.append([record(1)])
@@ -224,8 +224,8 @@ describe('ClassLog', () => {
   test('stops permanently once its epoch is stale', async () => {
     const { log, memory, events } = await open()
     await memory.acquire('CLASS2')
-    await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
-    await expect(log.append([record(2)])).rejects.toBeInstanceOf(NotStored)
+    await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStoredError)
+    await expect(log.append([record(2)])).rejects.toBeInstanceOf(NotStoredError)
     expect(events).toEqual(['lost'])
     await log.close()
   })
@@ -264,7 +264,7 @@ describe('isPageFrame', () => {
     const frame = (...bytes: number[]) => new Uint8Array(bytes)
     const act = [0xa3, 0x61, 0x63, 0x74]
     for (const good of [frame(10), frame(12), frame(13, ...act), frame(13, ...act, 0x81, 0xa1, 0x6e, 1)])
-      expect(isPageFrame(good)).toBe(true)
+      expect(isValidClientFrame(good)).toBe(true)
     const bad = [
       frame(),
       frame(11),
@@ -280,7 +280,7 @@ describe('isPageFrame', () => {
       frame(10 + 32),
       frame(255),
     ]
-    for (const other of bad) expect(isPageFrame(other)).toBe(false)
-    for (const other of ['act', null, undefined, [13, ...act]]) expect(isPageFrame(other)).toBe(false)
+    for (const other of bad) expect(isValidClientFrame(other)).toBe(false)
+    for (const other of ['act', null, undefined, [13, ...act]]) expect(isValidClientFrame(other)).toBe(false)
   })
 })

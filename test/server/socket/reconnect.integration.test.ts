@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { connect } from '#client/link/room/connection.ts'
+import { connectToRoom } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
@@ -161,7 +161,7 @@ describe('reconnecting after the server was killed', () => {
     const { url } = first
     const PORT = new URL(url).port
     const { code, secret } = await openClassAt(url)
-    const link = (instructor = connect(
+    const link = (instructor = connectToRoom(
       code,
       () => ({ role: 'instructor', secret, device: 'desk' }),
       {},

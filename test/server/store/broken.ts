@@ -1,4 +1,4 @@
-import type { Share, Store } from '#server/store/types.ts'
+import type { ShareLink, Store } from '#server/store/types.ts'
 import { memoryStore } from './memory.ts'
 
 /** Returns a store that lets a stale owner write, by replacing the given epoch with the current one. */
@@ -72,7 +72,7 @@ export function storeWithoutBin(): Store {
 /** Returns a store in which share links outlive their class and can be removed through any recording. */
 export function storeWithOrphanedShares(): Store {
   const store = memoryStore()
-  const shares = new Map<string, Share>()
+  const shares = new Map<string, ShareLink>()
   return {
     ...store,
     async createShare(share) {

@@ -1,6 +1,6 @@
 import { createStore } from '#server/store/create-store.ts'
-import { groupCommit } from '#server/store/group-commit.ts'
-import { sqliteConnection } from '#server/store/sqlite-connection.ts'
+import { createGroupCommitter } from '#server/store/group-commit.ts'
+import { createSqliteConnection } from '#server/store/sqlite-connection.ts'
 import type { Store } from '#server/store/types.ts'
 
 /**
@@ -8,9 +8,9 @@ import type { Store } from '#server/store/types.ts'
  * thread, file or timer, so calls settle in microtasks and work under fake timers. Closing it is optional.
  */
 export function memoryStore(): Store {
-  const connection = sqliteConnection({ file: ':memory:', databaseBytesMax: null })
+  const connection = createSqliteConnection({ file: ':memory:', databaseBytesMax: null })
   return createStore(
-    groupCommit({
+    createGroupCommitter({
       // The clone stands in for the worker's postMessage, which turns SQLite's prototype-less rows into plain objects.
       run: async calls => structuredClone(connection.runGroup(calls)),
       close: async () => connection.close(),

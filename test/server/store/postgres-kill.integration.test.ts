@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { ClassLog, NotStored } from '#server/round/class-log.ts'
+import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { Store } from '#server/store/types.ts'
@@ -72,7 +72,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
     await Promise.all(writers)
     const inLog = (await store.read('C')).map(({ clientSeq }) => Number(clientSeq))
     expect(inLog.toSorted((a, b) => a - b)).toEqual(stored.toSorted((a, b) => a - b))
-    expect(refused.filter(error => !(error instanceof NotStored))).toEqual([])
+    expect(refused.filter(error => !(error instanceof NotStoredError))).toEqual([])
     // Each kill caused one failure and one recovery.
     expect(events).toEqual(Array.from({ length: KILLS }, () => ['failed', 'recovered']).flat())
     await log.close()
@@ -97,7 +97,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
       recovered: () => events.push('recovered'),
       lost: () => events.push('lost'),
     })
-    await expect(log.append([anInput(1)])).rejects.toBeInstanceOf(NotStored)
+    await expect(log.append([anInput(1)])).rejects.toBeInstanceOf(NotStoredError)
     expect(events).toEqual(['failed', 'lost'])
     await store.close()
   })

@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import type { NewRecord, Share, StoreErrorCode } from '#server/store/types.ts'
+import type { NewRecord, ShareLink, StoreErrorCode } from '#server/store/types.ts'
 
 /** Sample data and assertions for store tests. */
 
@@ -16,7 +16,7 @@ export const anInput = (clientSeq: number, author = 'seat:1'): NewRecord => ({
   clientSeq,
   body: { clientSeq },
 })
-export const aShare = (shareId: string, untilMs: number, recordingId = 'R'): Share => ({
+export const aShare = (shareId: string, untilMs: number, recordingId = 'R'): ShareLink => ({
   shareId,
   recordingId,
   names: true,

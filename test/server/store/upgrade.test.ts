@@ -10,7 +10,7 @@ import { texts as spanish } from '#client/texts/es/common.ts'
 import { runReplay } from '#server/cli/commands/replay.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
-import { parseSession } from '#shared/lesson/sessions/plan-file.ts'
+import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
@@ -114,7 +114,7 @@ describe('files and browser storage with the previous names', () => {
   })
 
   test('upgrades a session plan', () => {
-    expect(parseSession(JSON.stringify(oldSession))).toEqual({ ok: true, plan: newSession })
+    expect(parseSessionPlan(JSON.stringify(oldSession))).toEqual({ ok: true, plan: newSession })
   })
 
   test('upgrades a worksheet draft', () => {

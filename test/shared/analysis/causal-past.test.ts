@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -20,7 +20,7 @@ const ids = nodeIds(NODES)
 
 function factsOf(id: string, seed: number): Fact[] {
   const facts: Fact[] = []
-  playRound(
+  playHeadlessRound(
     missions[id]!,
     { seed, nodes: NODES, durationMs: 240_000, rules: 'good', chaos: 'random', level: 'L2' },
     fact => facts.push(fact),

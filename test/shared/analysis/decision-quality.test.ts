@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { computeQuality, qualityPercent, qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
-import type { SeatQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import {
+  computeDecisionQuality,
+  qualityPercent,
+  qualitySummaryForSeat,
+} from '#shared/analysis/decisions/decision-quality.ts'
+import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
-import { DECIDE_MS } from '#shared/analysis/decisions/offers.ts'
+import { DECISION_TIMEOUT_MS } from '#shared/analysis/decisions/offers.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -71,14 +75,14 @@ test.each<[string, string, Level, string]>([
 })
 
 describe('decision quality edge cases', () => {
-  const playFirstSeat = (options: Partial<PlayOptions>, mission = election): SeatQuality =>
-    play(mission, { seed: 3, level: 'L2', strategy: 'idle', chaos: false, ...options }).quality as SeatQuality
+  const playFirstSeat = (options: Partial<PlayOptions>, mission = election): SeatDecisionQuality =>
+    play(mission, { seed: 3, level: 'L2', strategy: 'idle', chaos: false, ...options }).quality as SeatDecisionQuality
 
   test('gives the same result live and from the recording, without changing any fact', () => {
     for (const [, mission] of testedMissions) {
       const { recording, quality, digest } = play(mission, { seed: 9, level: 'L1', strategy: 'good' })
-      expect(computeQuality(recording, mission)).toEqual([quality])
-      expect(computeQuality(recording, mission)).toEqual(computeQuality(recording, mission))
+      expect(computeDecisionQuality(recording, mission)).toEqual([quality])
+      expect(computeDecisionQuality(recording, mission)).toEqual(computeDecisionQuality(recording, mission))
       expect([replay(recording).digest, replay(recording).digestOk]).toEqual([digest, true])
     }
   })
@@ -86,7 +90,7 @@ describe('decision quality edge cases', () => {
   test('counts inaction after 10 s of running time: a pause extends it and a crash cancels it', () => {
     const [item] = playFirstSeat({}).decisions
     if (item === undefined) throw new Error('a decision was offered')
-    const beganMs = item.atMs - DECIDE_MS
+    const beganMs = item.atMs - DECISION_TIMEOUT_MS
     const fault = (type: string, durationMs: number) =>
       playFirstSeat({
         extraInputs: [{ kind: 'fault', atMs: beganMs + 4_000, id: 'f', type, params: { nodes: ['A'] }, durationMs }],
@@ -107,7 +111,9 @@ describe('decision quality edge cases', () => {
       strategy: 'idle',
       extraInputs: [{ kind: 'seat', atMs: 1, seat: 0, playedBy: 'bot' }],
     })
-    expect([quality?.offered ?? 0, computeQuality(recording, election).filter(({ seat }) => seat > 0)]).toEqual([0, []])
+    expect([quality?.offered ?? 0, computeDecisionQuality(recording, election).filter(({ seat }) => seat > 0)]).toEqual(
+      [0, []],
+    )
     expect(qualityPercent({ offered: 0, agreed: 0 })).toBeNull()
   })
 
@@ -163,9 +169,9 @@ describe('decision quality edge cases', () => {
 
   test('summarises the total counts and the first twelve mistakes', () => {
     const all = playFirstSeat({ strategy: 'idle', minutes: 20, chaos: true }, missions['quorum-store'])
-    const summary = qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat)
+    const summary = qualitySummaryForSeat({ onFact: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)
-    expect(qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
+    expect(qualitySummaryForSeat({ onFact: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
     expect(summary).toEqual({
       decisionCount: all.offered,
       soundCount: all.agreed,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { parOf, parOfText, parRounds, PAR_ROUNDS } from '#shared/report/par.ts'
+import { aggregateParRuns, parOfRecordingText, createParRunner, PAR_RUN_COUNT } from '#shared/report/par.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { recordInputs, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { recordInputs, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -64,15 +64,21 @@ test('penalises a cascade of violations once, and never rewards a wrong answer',
 
 test('the reference score is a deterministic median close to what bots scored', () => {
   const election = missions['election'] as Mission
-  const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
+  const recording = recordHeadlessRound(election, {
+    seed: 3,
+    nodes: 5,
+    durationMs: 300_000,
+    rules: 'good',
+    chaos: 'default',
+  })
   const replayed = replay(recording)
-  const round = parRounds(forkOriginOf(election, replayed, 0))
+  const round = createParRunner(forkOriginOf(election, replayed, 0))
   const rounds = Array.from({ length: 15 }, (_, n) => round(n + 1))
-  const par = parOf(rounds)!
+  const par = aggregateParRuns(rounds)!
   const watch = watchEarned(election, recording.header)
   for (const fact of replayed.facts) watch.onFact(fact)
-  expect(parOf([])).toBeNull()
-  expect(PAR_ROUNDS).toBe(100)
+  expect(aggregateParRuns([])).toBeNull()
+  expect(PAR_RUN_COUNT).toBe(100)
   expect(round(1)).toEqual(rounds[0])
   expect(par.low).toBeLessThan(par.high)
   // Every reply is credited to some seat.
@@ -85,7 +91,7 @@ test('the reference score is a deterministic median close to what bots scored', 
 })
 
 test('computes the reference score from text, but not for a damaged or foreign recording', () => {
-  const recording = recordRound(missions['election'] as Mission, {
+  const recording = recordHeadlessRound(missions['election'] as Mission, {
     seed: 3,
     nodes: 3,
     durationMs: 60_000,
@@ -94,12 +100,12 @@ test('computes the reference score from text, but not for a damaged or foreign r
   })
   const text = encodeRecording(recording)
   const older = { ...recording, header: { ...recording.header, simVersion: 0 } }
-  expect(parOfText(text)).toMatchObject({ rounds: PAR_ROUNDS })
-  expect([parOfText(text.slice(0, text.length / 2)), parOfText('x'), parOfText(encodeRecording(older))]).toEqual([
-    null,
-    null,
-    null,
-  ])
+  expect(parOfRecordingText(text)).toMatchObject({ rounds: PAR_RUN_COUNT })
+  expect([
+    parOfRecordingText(text.slice(0, text.length / 2)),
+    parOfRecordingText('x'),
+    parOfRecordingText(encodeRecording(older)),
+  ]).toEqual([null, null, null])
 })
 
 test('penalises a stale read once even if it violates two invariants', () => {
@@ -132,13 +138,13 @@ test('correct bots match the reference score when faults target the leader', () 
   const election = missions['election'] as Mission
   const overPar = seedsUpTo(12).map(seed => {
     const replayed = replay(
-      recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
+      recordHeadlessRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
     const watch = watchEarned(election, replayed.recording.header)
     for (const fact of replayed.facts) watch.onFact(fact)
     return (
       watch.result(replayed.endMs).total -
-      parOf(seedsUpTo(7).map(parRounds(forkOriginOf(election, replayed, 0))))!.total
+      aggregateParRuns(seedsUpTo(7).map(createParRunner(forkOriginOf(election, replayed, 0))))!.total
     )
   })
   // If faults hit the same node ids instead, the bots would score six points less.
@@ -185,5 +191,5 @@ test('reference bots fix non-overlapping quorums, so doing nothing cannot beat t
     })
     .find(({ violations }) => violations.length > 0)
   if (replayed === undefined) throw new Error('R 1 and W 1 broke nothing')
-  expect(parOf(seedsUpTo(5).map(parRounds(forkOriginOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
+  expect(aggregateParRuns(seedsUpTo(5).map(createParRunner(forkOriginOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

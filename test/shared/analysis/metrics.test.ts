@@ -1,12 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { ERROR_CAUSES, PERCENTILES } from '#shared/analysis/load.ts'
-import { BUCKET_MS, BUCKETS_MAX, foldMetrics, metricsOf, newMetrics, WINDOW_BUCKETS } from '#shared/analysis/metrics.ts'
+import {
+  BUCKET_MS,
+  BUCKETS_MAX,
+  foldMetrics,
+  metricsOf,
+  createMetricsState,
+  WINDOW_BUCKETS,
+} from '#shared/analysis/metrics.ts'
 import type { MetricsState } from '#shared/analysis/metrics.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -17,7 +24,7 @@ import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/missions/kit/histogram.t
 const mission = missions['election']!
 
 function factsOf(seed: number, minutes = 5): { facts: readonly Fact[]; nodes: readonly string[] } {
-  const recording = recordRound(mission, {
+  const recording = recordHeadlessRound(mission, {
     seed,
     nodes: 5,
     durationMs: minutes * 60_000,
@@ -32,7 +39,7 @@ function foldAll(
   nodes: readonly string[],
   transform = (state: MetricsState): MetricsState => state,
 ): MetricsState {
-  let state = newMetrics(nodes)
+  let state = createMetricsState(nodes)
   for (const fact of facts) {
     foldMetrics(state, fact, mission)
     state = transform(state)
@@ -97,9 +104,9 @@ describe('time series metrics', () => {
 
   test.each([1, 2, 4, 5])('report the queue depth that each node actually has, seed %i', seed => {
     const replayed = replay(
-      recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' }),
+      recordHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' }),
     )
-    const cursor = createCursor(replayed)
+    const cursor = createReplayCursor(replayed)
     const { nodes } = replayed.recording.header
     let max = 0
     for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
@@ -127,7 +134,7 @@ describe('time series metrics', () => {
     id => {
       const mission = missions[id] as Mission
       const settings = createSettings(mission, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
-      const state = newMetrics(nodeIds(5))
+      const state = createMetricsState(nodeIds(5))
       const sim = startSimulation({ mission, faults, sink: fact => foldMetrics(state, fact, mission) }, 2, settings)
       sim.submit({
         kind: 'fault',
@@ -160,7 +167,7 @@ describe('time series metrics', () => {
 
   test('use bounded space', () => {
     const { facts, nodes } = factsOf(8, 60)
-    const state = newMetrics(nodes)
+    const state = createMetricsState(nodes)
     const sizes: number[] = []
     let atMs = 600_000
     for (const fact of facts) {

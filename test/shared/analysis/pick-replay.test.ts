@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { watchLeaderless } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { pickReplay } from '#shared/analysis/worst-first.ts'
 import type { ClusterOutcome } from '#shared/analysis/worst-first.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -52,7 +52,7 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
   const endMs = 300_000
   for (let seed = 1; seed <= 8; seed++) {
     const facts: Fact[] = []
-    playRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos: 'default' }, fact =>
+    playHeadlessRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos: 'default' }, fact =>
       facts.push(fact),
     )
     const watch = watchLeaderless(election)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { RECENT_MS, watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import { RECENT_WINDOW_MS, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -36,7 +36,7 @@ test.each([
   const before = after(0)
   for (const seat of [0, 1, 2])
     for (const action of actions) sim.submit({ kind: 'act', atMs: WARM_UP_MS, seat, action })
-  const now = after(RECENT_MS)
+  const now = after(RECENT_WINDOW_MS)
   const moved = (scope: 'values' | 'recent'): number =>
     Math.abs((now[scope][metricId] ?? NaN) - (before[scope][metricId] ?? NaN))
   expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
@@ -50,9 +50,9 @@ test('a leaderless period enters and leaves the recent window', () => {
     id: 'all',
     type: 'loss',
     params: { from: ['A', 'B', 'C'], to: ['A', 'B', 'C'], share: 100 },
-    durationMs: RECENT_MS,
+    durationMs: RECENT_WINDOW_MS,
   })
-  expect(after(RECENT_MS).recent['leaderless']).toBeGreaterThan(85)
-  expect(after(RECENT_MS).values['leaderless']).toBeLessThan(20)
-  expect(after(3 * RECENT_MS).recent['leaderless']).toBeLessThan(5)
+  expect(after(RECENT_WINDOW_MS).recent['leaderless']).toBeGreaterThan(85)
+  expect(after(RECENT_WINDOW_MS).values['leaderless']).toBeLessThan(20)
+  expect(after(3 * RECENT_WINDOW_MS).recent['leaderless']).toBeLessThan(5)
 })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
-import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { foldScore, createScoreState, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
 import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
-import type { Dependency, Mission } from '#shared/sim/model/mission.ts'
+import type { RequestDependency, Mission } from '#shared/sim/model/mission.ts'
 import { missions } from '#shared/missions/index.ts'
 import { BUCKET_MS } from '#shared/missions/kit/histogram.ts'
 import { probe, withOverrides } from '../sim/probe.ts'
@@ -56,14 +56,14 @@ const mission = withOverrides(probe as unknown as Mission, {
 })
 
 const score = (...facts: Fact[]) => {
-  const state = newScore(ids)
+  const state = createScoreState(ids)
   for (const fact of facts) foldScore(state, fact, mission)
   return scoreOf(state, true)
 }
 
 test('excuses a request to a partitioned node unless the nodes that it needs are reachable', () => {
-  const missedWhenPartitioned = (needs: Dependency) => {
-    const state = newScore(ids)
+  const missedWhenPartitioned = (needs: RequestDependency) => {
+    const state = createScoreState(ids)
     for (const fact of [partition(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
       foldScore(state, fact, withOverrides(mission, { workload: { dependencies: () => needs } }))
     return scoreOf(state, true).missed
@@ -81,7 +81,8 @@ describe('safety', () => {
   test.each(['severe', 'minor', 'liveness'] as const)('deducts the cost of a %s violation', severity =>
     expect(score(violation(severity)).safety).toBe(100 - SAFETY_COST[severity]),
   )
-  test('is null if no safety invariant was exercised', () => expect(scoreOf(newScore(ids), false).safety).toBeNull())
+  test('is null if no safety invariant was exercised', () =>
+    expect(scoreOf(createScoreState(ids), false).safety).toBeNull())
   test('never falls below 0', () =>
     expect(score(...Array.from({ length: 40 }, () => violation('severe'))).safety).toBe(0))
 })
@@ -203,7 +204,7 @@ describe('latency', () => {
   })
   test('flags a p99 of fewer than 100 replies', () => {
     const hasFewSamplesWith = (answers: number): boolean => {
-      const state = newScore(ids)
+      const state = createScoreState(ids)
       for (let n = 0; n < answers; n++) foldScore(state, replied(n, n + 1, `c0/${n}`), mission)
       return publicScoreOf(state, { total: 0, right: 0, wrong: 0, wrongCosts: 0, forfeited: 0 }, true).hasFewSamples
     }
@@ -214,10 +215,10 @@ describe('latency', () => {
 
 test('over whole rounds, counts each request once and gives correct bots full safety', () => {
   for (const seed of [1, 2, 3]) {
-    const state = newScore(ids)
+    const state = createScoreState(ids)
     const ended = new Set<string>()
     let ends = 0
-    playRound(
+    playHeadlessRound(
       missions['election'] as Mission,
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' },
       fact => {
@@ -240,7 +241,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
 
 test('a cluster that fails every request serves nobody', () => {
   const store = missions['quorum-store'] as Mission
-  const state = newScore(ids)
+  const state = createScoreState(ids)
   const refusers: Mission = {
     ...store,
     protocol: {
@@ -254,7 +255,7 @@ test('a cluster that fails every request serves nobody', () => {
       },
     },
   }
-  playRound(refusers, { seed: 1, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact =>
+  playHeadlessRound(refusers, { seed: 1, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact =>
     foldScore(state, fact, store),
   )
   expect(scoreOf(state, true)).toMatchObject({ served: 0, onTimePercent: 0, excused: 0, p99Ms: null })

@@ -4,8 +4,8 @@ import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
-import type { SeatQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { watchDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -28,9 +28,9 @@ const MINUTE_MS = 60_000
 
 export interface PlayResult {
   recording: Recording
-  quality: SeatQuality | undefined
+  quality: SeatDecisionQuality | undefined
   /** The decision quality of each student. */
-  all: readonly SeatQuality[]
+  all: readonly SeatDecisionQuality[]
   digest: string
 }
 
@@ -83,7 +83,7 @@ export function play(
     between: (_purpose, key, min, max) =>
       min + ([...key].reduce((sum, char) => sum + char.charCodeAt(0), seed) % (max - min + 1)),
   }
-  const watch = watchQuality(mission, () => sim)
+  const watch = watchDecisionQuality(mission, () => sim)
   const leaders = watchLeaders(mission)
   const inputs: Input[] = []
   const sim: Simulation = startSimulation(

@@ -1,6 +1,6 @@
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { proposeRule } from '#shared/missions/paxos/protocol.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
@@ -215,7 +215,7 @@ function earnedBy(
 ): Earned {
   const variant = withStrategy(mission, strategy, 'L2', role)
   const earned = watchEarned(variant, roundStartOf({ seed, nodes: NODES }))
-  playRound(
+  playHeadlessRound(
     variant,
     {
       seed,

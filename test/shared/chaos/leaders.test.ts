@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
 
@@ -28,7 +28,7 @@ const LEADER_CHANGE: readonly PlanStep[] = [
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1)
 
 const play = (mission: Mission, seed: number): { inputs: Input[]; digest: string } => {
-  const { inputs, sim } = playRound(
+  const { inputs, sim } = playHeadlessRound(
     mission,
     {
       seed,
@@ -43,7 +43,7 @@ const play = (mission: Mission, seed: number): { inputs: Input[]; digest: string
 }
 
 /** Returns the mission with different node labels. */
-const withBadges = (override: (badge: Badge) => Partial<Badge>): Mission => ({
+const withBadges = (override: (badge: NodeBadge) => Partial<NodeBadge>): Mission => ({
   ...english,
   view: {
     ...english.view,

@@ -4,7 +4,7 @@ import { POLL_INTERVAL_MS, RunningPlan } from '#shared/chaos/plan-runner.ts'
 import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
-import { botSettings } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -250,7 +250,13 @@ const STEPS: readonly PlanStep[] = [
  * sets whether the polls before that time are repeated.
  */
 function playCluster(seed: number, persisted: readonly Input[] = [], killedMs = 0, replaysPolls = true): Input[] {
-  const settings = botSettings(mission, { seed, nodes: 5, durationMs: DURATION_MS, rules: 'good', chaos: 'none' })
+  const settings = headlessRoundSettings(mission, {
+    seed,
+    nodes: 5,
+    durationMs: DURATION_MS,
+    rules: 'good',
+    chaos: 'none',
+  })
   const leaders = watchLeaders(mission)
   const sim = startSimulation({ mission, faults, sink: fact => leaders.onFact(fact) }, seed, settings)
   const plan = new RunningPlan(STEPS)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { generateRandomPlan } from '#shared/chaos/random-plan.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -132,7 +132,7 @@ describe('generateRandomPlan', () => {
       const mission = missions[id] as Mission
       for (let seed = 1; seed <= 10; seed++) {
         const facts: Fact[] = []
-        const { sim, inputs } = playRound(
+        const { sim, inputs } = playHeadlessRound(
           mission,
           { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'random' },
           fact => facts.push(fact),

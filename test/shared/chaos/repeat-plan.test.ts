@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { expandChosenPlan, LAP_MS, repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import { stepId } from '#shared/chaos/plan-runner.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
@@ -38,9 +38,13 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
 
   test('starts the same fault types in every lap at the drawn times, on varying targets', () => {
     const started: FactOf<'fault-started'>[] = []
-    playRound(mission, { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default' }, (fact: Fact) => {
-      if (fact.kind === 'fault-started') started.push(fact)
-    })
+    playHeadlessRound(
+      mission,
+      { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default' },
+      (fact: Fact) => {
+        if (fact.kind === 'fault-started') started.push(fact)
+      },
+    )
     const laps = Array.from({ length: 8 }, (_, lap) => started.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap))
     const planned = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
     expect(started.map(({ type }) => type)).toEqual(planned.map(step => step.do === 'fault' && step.type))

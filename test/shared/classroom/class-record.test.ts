@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { recordAppliedCommand, newClass } from '#shared/classroom/class-record.ts'
+import { recordAppliedCommand, createClassRecord } from '#shared/classroom/class-record.ts'
 import {
   startBriefing,
   setFaultPlan,
@@ -20,7 +20,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
-import { headersOf } from '#server/round/recordings.ts'
+import { recordingHeadersOf } from '#server/round/recordings.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason.code)
@@ -28,7 +28,9 @@ const unwrap = (change: ClassChange): ClassRecord => {
 }
 const rejectionOf = (change: ClassChange): string => (change.ok ? '' : formatServerReason(change.reason))
 const createClass = (students: number, size = 5): ClassRecord => {
-  let record = unwrap(configureRound(newClass('A class'), { missionId: 'election', level: 'L1', clusterSize: size }))
+  let record = unwrap(
+    configureRound(createClassRecord('A class'), { missionId: 'election', level: 'L1', clusterSize: size }),
+  )
   for (let n = 0; n < students; n++) record = unwrap(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
   return record
 }
@@ -155,7 +157,7 @@ describe('ClassRecord', () => {
         for (const minutes of [undefined, 3, 10]) {
           const record = unwrap(
             startBriefing(
-              unwrap(configureRound(newClass('A class'), { missionId, level, clusterSize: 5, minutes })),
+              unwrap(configureRound(createClassRecord('A class'), { missionId, level, clusterSize: 5, minutes })),
               [],
             ),
           )
@@ -168,7 +170,7 @@ describe('ClassRecord', () => {
 
   test('rejects a round that is too long for its speed, and caps one in an older record', () => {
     const configure = (level: Level, minutes: number) =>
-      configureRound(newClass('A class'), { missionId: 'heartbeat', level, clusterSize: 5, minutes })
+      configureRound(createClassRecord('A class'), { missionId: 'heartbeat', level, clusterSize: 5, minutes })
     expect(rejectionOf(configure('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
     expect([
       rejectionOf(configure('L3', 10)),
@@ -177,7 +179,10 @@ describe('ClassRecord', () => {
     ]).toEqual(['', '', ''])
     const old = unwrap(
       startBriefing(
-        { ...newClass('A class'), setup: { missionId: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 } },
+        {
+          ...createClassRecord('A class'),
+          setup: { missionId: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 },
+        },
         [],
       ),
     )
@@ -270,7 +275,7 @@ describe('ClassRecord', () => {
       ),
     )
     const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
-    expect(playing === null ? [] : headersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
+    expect(playing === null ? [] : recordingHeadersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
       { readQuorum: 1, writeQuorum: 5, wrongCosts: 9 },
     ])
   })

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { startBriefing, startDebrief, configureRound, startRound } from '#shared/classroom/class-phases.ts'
 import { joinClass, removeStudent } from '#shared/classroom/students.ts'
 import { moveStudent } from '#shared/classroom/seats.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
-import { headersOf } from '#server/round/recordings.ts'
+import { recordingHeadersOf } from '#server/round/recordings.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason.code)
@@ -33,7 +33,7 @@ const playing = (): ClassRecord =>
   started(
     ['ann', 'bob'].reduce(
       join,
-      unwrap(configureRound(newClass('A class'), { missionId: 'election', level: 'L1', clusterSize: 3 })),
+      unwrap(configureRound(createClassRecord('A class'), { missionId: 'election', level: 'L1', clusterSize: 3 })),
     ),
   )
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
@@ -103,7 +103,7 @@ describe('the single-node role', () => {
   const createClass = (students: string[], clusterSize: number): ClassRecord =>
     students.reduce(
       join,
-      unwrap(configureRound(newClass('A class'), { missionId: 'exactly-once', level: 'L2', clusterSize })),
+      unwrap(configureRound(createClassRecord('A class'), { missionId: 'exactly-once', level: 'L2', clusterSize })),
     )
 
   /** Returns who plays the bank in each cluster over several rounds. `between` runs after each round. */
@@ -111,7 +111,7 @@ describe('the single-node role', () => {
     let record = first
     return Array.from({ length: rounds }, () => {
       record = started(record)
-      const holders = headersOf(record.playing!).map(
+      const holders = recordingHeadersOf(record.playing!).map(
         ({ settings }, index) => record.clusters[index]?.seats[settings.turn!] ?? 'bot',
       )
       record = between(unwrap(startDebrief(record)))
@@ -142,6 +142,6 @@ describe('the single-node role', () => {
   })
 
   test('is not stored for a mission without roles', () => {
-    expect(JSON.stringify([playing(), headersOf(playing().playing!)])).not.toContain('turn')
+    expect(JSON.stringify([playing(), recordingHeadersOf(playing().playing!)])).not.toContain('turn')
   })
 })

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { drawWitness } from '#shared/consistency/diagram/index.ts'
 import { drawArrows } from '#shared/consistency/diagram/arrows.ts'
 import { computeLayout } from '#shared/consistency/diagram/layout.ts'
-import type { Bar } from '#shared/consistency/diagram/layout.ts'
-import { Router } from '#shared/consistency/diagram/routes.ts'
+import type { OperationBar } from '#shared/consistency/diagram/layout.ts'
+import { ArrowRouter } from '#shared/consistency/diagram/routes.ts'
 import type { Point } from '#shared/consistency/diagram/routes.ts'
-import { escapeXml, wrapText, estimateWidth } from '#shared/consistency/diagram/text.ts'
+import { escapeXml, wrapText, estimateTextWidth } from '#shared/consistency/diagram/text.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { WitnessEdge, Witness } from '#shared/consistency/verdict.ts'
@@ -392,12 +392,12 @@ describe('diagrams of arbitrary histories', () => {
       fc.property(random, fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 8 }), (specs, joins) => {
         const { all, witness } = historyFrom(specs)
         const layout = computeLayout(witnessOf(witness, { partition: null }), historyOf(all), model, 150, 1_096)
-        const middles = new Map<Bar, number>()
+        const middles = new Map<OperationBar, number>()
         let y = 0
         for (const row of layout.rows)
           for (let lane = 0; lane < row.lanes; lane++, y += 68)
             for (const bar of row.bars) if (bar.lane === lane) middles.set(bar, y)
-        const crossed = (points: readonly Point[], except: readonly Bar[], margin = -0.01): Bar[] =>
+        const crossed = (points: readonly Point[], except: readonly OperationBar[], margin = -0.01): OperationBar[] =>
           layout.bars.filter(
             bar =>
               !except.includes(bar) &&
@@ -412,10 +412,10 @@ describe('diagrams of arbitrary histories', () => {
         const edges = joins.flatMap(([from, to]): WitnessEdge[] =>
           idOf(from) === idOf(to) ? [] : [{ from: idOf(from), to: idOf(to), why: '' }],
         )
-        const router = new Router(layout.bars, middles, halfBar, 140, 1_168)
+        const router = new ArrowRouter(layout.bars, middles, halfBar, 140, 1_168)
         for (const { from, to } of edges) {
-          const ends = [from, to].map(id => layout.bars.find(bar => bar.operation.id === id) as Bar)
-          const [a, b] = ends as [Bar, Bar]
+          const ends = [from, to].map(id => layout.bars.find(bar => bar.operation.id === id) as OperationBar)
+          const [a, b] = ends as [OperationBar, OperationBar]
           const { points } = router.route(a, b, 0, 1)
           expect(crossed(points, ends)).toEqual([])
           for (const [bar, end] of [
@@ -483,7 +483,7 @@ test('wraps long text and truncates it with an ellipsis', () => {
   const lines = wrapText('word '.repeat(200), 400, 20, 3)
   expect(lines).toHaveLength(3)
   expect(lines[2]).toMatch(/…$/)
-  for (const line of lines) expect(estimateWidth(line, 20)).toBeLessThanOrEqual(400)
+  for (const line of lines) expect(estimateTextWidth(line, 20)).toBeLessThanOrEqual(400)
   expect(wrapText('x'.repeat(500), 400, 20, 3)[0]).toMatch(/^x+…$/)
   expect(escapeXml('<a b="c" d=\'e\'>&\u0007\ud800')).toBe('&lt;a b=&quot;c&quot; d=&#39;e&#39;&gt;&amp;??')
 })

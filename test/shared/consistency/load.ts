@@ -1,4 +1,4 @@
-import type { History, Operation, Status } from '#shared/consistency/history.ts'
+import type { History, Operation, OperationStatus } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 
 /** Parses a `history/1` file without validation. Only for files that are known to be valid. */
@@ -11,7 +11,7 @@ export function loadHistory(text: string): History {
       f: string
       key?: string
       arg?: Json
-      status: Status
+      status: OperationStatus
       call: number
       ret: number | null
       result?: Json

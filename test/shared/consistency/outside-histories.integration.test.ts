@@ -5,13 +5,13 @@ import { z } from 'zod'
 import { checkHistory } from '#shared/consistency/index.ts'
 import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
-import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
-import { readHistory } from '#shared/consistency/parse/index.ts'
-import type { ReadOptions } from '#shared/consistency/parse/index.ts'
-import { StepMeter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
+import type { HistoryParseOptions } from '#shared/consistency/parse/index.ts'
+import { StepMeter, DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { isMissing } from '../../needs.ts'
 import { runCliProcess } from '../../server/cli/run.ts'
 import { loadHistory } from './load.ts'
@@ -23,8 +23,8 @@ import { formatJepsenHistory } from './parse/print-jepsen.ts'
 const WITNESS_STEPS = 10_000_000
 const knownVerdict = ({ expected }: OutsideFile): string => (expected.linearizable === true ? 'fine' : 'violated')
 
-function parse(name: string, text: string, options: Partial<ReadOptions> = {}) {
-  const result = readHistory(text, { model: null, init: undefined, keyed: false, nil: 'unknown', ...options })
+function parse(name: string, text: string, options: Partial<HistoryParseOptions> = {}) {
+  const result = parseHistory(text, { model: null, init: undefined, keyed: false, nil: 'unknown', ...options })
   if (!result.ok) throw new Error(`${name}, line ${result.line}: ${result.error}`)
   return result.history
 }
@@ -67,7 +67,7 @@ describe.skipIf(isMissing('histories'))(OUTSIDE_HISTORIES, () => {
     for (const file of files.filter(({ name }) => name.startsWith('knossos'))) {
       const options = { model: file.model.type, init: JSON.stringify(file.model.init) }
       const history = parse(file.name, formatJepsenHistory(parse(file.name, file.text)), options)
-      expect(checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS }).verdict, file.name).toBe(
+      expect(checkHistory(history, 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict, file.name).toBe(
         knownVerdict(file),
       )
     }
@@ -90,7 +90,9 @@ describe.skipIf(isMissing('histories'))(OUTSIDE_HISTORIES, () => {
         if (result.verdict !== 'violated') throw new Error(`${name}: ${result.verdict}`)
         const { operations, from, anomaly } = result.witness
         const model = models[history.model.type]!.create(history.model.init)
-        expect(isLinearizable(model, operations, new StepMeter({ steps: WITNESS_STEPS }), from), name).toBe('violated')
+        expect(checkLinearizability(model, operations, new StepMeter({ steps: WITNESS_STEPS }), from), name).toBe(
+          'violated',
+        )
         expect(showsAnomaly(anomaly, history.model.type, { operations, from, before: realTimeOrder }), name).toBe(true)
         return result.witness
       })

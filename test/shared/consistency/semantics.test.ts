@@ -7,7 +7,7 @@ import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { readHistory } from '#shared/consistency/parse/index.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 import { bruteLinearizable } from './linearizable/brute-force.ts'
@@ -39,7 +39,7 @@ const definitions = Object.entries<(history: History) => boolean>({
 
 /** Serialises a history as `history/1` and parses it again. */
 function roundTrip({ model, operations }: History): History {
-  const read = readHistory(JSON.stringify({ format: 'history/1', model, ops: operations }), {
+  const read = parseHistory(JSON.stringify({ format: 'history/1', model, ops: operations }), {
     model: null,
     init: undefined,
     keyed: false,

@@ -13,12 +13,12 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
 import { getDebriefHeadline, describeMoment } from '#client/localized/debrief-text.ts'
 import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
-import { highlightSteps } from '#shared/debrief/highlight.ts'
+import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
 import { isUnsound } from '#shared/debrief/moments.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
@@ -36,7 +36,7 @@ const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recordin
     { kind: 'end', atMs: endMs },
   ])
 const debriefOf = (...round: Parameters<typeof recorded>): Debrief =>
-  runToCompletion(debriefSteps(round[0], recorded(...round), 0))
+  runToCompletion(buildDebriefInSteps(round[0], recorded(...round), 0))
 const fault = (atMs: number, type: string, params: Json): Input => ({
   kind: 'fault',
   atMs,
@@ -151,7 +151,7 @@ describe('debrief', () => {
   })
 
   test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
-    const highlightOf = (mission: Mission, ...all: Recording[]) => runToCompletion(highlightSteps(mission, all))
+    const highlightOf = (mission: Mission, ...all: Recording[]) => runToCompletion(findHighlightInSteps(mission, all))
     const calm = recorded(heartbeat, 30_000, isolateA)
     expect(highlightOf(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
       why: 'violation',
@@ -177,7 +177,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     'seed %i: a student who plays correctly gets three key moments and no blame',
     seed => {
       const { moments } = runToCompletion(
-        debriefSteps(mission, playWithStudents(mission, { seed, seats: [seed] }).recording, seed),
+        buildDebriefInSteps(mission, playWithStudents(mission, { seed, seats: [seed] }).recording, seed),
       )
       expect(selectKeyMoments(moments)).toHaveLength(3)
       expect(moments.filter(isUnsound)).toEqual([])
@@ -191,7 +191,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
       mistakePercent: thresholds.mistakePercent(id),
     })
     const spanish = await missionRegistry[id]!.es()
-    const { moments, earned, bets } = runToCompletion(debriefSteps(spanish, recording, 4))
+    const { moments, earned, bets } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
     expect(selectKeyMoments(moments).some(isUnsound)).toBe(true)
     expect(selectKeyMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
@@ -254,7 +254,9 @@ test('generates no round if no misconception could show in it', () => {
 test('debriefs a round whose watermark is beyond its end', () => {
   const exact = recorded(election, 61_234)
   const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
-  expect(runToCompletion(debriefSteps(election, ahead, 0))).toEqual(runToCompletion(debriefSteps(election, exact, 0)))
+  expect(runToCompletion(buildDebriefInSteps(election, ahead, 0))).toEqual(
+    runToCompletion(buildDebriefInSteps(election, exact, 0)),
+  )
 })
 
 test('prefers the partition that the student experienced to a later one under a stand-in', () => {

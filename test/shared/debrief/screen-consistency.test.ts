@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from './students.ts'
 
@@ -41,7 +41,7 @@ test('the debrief uses on-screen button labels, including those of choices', () 
   const clocks = missions['logical-clocks']!
   const labels = [1, 2, 3].flatMap(seed =>
     runToCompletion(
-      debriefSteps(clocks, playWithStudents(clocks, { seed, seats: [0], mistakePercent: 'idle' }).recording, 0),
+      buildDebriefInSteps(clocks, playWithStudents(clocks, { seed, seats: [0], mistakePercent: 'idle' }).recording, 0),
     ).moments.flatMap(moment => (moment.kind === 'passed' ? moment.buttonLabel : [])),
   )
   expect(labels).not.toContain('Answer')

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { describeFact } from '#shared/describe/facts.ts'
 import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
-import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { headlessRoundSettings, recordInputs } from '#shared/recording/play-headless.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
@@ -124,7 +124,13 @@ test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact
 test('describing a recording in Spanish changes neither the recording nor its facts and digest', () => {
   const mission = missions['election']!
   const own = spanishMissions['election']!
-  const settings = botSettings(mission, { seed: 3, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' })
+  const settings = headlessRoundSettings(mission, {
+    seed: 3,
+    nodes: 5,
+    durationMs: 60_000,
+    rules: 'good',
+    chaos: 'none',
+  })
   const recording = recordInputs(mission, 3, settings, [
     { kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' },
     { kind: 'act', atMs: 500, seat: 1, action: { kind: 'resend-request-vote' } },
@@ -135,13 +141,13 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const replayed = replay(recording)
   const factsJson = JSON.stringify(replayed.facts)
   const sentences = replayed.facts.map(fact => enEspanol(fact, own))
-  const badges = createCursor(replayed, own).at(30_000).badges
+  const badges = createReplayCursor(replayed, own).at(30_000).badges
   expect(
     sentences.filter(
       sentence => sentence.includes('Solo un candidato') || sentence.includes('El puente no puede estar'),
     ),
   ).toHaveLength(2)
-  expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createCursor(replayed).at(30_000).badges))
+  expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createReplayCursor(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])
   expect(factsJson).toContain('{"code":"not-candidate"}')
   expect(replay(recording)).toMatchObject({ digestOk: true, digest: replayed.digest })

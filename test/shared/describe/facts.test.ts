@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatBody, describeFact } from '#shared/describe/facts.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -14,7 +14,7 @@ function factsByKind(id: string): Map<string, Fact[]> {
   const kinds = new Map<string, Fact[]>()
   for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions)]) {
     for (let seed = 1; seed <= sampleSize({ test: 2, soak: 6 }); seed++) {
-      playRound(
+      playHeadlessRound(
         mission,
         { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'random' },
         fact => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { formats } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
 import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
-import { toChunks, safeJson } from '#shared/export/format.ts'
+import { toChunks, terminalSafeJson } from '#shared/export/format.ts'
 import { toEdn } from '#shared/export/edn.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -19,7 +19,7 @@ describe('CSV export', () => {
     ['es', ';', /^00:\d\d,\d{3}$/],
   ])('in %s has one row per fact and one cell per column', (locale, separator, start) => {
     for (const round of [randomRound(election, 6, 60_000), randomRound(shop, 6)]) {
-      const text = exportText(formats.csv.write(round, { key: null, locale }))
+      const text = exportText(exportFormats.csv.write(round, { key: null, locale }))
       expect(text[0]).toBe('\ufeff')
       const [head = [], ...rows] = readCsv(text.slice(1), separator)
       expect(rows).toHaveLength(round.facts.length)
@@ -97,8 +97,8 @@ test('JSON and EDN round-trip any text without emitting control characters', () 
   fc.assert(
     fc.property(fc.oneof(fc.jsonValue({ maxDepth: 3, noUnicodeString: false }), hostileText()), value => {
       const json = JSON.parse(JSON.stringify(value)) as Parameters<typeof toEdn>[0]
-      expect(safeJson(json)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
-      expect(JSON.parse(safeJson(json))).toEqual(json)
+      expect(terminalSafeJson(json)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
+      expect(JSON.parse(terminalSafeJson(json))).toEqual(json)
       const text = toEdn(json)
       expect(text).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
       expect(asJson(readEdn(text))).toEqual(json)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { formats } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { historyErrors, transactionErrors } from './jepsen-validators.ts'
@@ -7,7 +7,7 @@ import { shop, shopWith, exportText, randomRound } from './shop.ts'
 
 const election = missions['election'] as Mission
 const all = { key: null }
-const { elle } = formats
+const { elle } = exportFormats
 
 describe('Elle export', () => {
   test('satisfies jepsen.history and rw-register for random rounds', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { formats } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/mission.ts'
@@ -11,8 +11,8 @@ import { shop, exportText, randomRound } from './shop.ts'
 
 const spec = shop.workload.history as HistorySpec<MissionTypes>
 const election = missions['election'] as Mission
-const json = (round: Parameters<typeof formats.json.write>[0]): string =>
-  exportText(formats.json.write(round, { key: null }))
+const json = (round: Parameters<typeof exportFormats.json.write>[0]): string =>
+  exportText(exportFormats.json.write(round, { key: null }))
 
 let facts: Fact[] = []
 const add = (kind: string, more: object): void => {
@@ -240,7 +240,7 @@ describe('JSON export', () => {
 
   test('writes every fact, one per line, for other missions and in the `facts` format', () => {
     for (const round of [randomRound(election, 5), randomRound(shop, 5)]) {
-      const text = exportText(formats.facts.write(round, { key: null }))
+      const text = exportText(exportFormats.facts.write(round, { key: null }))
       const file = JSON.parse(text) as File
       expect(file.format).toBe('netsplit-facts/1')
       expect(file.facts).toEqual(round.facts)

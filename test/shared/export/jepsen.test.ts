@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { historyOf } from '#shared/export/history.ts'
-import { formats } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/mission.ts'
@@ -12,7 +12,7 @@ import { shop, shopWith, exportText, randomRound } from './shop.ts'
 
 const election = missions['election'] as Mission
 const all = { key: null }
-const { jepsen } = formats
+const { jepsen } = exportFormats
 
 const seeds = Array.from({ length: 30 }, (_, index) => index + 1)
 const text = exportText(jepsen.write(randomRound(shop, 3, 60_000), all))

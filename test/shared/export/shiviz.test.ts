@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { formats } from '#shared/export/index.ts'
-import type { ExportRound } from '#shared/export/format.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import type { RoundToExport } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { VectorClocks } from '#shared/analysis/causality/vector-clocks.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -16,7 +16,7 @@ import { shop, exportText, randomRound } from './shop.ts'
 import { engineMissions } from '../../missions.ts'
 
 const election = missions['election'] as Mission
-const textFor = (round: ExportRound): string => exportText(formats.shiviz.write(round, { key: null }))
+const textFor = (round: RoundToExport): string => exportText(exportFormats.shiviz.write(round, { key: null }))
 const factOf = ({ text }: LogEvent): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
 
 /** Returns each fact's causal past by following `before`, independently of the vector clocks. */

@@ -2,7 +2,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { requestField, peerField } from '#shared/sim/model/fields.ts'
 import { createHeader } from '#shared/recording/header.ts'
-import type { ExportRound } from '#shared/export/format.ts'
+import type { RoundToExport } from '#shared/export/format.ts'
 import type { Rule, Mission, Workload } from '#shared/sim/model/mission.ts'
 import { probe, withOverrides } from '../sim/probe.ts'
 import type { MissionOverrides } from '../sim/probe.ts'
@@ -205,9 +205,9 @@ export function shopWith(change: {
 export function roundOf(
   mission: Mission,
   seed: Seed,
-  settings: ExportRound['header']['settings'],
+  settings: RoundToExport['header']['settings'],
   facts: readonly Fact[],
-): ExportRound {
+): RoundToExport {
   return {
     header: createHeader(mission, seed, settings, 'Heron', 1),
     mission,
@@ -218,7 +218,7 @@ export function roundOf(
 }
 
 /** Plays a round with random faults, actions and client requests. */
-export function randomRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): ExportRound {
+export function randomRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): RoundToExport {
   const { settings, facts } = playFuzzed(mission, seed, {
     nodes,
     durationMs,

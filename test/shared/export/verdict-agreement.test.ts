@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { checkHistory } from '#shared/consistency/index.ts'
 import type { History } from '#shared/consistency/history.ts'
-import { readHistory } from '#shared/consistency/parse/index.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
 import { historyOf } from '#shared/export/history.ts'
-import { formats } from '#shared/export/index.ts'
-import type { ExportRound } from '#shared/export/format.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import type { RoundToExport } from '#shared/export/format.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
-import type { ClusterInfo, Checker } from '#shared/sim/model/invariant.ts'
+import type { ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
@@ -117,14 +117,14 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
 
 interface TestRun {
   name: string
-  round: ExportRound
+  round: RoundToExport
   violatedOnline: boolean
   facts: readonly Fact[]
 }
 const playRun = (mode: ServingMode, values: number | null, seed: number): TestRun => {
   const mission = checkedShop(mode, values)
   const facts: Fact[] = []
-  const { settings } = playRound(
+  const { settings } = playHeadlessRound(
     mission,
     { seed, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'random', level: 'L3' },
     fact => facts.push(fact),
@@ -164,7 +164,7 @@ afterAll(() => {
 })
 
 /** Writes each round to a file and returns the verdicts of `netsplit check`, in order. */
-async function checkExports(exportRound: (round: ExportRound) => string, extension: string): Promise<string[]> {
+async function checkExports(exportRound: (round: RoundToExport) => string, extension: string): Promise<string[]> {
   const files = rounds.map(({ name, round }) => {
     writeFileSync(join(folder, `${name}.${extension}`), exportRound(round))
     return `${name}.${extension}`
@@ -219,7 +219,7 @@ describe('verdicts on a round agree', () => {
     addOperation('c1/2', { kind: 'put', key: 'x', value: 6 }, { kind: 'done' })
     addOperation('c2/1', { kind: 'look', key: 'x' }, { kind: 'seen', value: 5 })
     expect(verdictOf(historyOf(facts, spec))).toBe('violated')
-    const parsed = readHistory(exportText(formats.jepsen.write({ ...round.round, facts }, { key: 'x' })), {
+    const parsed = parseHistory(exportText(exportFormats.jepsen.write({ ...round.round, facts }, { key: 'x' })), {
       model: null,
       init: undefined,
       keyed: false,
@@ -228,7 +228,7 @@ describe('verdicts on a round agree', () => {
     expect(parsed.ok && verdictOf(parsed.history)).toBe('violated')
     const reduced: string[] = []
     const invariant = linearizable(spec)
-    const checker: Checker = {
+    const checker: InvariantContext = {
       nowMs: 0,
       reportViolation: key => {
         reduced.push(key)
@@ -240,7 +240,7 @@ describe('verdicts on a round agree', () => {
     for (const fact of facts)
       (
         invariant.folds[fact.kind] as
-          | ((state: unknown, fact: Fact, checker: Checker, cluster: ClusterInfo) => void)
+          | ((state: unknown, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => void)
           | undefined
       )?.(state, fact, checker, cluster)
     expect(reduced).toEqual(['x 6'])
@@ -248,17 +248,17 @@ describe('verdicts on a round agree', () => {
 
   test('after an export as JSON', async () => {
     expect(
-      withRunNames(await checkExports(round => exportText(formats.json.write(round, { key: null })), 'json')),
+      withRunNames(await checkExports(round => exportText(exportFormats.json.write(round, { key: null })), 'json')),
     ).toEqual(withRunNames(rounds.map(({ violatedOnline }) => (violatedOnline ? 'violated' : 'fine'))))
   })
 
   test('after an export for Jepsen, with all keys or key by key', async () => {
     const expected = withRunNames(rounds.map(({ facts }) => verdictOf(asJepsenSeesIt(historyOf(facts, spec)))))
     expect(
-      withRunNames(await checkExports(round => exportText(formats.jepsen.write(round, { key: null })), 'edn')),
+      withRunNames(await checkExports(round => exportText(exportFormats.jepsen.write(round, { key: null })), 'edn')),
     ).toEqual(expected)
-    const x = await checkExports(round => exportText(formats.jepsen.write(round, { key: 'x' })), 'x.edn')
-    const y = await checkExports(round => exportText(formats.jepsen.write(round, { key: 'y' })), 'y.edn')
+    const x = await checkExports(round => exportText(exportFormats.jepsen.write(round, { key: 'x' })), 'x.edn')
+    const y = await checkExports(round => exportText(exportFormats.jepsen.write(round, { key: 'y' })), 'y.edn')
     expect(withRunNames(x.map((verdict, index) => (y[index] === 'violated' ? 'violated' : verdict)))).toEqual(expected)
   })
 })

@@ -8,7 +8,7 @@ import {
   pointOfNoReturn,
 } from '#shared/fork/futures.ts'
 import { forkOriginOf, runFork } from '#shared/fork/run.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -18,7 +18,9 @@ import { sampleSize, sampleCases } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
 
 const round = (id: string, rules: string, seed: number): ReplayResult =>
-  replay(recordRound(missions[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }))
+  replay(
+    recordHeadlessRound(missions[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }),
+  )
 const FUTURES = sampleSize({ test: 18, soak: 60 })
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 

@@ -2,12 +2,12 @@ import {
   causalDelivery,
   clockCondition,
   fencingMonotonic,
-  oneHolder,
+  oneLockHolder,
   strongConvergence,
   vectorExactness,
-  writesApart,
+  noInterleavedWrites,
 } from '#shared/invariants/index.ts'
-import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
+import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
@@ -153,7 +153,7 @@ function generateClockEvents<E>(
 export const comparisons: readonly Comparison[] = [
   compare({
     id: 'one-holder',
-    create: oneHolder,
+    create: oneLockHolder,
     isViolated: hasTwoHolders,
     mutations: [event => (event.change === 'left' ? null : event)],
     events: rng =>
@@ -171,7 +171,7 @@ export const comparisons: readonly Comparison[] = [
   }),
   compare({
     id: 'writes-apart',
-    create: writesApart,
+    create: noInterleavedWrites,
     isViolated: hasInterleavedWrites,
     mutations: [event => (event.holder === 'x' ? null : event)],
     events: rng =>
@@ -219,7 +219,7 @@ export const comparisons: readonly Comparison[] = [
       }))
     },
   }),
-  compare<Delivery>({
+  compare<DeliveryEvent>({
     id: 'causal-delivery',
     create: causalDelivery,
     isViolated: appliedTooEarly,
@@ -230,7 +230,7 @@ export const comparisons: readonly Comparison[] = [
     ],
     events: rng => {
       const created: string[] = []
-      return generateEvents<Delivery>(rng, 12, index => {
+      return generateEvents<DeliveryEvent>(rng, 12, index => {
         const node = nodeOf(rng)
         if (created.length > 0 && rng(0, 2) > 0)
           return { node, event: { change: 'applied', operation: pick(rng, created), node } }

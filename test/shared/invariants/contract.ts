@@ -1,5 +1,5 @@
 import { sameJson } from '#shared/consistency/json.ts'
-import type { Invariant, ClusterInfo, Checker } from '#shared/sim/model/invariant.ts'
+import type { Invariant, ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
@@ -30,7 +30,7 @@ export function runInvariant(
   const reported: ReportedViolation[] = []
   const deadlines: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
-  const checker: Checker = {
+  const checker: InvariantContext = {
     get nowMs() {
       return nowMs
     },
@@ -60,7 +60,7 @@ export function runInvariant(
   for (const fact of facts) {
     advanceTo(fact.atMs)
     const fold = folds[fact.kind] as
-      | ((state: unknown, fact: FactOf<FactKind>, checker: Checker, cluster: ClusterInfo) => void)
+      | ((state: unknown, fact: FactOf<FactKind>, checker: InvariantContext, cluster: ClusterInfo) => void)
       | undefined
     // A fact without a handler leaves the state unchanged, so there is no need to transform it again.
     if (fold === undefined) continue
@@ -131,7 +131,7 @@ function wasExercised(
   const state = init(cluster)
   for (const fact of facts) {
     if (fact === violation) break
-    const checker: Checker = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
+    const checker: InvariantContext = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
     ;(folds as { [kind: string]: ((...all: unknown[]) => void) | undefined })[fact.kind]?.(
       state,
       fact,

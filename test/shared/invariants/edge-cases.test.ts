@@ -5,15 +5,15 @@ import {
   clockCondition,
   fencingMonotonic,
   mergeLaws,
-  oneHolder,
+  oneLockHolder,
   strongConvergence,
   vectorExactness,
-  writesApart,
+  noInterleavedWrites,
 } from '#shared/invariants/index.ts'
 import { hashOf } from '#shared/consistency/json.ts'
-import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
+import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
-import type { Replica } from '#shared/invariants/replication/convergence.ts'
+import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence.ts'
 import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
 import type { MergeEvent } from '#shared/invariants/replication/merge-laws.ts'
 import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
@@ -49,7 +49,7 @@ function violationSentences<E>(
 }
 
 describe('one-holder', () => {
-  const invariant = oneHolder(syntheticExtractor<LockEvent>())
+  const invariant = oneLockHolder(syntheticExtractor<LockEvent>())
   const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): LockEvent => ({
     change: 'taken',
     lock,
@@ -89,7 +89,7 @@ describe('one-holder', () => {
 })
 
 describe('writes-apart', () => {
-  const invariant = writesApart(syntheticExtractor<AppliedWrite>())
+  const invariant = noInterleavedWrites(syntheticExtractor<AppliedWrite>())
   const write = (holder: string, grant: number, resource = 'r'): AppliedWrite => ({ resource, holder, grant })
   test('allows a stale write before or after all writes of the later holder', () => {
     expect(violationSentences(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
@@ -123,7 +123,7 @@ describe('writes-apart', () => {
     ]
     const duplicatesIn = (played: readonly Step[]): number[] => {
       const { violations, facts } = runScript(
-        { 'writes-apart': writesApart(messageExtractor<AppliedWrite>('write')) as unknown as Invariant },
+        { 'writes-apart': noInterleavedWrites(messageExtractor<AppliedWrite>('write')) as unknown as Invariant },
         played,
       )
       return violations
@@ -242,15 +242,15 @@ describe('vector-exactness', () => {
 })
 
 describe('causal-delivery', () => {
-  const invariant = causalDelivery(syntheticExtractor<Delivery>())
-  const created = (node: string, operation: string, after: string[] = [], held = false): Delivery => ({
+  const invariant = causalDelivery(syntheticExtractor<DeliveryEvent>())
+  const created = (node: string, operation: string, after: string[] = [], held = false): DeliveryEvent => ({
     change: 'made',
     node,
     operation,
     after,
     held,
   })
-  const applied = (node: string, operation: string): Delivery => ({ change: 'applied', node, operation })
+  const applied = (node: string, operation: string): DeliveryEvent => ({ change: 'applied', node, operation })
   test('ignores unknown operations and repeated applications, and lets the origin apply implicitly', () => {
     expect(
       violationSentences(invariant, [
@@ -320,8 +320,12 @@ describe('causal-delivery', () => {
 })
 
 describe('strong-convergence', () => {
-  const invariant = strongConvergence(syntheticExtractor<Replica>())
-  const replica = (node: string, updates: string[], state: Replica['state']): Replica => ({ node, updates, state })
+  const invariant = strongConvergence(syntheticExtractor<ReplicaSnapshot>())
+  const replica = (node: string, updates: string[], state: ReplicaSnapshot['state']): ReplicaSnapshot => ({
+    node,
+    updates,
+    state,
+  })
   test('ignores the order of updates and keys, and allows different updates to give equal states', () => {
     expect(
       violationSentences(invariant, [
@@ -344,7 +348,7 @@ describe('strong-convergence', () => {
 })
 
 describe('strong-convergence under hash collisions', () => {
-  const invariant = strongConvergence(syntheticExtractor<Replica>())
+  const invariant = strongConvergence(syntheticExtractor<ReplicaSnapshot>())
   /** Finds two strings with the same 32-bit hash, which usually takes under 100,000 attempts. */
   const pairOf = (hash: (text: string) => number): [string, string] => {
     const textByHash = new Map<number, string>()
@@ -384,7 +388,7 @@ describe('strong-convergence under hash collisions', () => {
 
 describe('applied-everywhere', () => {
   test("holds for a single node, and does not confuse an update's name with a heal", () => {
-    const invariant = appliedEverywhere(syntheticExtractor<Delivery>(), 1_000)
+    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), 1_000)
     expect(
       violationSentences(invariant, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], {
         nodes: 1,
@@ -435,11 +439,11 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
     expect(violationSentences(invariant, eventsOf(name), { timesMs: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
   test('a lock', () =>
-    expectSameCount(oneHolder(syntheticExtractor<LockEvent>()), lock =>
+    expectSameCount(oneLockHolder(syntheticExtractor<LockEvent>()), lock =>
       ['A', 'B'].map(holder => ({ change: 'taken', lock, holder, untilMs: null })),
     ))
   test('a resource', () =>
-    expectSameCount(writesApart(syntheticExtractor<AppliedWrite>()), resource =>
+    expectSameCount(noInterleavedWrites(syntheticExtractor<AppliedWrite>()), resource =>
       [1, 2, 1].map(grant => ({ resource, holder: `h${grant}`, grant })),
     ))
   test('a store', () =>
@@ -457,12 +461,12 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
       { name: 'y', node: 'B', after: [event], vector: [0, 1, 0] },
     ]))
   test('an operation', () => {
-    const events = (operation: string): Delivery[] => [
+    const events = (operation: string): DeliveryEvent[] => [
       { change: 'made', operation, node: 'A', after: [], held: false },
       { change: 'made', operation: 'y', node: 'A', after: [], held: false },
       { change: 'applied', operation: 'y', node: 'B' },
     ]
-    expectSameCount(causalDelivery(syntheticExtractor<Delivery>()), events)
-    expectSameCount(appliedEverywhere(syntheticExtractor<Delivery>(), 1_000), events)
+    expectSameCount(causalDelivery(syntheticExtractor<DeliveryEvent>()), events)
+    expectSameCount(appliedEverywhere(syntheticExtractor<DeliveryEvent>(), 1_000), events)
   })
 })

@@ -1,4 +1,4 @@
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -8,6 +8,6 @@ import type { RunFacts } from './scripted-run.ts'
 /** Plays a round of a mission, and returns its facts and cluster. */
 export function runMission(mission: Mission, plan: HeadlessOptions): RunFacts {
   const facts: Fact[] = []
-  playRound(mission, plan, fact => facts.push(fact))
+  playHeadlessRound(mission, plan, fact => facts.push(fact))
   return { cluster: clusterInfoOf(mission, roundStartOf(plan)), facts }
 }

@@ -1,6 +1,6 @@
-import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
+import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
-import type { Replica } from '#shared/invariants/replication/convergence.ts'
+import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence.ts'
 import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
 import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
@@ -102,8 +102,8 @@ export function violatesVectorOrder(events: Timed<VectorEvent>): boolean {
  * Returns whether a node applied an operation before one in its causal past: what its origin had created or applied,
  * its explicit dependencies, and their pasts.
  */
-export function appliedTooEarly(events: Timed<Delivery>): boolean {
-  const isApplied = (event: Delivery): boolean => event.change === 'applied' || !event.held
+export function appliedTooEarly(events: Timed<DeliveryEvent>): boolean {
+  const isApplied = (event: DeliveryEvent): boolean => event.change === 'applied' || !event.held
   const isAppliedBy = (node: string, operation: string, until: number): boolean =>
     events.slice(0, until).some(({ event }) => event.node === node && event.operation === operation && isApplied(event))
   const creationIndex = (operation: string): number =>
@@ -134,7 +134,7 @@ export function appliedTooEarly(events: Timed<Delivery>): boolean {
 }
 
 /** Returns whether two replicas have the same updates but different states. */
-export function diverged(events: Timed<Replica>): boolean {
+export function diverged(events: Timed<ReplicaSnapshot>): boolean {
   return events.some(({ event: a }) =>
     events.some(
       ({ event: b }) =>

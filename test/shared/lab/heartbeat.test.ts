@@ -5,15 +5,15 @@ import {
   expectedSuspicionRate,
   createGapGenerator,
   measureTimeouts,
-  labStrips,
-  LESSON_SETTINGS,
+  heartbeatTimelines,
+  LESSON_LAB_SETTINGS,
   validateLabSettings,
 } from '#shared/lab/heartbeat.ts'
 import type { LabSettings } from '#shared/lab/heartbeat.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
 const suspicionRateAt = (timeoutS: number, seconds: number): number =>
-  measureTimeouts({ ...LESSON_SETTINGS, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN
+  measureTimeouts({ ...LESSON_LAB_SETTINGS, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN
 
 describe('the heartbeat experiment', () => {
   test.each([
@@ -21,7 +21,7 @@ describe('the heartbeat experiment', () => {
     [0.6, 4 / 45],
     [0.5, 5 / 36],
   ])('analytically, a timeout of %f s gives a false suspicion rate of %f', (timeoutS, share) => {
-    expect(expectedSuspicionRate({ ...LESSON_SETTINGS, timeoutS })).toBeCloseTo(share, 12)
+    expect(expectedSuspicionRate({ ...LESSON_LAB_SETTINGS, timeoutS })).toBeCloseTo(share, 12)
   })
 
   test.each([
@@ -34,7 +34,7 @@ describe('the heartbeat experiment', () => {
   })
 
   test('counts the same suspicious polls as a naive poll-by-poll simulation', () => {
-    const settings = { ...LESSON_SETTINGS, nodes: 1 }
+    const settings = { ...LESSON_LAB_SETTINGS, nodes: 1 }
     const gaps = createGapGenerator(settings, 7, 0)
     const heartbeats = [0]
     while ((heartbeats.at(-1) ?? 0) < 2_000_000_000) heartbeats.push((heartbeats.at(-1) ?? 0) + gaps())
@@ -66,7 +66,7 @@ describe('the heartbeat experiment', () => {
         fc.double({ min: 0, max: 1, noNaN: true }),
         fc.double({ min: 0.05, max: 1, noNaN: true }),
         (seed, slowShare, intervalS) => {
-          const settings: LabSettings = { ...LESSON_SETTINGS, slowShare, intervalS }
+          const settings: LabSettings = { ...LESSON_LAB_SETTINGS, slowShare, intervalS }
           const points = measureTimeouts(
             settings,
             Array.from({ length: 33 }, (_, at) => 0.3 + at * 0.025),
@@ -87,7 +87,7 @@ describe('the heartbeat experiment', () => {
 
   test("with the lesson's settings, the rate falls to 0 as the timeout grows from 0.3 to 1.1 s", () => {
     const shares = measureTimeouts(
-      LESSON_SETTINGS,
+      LESSON_LAB_SETTINGS,
       Array.from({ length: 17 }, (_, at) => Math.round((0.3 + at * 0.05) * 100) / 100),
       200,
       30,
@@ -99,12 +99,12 @@ describe('the heartbeat experiment', () => {
 
   test("detection time is the timeout, minus the last heartbeat's age, plus the wait for a poll", () => {
     // No heartbeat is late, so the last one is 0.1 s old on average. The next poll comes 0.1 s later on average.
-    const [point] = measureTimeouts({ ...LESSON_SETTINGS, slowShare: 0 }, [0.8], 4_000, 1)
+    const [point] = measureTimeouts({ ...LESSON_LAB_SETTINGS, slowShare: 0 }, [0.8], 4_000, 1)
     expect(point?.detectionS).toBeCloseTo(0.8, 2)
   })
 
   test('a strip shows suspicion from the timeout until the next heartbeat', () => {
-    const strips = labStrips(LESSON_SETTINGS, 3, 60)
+    const strips = heartbeatTimelines(LESSON_LAB_SETTINGS, 3, 60)
     expect(strips).toHaveLength(3)
     for (const { heartbeatsS, suspectedS } of strips) {
       for (const { fromS, toS } of suspectedS) {
@@ -122,7 +122,7 @@ describe('the heartbeat experiment', () => {
     [{ extraS: [0.8, 0.2] as const }, 'extraS must be two times from 0 to 60, the lesser first, not 0.8 and 0.2.'],
     [{ nodes: 1.5 }, 'nodes must be a whole number, not 1.5.'],
   ])('reports invalid settings: %j', (change, errorText) =>
-    expect(validateLabSettings({ ...LESSON_SETTINGS, ...change })).toBe(errorText),
+    expect(validateLabSettings({ ...LESSON_LAB_SETTINGS, ...change })).toBe(errorText),
   )
 })
 

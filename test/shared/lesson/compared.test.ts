@@ -4,7 +4,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { english } from '#shared/lesson/cards/deck/compared/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/compared/es.ts'
 import { cardRegistry } from '#shared/lesson/cards/registry.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -29,7 +29,7 @@ const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
 function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan | 'random'): string[] {
   const invariants = new Set<string>()
   for (const seed of seedsUpTo(rounds))
-    playRound(mission, { ...correctRulesPlan(mission, seed), chaos }, fact => {
+    playHeadlessRound(mission, { ...correctRulesPlan(mission, seed), chaos }, fact => {
       if (fact.kind === 'violated') invariants.add(fact.invariant)
     })
   return [...invariants].toSorted()

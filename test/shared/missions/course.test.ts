@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { newClass } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
 
 test("the course starts with the lesson's missions, and a new class with the first of them", () => {
   expect(courseEntries.slice(0, 3).map(({ id }) => id)).toEqual(['quorum-store', 'heartbeat', 'logical-clocks'])
-  expect(newClass('A class').setup.missionId).toBe('quorum-store')
+  expect(createClassRecord('A class').setup.missionId).toBe('quorum-store')
 })
 
 describe.each(courseEntries)('course entry $id', entry => {

@@ -1,5 +1,5 @@
 import { createWorld } from '#shared/sim/create.ts'
-import { botSettings } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
@@ -10,7 +10,7 @@ const CLIENT_FACT_KINDS: readonly Kind[] = ['asked', 'requested', 'unreachable',
  * Returns those of `kinds` that can occur in a mission. Client facts need clients, and `stored` needs state on disk.
  */
 export function possibleFactKinds(mission: Mission, kinds: readonly Kind[]): Kind[] {
-  const settings = botSettings(mission, {
+  const settings = headlessRoundSettings(mission, {
     seed: 1,
     nodes: mission.setup.nodes.defaultCount,
     durationMs: 60_000,

@@ -3,7 +3,7 @@ import * as refusing from '#shared/describe/refusals.ts'
 import type { RefusalDescriber } from '#shared/describe/refusals.ts'
 import * as refusingInSpanish from '#shared/describe/refusals-es.ts'
 import { faults } from '#shared/faults/index.ts'
-import { playRound, recordRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/missions/text.ts'
@@ -73,13 +73,13 @@ describe.each(Object.keys(missions))('%s in two languages', id => {
   test('produces the same digest for the same seed', () => {
     for (let seed = 1; seed <= sampleSize({ test: 1, soak: 3 }); seed++) {
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'random' } as const
-      const digestOf = (mission: Mission): string => playRound(mission, plan, () => undefined).sim.digest()
+      const digestOf = (mission: Mission): string => playHeadlessRound(mission, plan, () => undefined).sim.digest()
       expect(digestOf(spanish)).toBe(digestOf(english))
     }
   })
 
   test("translates every text on a student's screen during a long round", () => {
-    const { header, entries } = recordRound(english, {
+    const { header, entries } = recordHeadlessRound(english, {
       seed: 5,
       nodes: 5,
       durationMs: 300_000,

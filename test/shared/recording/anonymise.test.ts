@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 
-const entry = (input: Input): Entry => ({ t: 'input', input })
-const answer = (n: number, question: string, answerText: string, seat = 0): Entry =>
+const entry = (input: Input): RecordingEntry => ({ t: 'input', input })
+const answer = (n: number, question: string, answerText: string, seat = 0): RecordingEntry =>
   entry({ kind: 'prediction', atMs: 500, seat, n, question, answer: answerText, confidence: 70 })
 
 describe('anonymising a recording', () => {
@@ -33,7 +33,7 @@ describe('anonymising a recording', () => {
 
   test('returns entries without free text unchanged', () => {
     const entries = [
-      answer(CRASH_QUESTIONS_FROM + 1, 'A has crashed. Which of these will be kept?', 'term'),
+      answer(FIRST_CRASH_QUESTION_NUMBER + 1, 'A has crashed. Which of these will be kept?', 'term'),
       entry({ kind: 'bookmark', atMs: 1, text: '' }),
       entry({ kind: 'act', atMs: 5, seat: 0, action: { kind: 'start-election' } }),
       { t: 'watermark', toMs: 9 },

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** Tests the facts that are cached with a recording for readers of another version. */
 
 const facts: Fact[] = []
-const recording = recordRound(
+const recording = recordHeadlessRound(
   missionOf({ missionId: 'election' } as Recording['header']),
   { seed: 7, nodes: 5, durationMs: 240_000, rules: 'eager', chaos: 'default' },
   fact => facts.push(fact),
@@ -48,8 +48,8 @@ describe("replaying another version's recording from cached facts", () => {
   })
 
   test('derives players and crashes from the facts, without node state', () => {
-    const cursor = createCursor(replayFromCache(older, null, facts))
-    const replayed = createCursor(replay(recording))
+    const cursor = createReplayCursor(replayFromCache(older, null, facts))
+    const replayed = createReplayCursor(replay(recording))
     const crash = facts.find(fact => fact.kind === 'crashed')
     expect(crash).toBeDefined()
     for (const ms of [0, 100_000, (crash?.atMs ?? 0) + 1, 240_000]) {

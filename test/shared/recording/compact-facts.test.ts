@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { FactPacker, packFacts, unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -10,8 +10,10 @@ import { engineMissions } from '../../missions.ts'
 
 function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'random'): Fact[] {
   const facts: Fact[] = []
-  playRound(mission, { seed: 5, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos, level: 'L3' }, fact =>
-    facts.push(fact),
+  playHeadlessRound(
+    mission,
+    { seed: 5, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos, level: 'L3' },
+    fact => facts.push(fact),
   )
   return facts
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { recordInputs, recordRound } from '#shared/recording/play-headless.ts'
+import { recordInputs, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeLine, encodeRecording } from '#shared/recording/format.ts'
-import type { Entry } from '#shared/recording/format.ts'
+import type { RecordingEntry } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -12,13 +12,19 @@ import { propertyRuns } from '../../sample-sizes.ts'
 const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
-const recording = recordRound(election, { seed: 11, nodes: 5, durationMs: 600_000, rules: 'good', chaos: 'random' })
+const recording = recordHeadlessRound(election, {
+  seed: 11,
+  nodes: 5,
+  durationMs: 600_000,
+  rules: 'good',
+  chaos: 'random',
+})
 const text = encodeRecording(recording)
 const lines = text.trimEnd().split('\n')
 const intact = replay(recording)
 
 /** Encodes any content as a line with a valid checksum. */
-const line = (content: unknown): string => encodeLine(content as Entry)
+const line = (content: unknown): string => encodeLine(content as RecordingEntry)
 const withHeader = (change: object): string =>
   [line({ ...recording.header, ...change }), ...lines.slice(1)].join('\n') + '\n'
 /** Returns the recording's text with the line at `index` replaced by `content`. */
@@ -147,7 +153,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
   })
 
   test('an input that fails an assertion is reported as damage instead of throwing', () => {
-    const entries: Entry[] = [
+    const entries: RecordingEntry[] = [
       { t: 'input', input: { kind: 'halt', atMs: 5_000 } },
       { t: 'input', input: { kind: 'halt', atMs: 1_000 } },
     ]

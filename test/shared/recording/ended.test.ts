@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'
 import { missions } from '#shared/missions/index.ts'
 
 test('accepts an action persisted after the `end` input, but not a `closed` entry before it', () => {
-  const { header } = recordRound(missions['election']!, {
+  const { header } = recordHeadlessRound(missions['election']!, {
     seed: 1,
     nodes: 3,
     durationMs: 10_000,

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeLine, encodeRecording, recordingEndMs } from '#shared/recording/format.ts'
 import type { DecodeResult } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
-const recording = recordRound(missions['election'] as Mission, {
+const recording = recordHeadlessRound(missions['election'] as Mission, {
   seed: 11,
   nodes: 3,
   durationMs: 600_000,

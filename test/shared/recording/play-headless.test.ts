@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { botSettings, playRound, recordRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -41,13 +41,19 @@ describe('settings', () => {
   })
 
   test('assign a misconception to one seat or to all, and none for correct rules', () => {
-    expect(botSettings(election, plan()).beliefs).toEqual({})
-    expect(Object.values(botSettings(election, plan({ rules: 'eager' })).beliefs)).toEqual(['eager'])
-    expect(Object.keys(botSettings(election, plan({ rules: 'in-step' })).beliefs)).toEqual(['0', '1', '2', '3', '4'])
+    expect(headlessRoundSettings(election, plan()).beliefs).toEqual({})
+    expect(Object.values(headlessRoundSettings(election, plan({ rules: 'eager' })).beliefs)).toEqual(['eager'])
+    expect(Object.keys(headlessRoundSettings(election, plan({ rules: 'in-step' })).beliefs)).toEqual([
+      '0',
+      '1',
+      '2',
+      '3',
+      '4',
+    ])
     const holders = new Set(
       Array.from(
         { length: 60 },
-        (_, seed) => Object.keys(botSettings(election, plan({ rules: 'eager', seed })).beliefs)[0],
+        (_, seed) => Object.keys(headlessRoundSettings(election, plan({ rules: 'eager', seed })).beliefs)[0],
       ),
     )
     expect(holders.size).toBe(5)
@@ -57,7 +63,7 @@ describe('settings', () => {
 describe('a headless round', () => {
   test('produces the same facts when its inputs are resubmitted', () => {
     const [first, again]: [string[], string[]] = [[], []]
-    const { inputs, settings, sim } = playRound(election, plan({ chaos: 'random' }), fact =>
+    const { inputs, settings, sim } = playHeadlessRound(election, plan({ chaos: 'random' }), fact =>
       first.push(JSON.stringify(fact)),
     )
     const other = startSimulation(
@@ -72,7 +78,7 @@ describe('a headless round', () => {
 
   test('ends with its last input, and its default plan partitions the current leader', () => {
     const facts: Fact[] = []
-    const { inputs } = playRound(election, plan(), fact => facts.push(fact))
+    const { inputs } = playHeadlessRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
     expect(inputs.map(input => input.kind)).toEqual([...election.faults.plan.map(() => 'fault'), 'end'])
     const partition = facts.find(fact => fact.kind === 'fault-started')
@@ -88,7 +94,7 @@ describe('a headless round', () => {
 
   test('is recorded with a running digest after every thousand facts', () => {
     const facts: Fact[] = []
-    const recording = recordRound(election, plan({ durationMs: 600_000 }), fact => facts.push(fact))
+    const recording = recordHeadlessRound(election, plan({ durationMs: 600_000 }), fact => facts.push(fact))
     const digests = recording.entries.filter(entry => entry.t === 'digest')
     expect(digests).toHaveLength(Math.floor(facts.length / FACTS_PER_DIGEST))
     expect(digests.length).toBeGreaterThan(0)
@@ -111,7 +117,7 @@ describe('a headless round', () => {
 describe('the digest', () => {
   const round = (): Fact[] => {
     const facts: Fact[] = []
-    playRound(election, plan({ durationMs: 120_000, chaos: 'random' }), fact => facts.push(fact))
+    playHeadlessRound(election, plan({ durationMs: 120_000, chaos: 'random' }), fact => facts.push(fact))
     return facts
   }
   const digestOf = (facts: readonly Fact[]): string => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
@@ -18,7 +18,7 @@ import { engineMissions } from '../../missions.ts'
 const UNTIL_MS = 60_000
 const SEED = 3
 const settingsOf = (mission: Mission): Settings =>
-  botSettings(mission, { seed: SEED, nodes: 5, durationMs: UNTIL_MS, rules: 'good', chaos: 'none' })
+  headlessRoundSettings(mission, { seed: SEED, nodes: 5, durationMs: UNTIL_MS, rules: 'good', chaos: 'none' })
 
 /** Simulates a student who tries every action every few seconds, on the latest message or request. */
 function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'refused'>[] } {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import type { Entry, Recording } from '#shared/recording/format.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
-import { missionOf, parseRecording, replay, replaySteps } from '#shared/recording/replay.ts'
+import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
+import { missionOf, parseRecording, replay, replayIncrementally } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -24,15 +24,17 @@ const plan = (overrides: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
 
 function record(overrides: Partial<HeadlessOptions> = {}): { recording: Recording; facts: Fact[] } {
   const facts: Fact[] = []
-  const recording = recordRound(missionOf({ missionId: 'election' } as Recording['header']), plan(overrides), fact =>
-    facts.push(fact),
+  const recording = recordHeadlessRound(
+    missionOf({ missionId: 'election' } as Recording['header']),
+    plan(overrides),
+    fact => facts.push(fact),
   )
   return { recording, facts }
 }
 
 /** Returns the recording with a watermark before each input that lies beyond that input's time. */
 function withWatermarks(recording: Recording): Recording {
-  const entries = recording.entries.flatMap((entry): Entry[] =>
+  const entries = recording.entries.flatMap((entry): RecordingEntry[] =>
     entry.t === 'input' && entry.input.kind !== 'end'
       ? [{ t: 'watermark', toMs: entry.input.atMs + 400 }, entry]
       : [entry],
@@ -87,7 +89,7 @@ describe('a recording replays to the same facts', () => {
     const { recording } = record({ durationMs: 300_000 })
     let steps = 0
     let before = 0
-    for (const share of replaySteps(recording)) {
+    for (const share of replayIncrementally(recording)) {
       steps++
       expect(share).toBeGreaterThanOrEqual(before)
       before = share
@@ -97,7 +99,7 @@ describe('a recording replays to the same facts', () => {
 })
 
 describe('a replay reports divergence', () => {
-  const mapEntries = (recording: Recording, change: (entry: Entry) => Entry): Recording => ({
+  const mapEntries = (recording: Recording, change: (entry: RecordingEntry) => RecordingEntry): Recording => ({
     header: recording.header,
     entries: recording.entries.map(change),
   })
@@ -130,7 +132,7 @@ describe('a replay reports divergence', () => {
 
   test('for a digest of a fact that it never reaches', () => {
     const { recording } = record({ durationMs: 30_000 })
-    const entries: Entry[] = [
+    const entries: RecordingEntry[] = [
       ...recording.entries.filter(entry => entry.t === 'input'),
       { t: 'digest', fact: 99_999, digest: '0'.repeat(16) },
     ]
@@ -153,7 +155,7 @@ describe('the cursor', () => {
     const { recording } = record({ durationMs: 300_000, rules: 'good' })
     const replayed = replay(recording)
     expect(replayed.checkpoints.length).toBeGreaterThan(1)
-    const cursor = createCursor(replayed)
+    const cursor = createReplayCursor(replayed)
     for (const atMs of [0, 150_000, 149_999, 20_000, 20_001, 299_999, 300_000, 61_234, 61_234, 5]) {
       const sim = startSimulation({ mission: election, faults }, recording.header.seed, recording.header.settings)
       for (const entry of recording.entries)
@@ -166,14 +168,14 @@ describe('the cursor', () => {
   })
 
   test('clamps times outside of the round', () => {
-    const cursor = createCursor(replay(record({ durationMs: 30_000 }).recording))
+    const cursor = createReplayCursor(replay(record({ durationMs: 30_000 }).recording))
     const end = JSON.stringify(cursor.at(30_000))
     expect(JSON.stringify(cursor.at(99_000))).toBe(end)
     expect(() => cursor.at(-5)).not.toThrow()
   })
 
   test('returns the same badges array while nothing changes, so that rendering can be skipped', () => {
-    const cursor = createCursor(replay(record({ chaos: 'none', durationMs: 30_000 }).recording))
+    const cursor = createReplayCursor(replay(record({ chaos: 'none', durationMs: 30_000 }).recording))
     expect(cursor.at(100).badges).toBe(cursor.at(101).badges)
   })
 })

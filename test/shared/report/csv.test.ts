@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#shared/report/names.ts'
-import type { NamedReport } from '#shared/report/names.ts'
+import type { ReportWithViewerInfo } from '#shared/report/names.ts'
 import { reportText as spanish } from '#shared/report/text-es.ts'
 import { reportText as english } from '#shared/report/text.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -17,7 +17,7 @@ import { propertyRuns } from '../../sample-sizes.ts'
 
 const mission = missions['election']!
 const report = buildReport(
-  replay(recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
+  replay(recordHeadlessRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
   mission,
 )
 const ATTACKS = ['=HYPERLINK("http://evil.example","Ada")', "+1+cmd|' /C calc'!A0", '-2+3', '@SUM(1+1)', '\t=1+1']
@@ -30,10 +30,10 @@ const recordingInfo = (
   clusters: [],
   seats: report.nodes.map((node, index) => ({ node, name: names[index] ?? null, isOwn: index === own })),
 })
-const files = (all: readonly NamedReport[], t = english): string[] =>
+const files = (all: readonly ReportWithViewerInfo[], t = english): string[] =>
   REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, csvDialectFor('en'))].join(''))
 /** Concatenates the three tables, for checks that apply to every cell. */
-const csv = (all: readonly NamedReport[], t = english): string => files(all, t).join('')
+const csv = (all: readonly ReportWithViewerInfo[], t = english): string => files(all, t).join('')
 
 describe('reportCsv', () => {
   const rows = readCsv(csv([{ report, recordingInfo: recordingInfo('instructor') }]))
@@ -181,7 +181,7 @@ describe('name visibility in a report', () => {
         reportJson(elsewhere).includes(`missed by ${node}`),
       ]).toEqual([node, true, node === 'B', false])
     expect((JSON.parse(visible) as typeof withQuality).metrics).toEqual((JSON.parse(all) as typeof withQuality).metrics)
-    const tables = (named: NamedReport): string[][][] => files([named]).map(file => readCsv(file))
+    const tables = (named: ReportWithViewerInfo): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], violations = []] = tables(own)
     const [allClusters = [], allSeats = [], allViolations = []] = tables(instructor)
     // The cluster's row has the combined decision quality of all five.

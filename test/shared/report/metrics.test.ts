@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
@@ -43,7 +43,9 @@ function playAndReport(
   seed: number,
 ): { replayed: ReplayResult; report: Report } {
   const mission = missions[id]!
-  const replayed = replay(recordRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
+  const replayed = replay(
+    recordHeadlessRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }),
+  )
   return { replayed, report: buildReport(replayed, mission) }
 }
 
@@ -176,7 +178,13 @@ test('the comparison detects a missing client timeout', () => {
 test('counts a wrong answer for each violation that cites a reply, however old', () => {
   const fullMission = missions['quorum-store']!
   const replayed = replay(
-    recordRound(fullMission, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
+    recordHeadlessRound(fullMission, {
+      seed: 5,
+      nodes: 5,
+      durationMs: 600_000,
+      rules: 'ack-volatile',
+      chaos: 'default',
+    }),
   )
   const { facts, violations } = replayed
   const wrong = violations.filter(({ before, because }) =>
@@ -219,7 +227,7 @@ describe('rare fault combinations', () => {
   const playWithPlan = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
     const fullMission = missions[id]!
     const replayed = replay(
-      recordRound(fullMission, {
+      recordHeadlessRound(fullMission, {
         seed: 1,
         nodes: 5,
         durationMs: 150_000,

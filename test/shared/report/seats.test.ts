@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
@@ -27,7 +27,13 @@ const metricValuesOf = (reports: readonly Report[]): { [key: string]: number | s
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   buildReport(
     replay(
-      recordRound(missions[id]!, { seed, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos: 'default' }),
+      recordHeadlessRound(missions[id]!, {
+        seed,
+        nodes: 5,
+        durationMs: minutes * 60_000,
+        rules: 'good',
+        chaos: 'default',
+      }),
     ),
     missions[id]!,
   )
@@ -92,7 +98,9 @@ describe('seat reports', () => {
 
   test('attribute a violation only to nodes with an action in its witness', () => {
     const wrong = buildReport(
-      replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
+      replay(
+        recordHeadlessRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
+      ),
       mission,
     )
     expect(wrong.violations.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
@@ -114,7 +122,7 @@ describe('seat reports', () => {
     // A crash or a delivered heartbeat is not a node's action.
     const missed = buildReport(
       replay(
-        recordRound(missions['heartbeat']!, {
+        recordHeadlessRound(missions['heartbeat']!, {
           seed: 5,
           nodes: 5,
           durationMs: 300_000,

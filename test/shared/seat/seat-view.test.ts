@@ -8,7 +8,7 @@ import type { SeatPage } from '#shared/seat/seat-view.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
 import { engineMissions } from '../../missions.ts'
@@ -35,10 +35,10 @@ class FakePage implements SeatPage {
     )
   }
 
-  send(type: keyof ToClient, body: unknown): void {
+  send(type: keyof MessagesToClient, body: unknown): void {
     if (type === 'self') this.self = overTheWire(body as SelfSnapshot).self
     if (type === 'step')
-      this.self = applyPatch(this.self, overTheWire(body as ToClient['step']).patch, true, false).newDocument
+      this.self = applyPatch(this.self, overTheWire(body as MessagesToClient['step']).patch, true, false).newDocument
   }
 
   toggleConnection(): void {

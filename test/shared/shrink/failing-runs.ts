@@ -1,12 +1,12 @@
 import { faults } from '#shared/faults/index.ts'
 import { findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { verifyReproduction } from '#shared/shrink/shrink.ts'
+import { validateReproduction } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 
 /** Returns the failures that a misconception declares: violated invariants or a missed objective. */
@@ -25,7 +25,7 @@ export function randomFaultRun(
   seed: Seed,
   nodes = mission.setup.nodes.defaultCount,
 ): RunSpec {
-  const { settings, inputs } = playRound(
+  const { settings, inputs } = playHeadlessRound(
     mission,
     { seed, nodes, durationMs: 300_000, rules, chaos: 'random' },
     () => {},
@@ -92,7 +92,7 @@ export function shrinkErrors(
   failure: Failure,
   { round, text, before, after }: Pick<ShrinkResult, 'round' | 'text' | 'before' | 'after'>,
 ): string[] {
-  const reproductionError = verifyReproduction(mission, text, failure)
+  const reproductionError = validateReproduction(mission, text, failure)
   const [originalSize, shrunkSize] = [
     { ...measureRun(mission, original), ...faultTotals(original.inputs) },
     { ...measureRun(mission, round), ...faultTotals(round.inputs) },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { truncateAt, findFailure } from '#shared/shrink/failure.ts'
+import { truncateAtFailure, findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
@@ -7,7 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { shrink, SHRINK_RUNS_MAX, verifyReproduction } from '#shared/shrink/shrink.ts'
+import { shrink, SHRINK_RUNS_MAX, validateReproduction } from '#shared/shrink/shrink.ts'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { shorterVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
@@ -148,7 +148,7 @@ test('shrinks runs with random student actions, seat changes and level changes',
       const round: RunSpec = { seed, settings, inputs }
       // Skip rounds with fuzzed inputs that recording validation would reject.
       if (
-        verifyReproduction(election, encodeRecording(recordInputs(election, seed, settings, inputs)), {
+        validateReproduction(election, encodeRecording(recordInputs(election, seed, settings, inputs)), {
           kind: 'invariant',
           id,
         }) !== null
@@ -174,9 +174,9 @@ test('truncates a run exactly at its failure: one millisecond earlier, it does n
   const round = firstFailing(election, 'eager', failure)
   const point = findFailure(election, round, failure)
   if (point === null) throw new Error('it fails')
-  expect(findFailure(election, truncateAt(round, point, DURATION_MS_MIN), failure)).toEqual(point)
+  expect(findFailure(election, truncateAtFailure(round, point, DURATION_MS_MIN), failure)).toEqual(point)
   expect(
-    findFailure(election, truncateAt(round, { ...point, atMs: point.atMs - 1 }, DURATION_MS_MIN), failure),
+    findFailure(election, truncateAtFailure(round, { ...point, atMs: point.atMs - 1 }, DURATION_MS_MIN), failure),
   ).toBeNull()
 })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { botSettings, playRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createWorld } from '#shared/sim/create.ts'
@@ -11,9 +11,9 @@ import { createHistoryChecker } from './history-checker.ts'
 /** Tests the history checker: a real round that was tampered with in one place must be rejected. */
 const mission = missions['election'] as Mission
 const plan: HeadlessOptions = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'random' }
-const settings = botSettings(mission, plan)
+const settings = headlessRoundSettings(mission, plan)
 const facts: Fact[] = []
-const { sim } = playRound(mission, plan, fact => facts.push(fact))
+const { sim } = playHeadlessRound(mission, plan, fact => facts.push(fact))
 
 function checkHistory(history: readonly Fact[]): void {
   const checker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)

@@ -16,7 +16,7 @@ const exampleOf = (sheet: SheetId): SheetWork => ({
 })
 
 /** A button that opens a worksheet with model answers. */
-export function Example({ sheet, label = texts.example }: { sheet: SheetId; label?: string }) {
+export function ExampleSheetButton({ sheet, label = texts.example }: { sheet: SheetId; label?: string }) {
   const [isOpen, setOpen] = useState(false)
   return (
     <>

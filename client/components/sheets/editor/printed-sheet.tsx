@@ -12,8 +12,8 @@ import { Rubric } from '../rubric.tsx'
 
 /** Returns a mission's topic name, or its id if this version does not know the mission. */
 export function missionName(id: string): string {
-  const stop = findCourseEntry(id)
-  return stop === undefined ? id : getCourseEntryText(stop).name
+  const entry = findCourseEntry(id)
+  return entry === undefined ? id : getCourseEntryText(entry).name
 }
 
 /** A worksheet on an A4 page, visible only in print. Elements with the class `ws-screen` are not printed. */

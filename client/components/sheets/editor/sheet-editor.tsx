@@ -12,17 +12,17 @@ import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { Dialog } from '../../dialog.tsx'
 import { ExampleBadge } from '../parts/origin.tsx'
-import { Rubric, RubricCounts } from '../rubric.tsx'
+import { Rubric, RubricChecklist } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
 import { FilledSheet } from '../filled-sheet.tsx'
-import { Example } from './example.tsx'
+import { ExampleSheetButton } from './example.tsx'
 import { describeSubmission, SubmitButton } from './submit-button.tsx'
 import { ConflictNotice, OwnGrade } from './notes.tsx'
 
 /** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
-export function Corrections({ store: { work, summary, isDirty } }: { store: SheetSync }) {
+export function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {
   const [isOpen, setOpen] = useState(false)
   if (sheetOf(work.value.sheet).check === undefined) return null
   if (isDirty.value || summary.value === null || !isGradeCurrent(summary.value)) return null
@@ -127,7 +127,7 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
         </div>
         {children}
         <div role="status">{head !== null && <OwnGrade head={head} />}</div>
-        <Corrections store={store} />
+        <CorrectionsButton store={store} />
         {conflictingWork !== null && (
           <ConflictNotice work={conflictingWork} onChoose={which => store.resolveConflict(which)} />
         )}
@@ -138,7 +138,7 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
       </div>
       <div class="ws-foot">
         <div>
-          <RubricCounts work={work} />
+          <RubricChecklist work={work} />
           <SaveStatus store={store} />
         </div>
         {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(initialWork.given)) && (
@@ -149,7 +149,7 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
         <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
           {texts.glossary}
         </a>
-        <Example sheet={work.sheet} />
+        <ExampleSheetButton sheet={work.sheet} />
         {head !== null && <SubmitButton store={store} head={head} />}
       </div>
       {isConfirming && (

@@ -6,17 +6,17 @@ import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/sheet.ts'
 
 /** The round that the enclosing worksheet is about. Null for example data. */
-export const OriginContext = createContext<SheetOrigin | null>(null)
+export const SheetOriginContext = createContext<SheetOrigin | null>(null)
 
 /**
  * Returns the node that the student played in the round that the enclosing worksheet is about, or null for example
  * data.
  */
-export const useOwnNode = (): string | null => useContext(OriginContext)?.node ?? null
+export const useOwnNode = (): string | null => useContext(SheetOriginContext)?.node ?? null
 
 /** Links to an instant in the replay of the worksheet's round. Renders nothing if the server has no recording. */
 export function ReplayLink({ atMs }: { atMs: number }) {
-  const recording = useContext(OriginContext)?.recording ?? null
+  const recording = useContext(SheetOriginContext)?.recording ?? null
   if (recording === null) return null
   return (
     <a

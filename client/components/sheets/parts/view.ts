@@ -2,13 +2,13 @@ import type { ComponentType } from 'preact'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { SheetText, Worksheet } from '#shared/lesson/sheets/worksheet.ts'
 
-export interface PaperProps<Problem, Answers, Text> {
+export interface SheetPaperProps<Problem, Answers, Text> {
   problem: Problem
   answers: Answers
   text: Text
 }
 
-export interface FormProps<Problem, Answers, Text> extends PaperProps<Problem, Answers, Text> {
+export interface SheetFormProps<Problem, Answers, Text> extends SheetPaperProps<Problem, Answers, Text> {
   /** Called on every keystroke with all answers, which match the worksheet's schema. */
   onChange: (answers: Answers) => void
 }
@@ -19,8 +19,8 @@ export interface FormProps<Problem, Answers, Text> extends PaperProps<Problem, A
  * adds the title, task and rubric, and saves the answers.
  */
 interface SheetComponents<Problem, Answers, Text> {
-  Form: ComponentType<FormProps<Problem, Answers, Text>>
-  Paper: ComponentType<PaperProps<Problem, Answers, Text> & { isGrading: boolean }>
+  Form: ComponentType<SheetFormProps<Problem, Answers, Text>>
+  Paper: ComponentType<SheetPaperProps<Problem, Answers, Text> & { isGrading: boolean }>
 }
 
 export interface SheetView extends SheetComponents<unknown, unknown, SheetText> {

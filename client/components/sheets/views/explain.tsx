@@ -1,7 +1,7 @@
 import type { ExplainText } from '#shared/lesson/sheets/explain/en.ts'
 import { PRODUCT_CHARS_MAX, TEXT_CHARS_MAX } from '#shared/lesson/sheets/explain/schema.ts'
 import type { Prefill } from '#shared/lesson/sheets/explain/schema.ts'
-import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
+import { explainWorksheet } from '#shared/lesson/sheets/explain/sheet.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { TwoColumns, RuledLines, TextField } from '../parts/fields.tsx'
@@ -49,7 +49,7 @@ function RoundSummary(props: { problem: Prefill; t: ExplainText }) {
   )
 }
 
-export const explainView = defineSheetView(explain, {
+export const explainView = defineSheetView(explainWorksheet, {
   Form: ({ problem, answers, text, onChange }) => (
     <TwoColumns problem={<RoundSummary problem={problem} t={text} />}>
       <TextField

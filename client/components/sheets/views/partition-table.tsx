@@ -10,15 +10,15 @@ import {
   STATE_CHARS_MAX,
 } from '#shared/lesson/sheets/partition-table/schema.ts'
 import type { Answers, Prefill, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
-import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
+import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 import { useShortcutKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
 import { RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'
 import { defineSheetView } from '../parts/view.ts'
-import type { FormProps, PaperProps } from '../parts/view.ts'
-import { PartitionState, Legend } from './partition-state.tsx'
+import type { SheetFormProps, SheetPaperProps } from '../parts/view.ts'
+import { PartitionStatePicture, PartitionLegend } from './partition-state.tsx'
 
 const isDone = ({ verdict, explanation }: Row): boolean => verdict !== null && hasContent(explanation)
 
@@ -60,19 +60,19 @@ function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) 
   return (
     <div class="pt-answer">
       <div class="pt-marks">
-        {VERDICTS.map((mark, index) => (
+        {VERDICTS.map((verdict, index) => (
           <button
-            key={mark}
+            key={verdict}
             type="button"
             class={isActive ? 'key key-hot' : 'key'}
-            aria-pressed={row.verdict === mark}
+            aria-pressed={row.verdict === verdict}
             aria-keyshortcuts={isActive ? String(index + 1) : undefined}
-            onClick={() => onChoose(mark)}
+            onClick={() => onChoose(verdict)}
           >
             <span class="key-cap" aria-hidden="true">
-              {row.verdict === mark ? <Icon name="check" /> : isActive && index + 1}
+              {row.verdict === verdict ? <Icon name="check" /> : isActive && index + 1}
             </span>
-            {t.verdicts[mark]}
+            {t.verdicts[verdict]}
           </button>
         ))}
       </div>
@@ -92,7 +92,7 @@ function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) 
 /**
  * One row is active. The keys 1 and 2 answer it and focus its text field, and Enter moves to the next unfinished row.
  */
-function Form({ problem, answers: { rows }, text, onChange }: FormProps<Prefill, Answers, PartitionText>) {
+function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Prefill, Answers, PartitionText>) {
   const [interruptedRow] = useState(() => findInterruptedRow(rows))
   const [activeRow, setActiveRow] = useState(interruptedRow ?? rows.findIndex(row => !isDone(row)))
   /** The element to focus after the next render. */
@@ -129,7 +129,7 @@ function Form({ problem, answers: { rows }, text, onChange }: FormProps<Prefill,
   }
   return (
     <div class="pt-table" ref={table}>
-      <Legend problem={problem} t={text} />
+      <PartitionLegend problem={problem} t={text} />
       {rows.map((row, index) => {
         const state = problem.states[index]
         return (
@@ -165,7 +165,7 @@ function Form({ problem, answers: { rows }, text, onChange }: FormProps<Prefill,
                 </button>
               </div>
             ) : (
-              <PartitionState state={state} t={text} />
+              <PartitionStatePicture state={state} t={text} />
             )}
             <Answer
               row={row}
@@ -202,10 +202,10 @@ function Paper({
   answers,
   text,
   isGrading,
-}: PaperProps<Prefill, Answers, PartitionText> & { isGrading: boolean }) {
+}: SheetPaperProps<Prefill, Answers, PartitionText> & { isGrading: boolean }) {
   return (
     <div>
-      <Legend problem={problem} t={text} />
+      <PartitionLegend problem={problem} t={text} />
       {answers.rows.map((row, index) => {
         const state = problem.states[index]
         return (
@@ -214,13 +214,13 @@ function Paper({
             {state === undefined ? (
               <RuledLines text={row.state} lines={3} />
             ) : (
-              <PartitionState state={state} t={text} />
+              <PartitionStatePicture state={state} t={text} />
             )}
             <div>
               <div class="pt-ticks">
-                {VERDICTS.map(mark => (
-                  <PaperCheckbox key={mark} isTicked={row.verdict === mark}>
-                    {text.verdicts[mark]}
+                {VERDICTS.map(verdict => (
+                  <PaperCheckbox key={verdict} isTicked={row.verdict === verdict}>
+                    {text.verdicts[verdict]}
                   </PaperCheckbox>
                 ))}
               </div>
@@ -238,4 +238,4 @@ function Paper({
   )
 }
 
-export const partitionTableView = defineSheetView(partitionTable, { Form, Paper })
+export const partitionTableView = defineSheetView(partitionTableWorksheet, { Form, Paper })

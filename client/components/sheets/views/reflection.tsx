@@ -4,7 +4,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { ReflectionText } from '#shared/lesson/sheets/reflection/en.ts'
 import { REFLECTION_QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/reflection/schema.ts'
 import type { Prefill } from '#shared/lesson/sheets/reflection/schema.ts'
-import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
+import { reflectionWorksheet } from '#shared/lesson/sheets/reflection/sheet.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'
@@ -47,7 +47,7 @@ function Moment({
   )
 }
 
-export const reflectionView = defineSheetView(reflection, {
+export const reflectionView = defineSheetView(reflectionWorksheet, {
   Form: function Form({ problem, answers, text, onChange }) {
     const group = useId()
     return (

@@ -5,7 +5,7 @@ import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { Button, Segmented } from '../../../components/controls.tsx'
+import { Button, SegmentedControl } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
@@ -17,7 +17,7 @@ import { language } from '../../../texts/language.ts'
 import { texts as playTexts } from '../../../texts/play.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
 import { RolePicker, selectedRole } from '../../solo/setup.tsx'
-import type { TabProps } from '../tab.ts'
+import type { GradesTabProps } from '../tab.ts'
 import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
 
 const texts = tabTexts.form
@@ -38,7 +38,12 @@ function defaultChoice(id: string, submittedSheets: ReadonlySet<string>): Choice
 }
 
 /** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
-export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { onAssigned: (id: string) => void }) {
+export function AssignForm({
+  access,
+  work,
+  refresh,
+  onAssigned,
+}: GradesTabProps & { onAssigned: (id: string) => void }) {
   const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
   const [choice, setChoice] = useState(() => defaultChoice(courseEntries[0]?.id ?? '', submittedSheets))
   const [minutes, setMinutes] = useState(3)
@@ -87,16 +92,16 @@ export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { o
             value={mission.id}
             onChange={event => setChoice(defaultChoice(event.currentTarget.value, submittedSheets))}
           >
-            {courseEntries.map(stop => (
-              <option value={stop.id}>
-                {getCourseEntryText(stop).name}: {getCourseEntryText(stop).question}
+            {courseEntries.map(entry => (
+              <option value={entry.id}>
+                {getCourseEntryText(entry).name}: {getCourseEntryText(entry).question}
               </option>
             ))}
           </select>
         </label>
         <div class="homework-field">
           <span>{soloTexts.minutes}</span>
-          <Segmented
+          <SegmentedControl
             label={soloTexts.minutes}
             value={minutes}
             onChange={setMinutes}
@@ -108,7 +113,7 @@ export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { o
       <div class="homework-row">
         <div class="homework-field">
           <span>{texts.level}</span>
-          <Segmented
+          <SegmentedControl
             label={texts.level}
             value={level}
             onChange={next => setChoice({ ...choice, level: next })}

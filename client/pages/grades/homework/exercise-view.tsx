@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
-import { CopyLink } from '../../../components/class/copy-link.tsx'
+import { CopyableLink } from '../../../components/class/copy-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-text.ts'
@@ -13,12 +13,12 @@ import { getPublicUrl } from '../../../link/api/origins.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
-import type { TabProps } from '../tab.ts'
+import type { GradesTabProps } from '../tab.ts'
 import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
 
 /** Shows one exercise: its settings, its link, and the students' submissions. */
-export function ExerciseView({ task, ...props }: TabProps & { task: HomeworkTask }) {
+export function ExerciseView({ task, ...props }: GradesTabProps & { task: HomeworkTask }) {
   const { access, work, refresh } = props
   const { exercise, mission } = task
   const url = getPublicUrl() + exercisePath(access.code, exercise)
@@ -45,7 +45,7 @@ export function ExerciseView({ task, ...props }: TabProps & { task: HomeworkTask
             {exerciseTitle(exercise)}: {mission.title}
           </h2>
           <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
-          <CopyLink label={texts.address} url={url} />
+          <CopyableLink label={texts.address} url={url} />
           <form
             class="homework-row"
             onSubmit={event => {

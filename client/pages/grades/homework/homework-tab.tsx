@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { exerciseParSteps } from '#shared/lesson/homework/par.ts'
+import { computeExerciseParInSteps } from '#shared/lesson/homework/par.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { useSteps } from '../../../components/hooks/use-steps.ts'
+import { useTimeSliced } from '../../../components/hooks/use-steps.ts'
 import { updateExercise } from '../../../link/api/homework.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import { findPieceInUrl } from '../piece-url.ts'
-import type { TabProps } from '../tab.ts'
+import type { GradesTabProps } from '../tab.ts'
 import { CodeImport } from './code-import.tsx'
 import { ExerciseView } from './exercise-view.tsx'
 import { AssignForm } from './assign-form.tsx'
@@ -22,10 +22,10 @@ import './homework-tab.css'
 type View = 'form' | 'codes' | { exercise: string }
 
 /** Computes and stores the bots' reference score for each exercise that lacks one, one exercise at a time. */
-function useMissingPar({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): void {
+function useMissingPar({ access, refresh }: GradesTabProps, tasks: readonly HomeworkTask[]): void {
   const task = tasks.find(({ exercise }) => exercise.par === null)
-  const par = useSteps(
-    () => (task === undefined ? null : exerciseParSteps(task.mission, task.exercise)),
+  const par = useTimeSliced(
+    () => (task === undefined ? null : computeExerciseParInSteps(task.mission, task.exercise)),
     [task?.exercise.id],
   )
   useEffect(() => {
@@ -34,7 +34,7 @@ function useMissingPar({ access, refresh }: TabProps, tasks: readonly HomeworkTa
 }
 
 /** The homework tab: assigns exercises, shows their results and imports codes. */
-export function HomeworkTab(props: TabProps) {
+export function HomeworkTab(props: GradesTabProps) {
   const { work } = props
   const tasks = work.exercises.toReversed().flatMap((exercise): HomeworkTask[] => {
     const mission = allMissions[exercise.mission]

@@ -2,13 +2,13 @@
 // replaced only if the instructor confirms.
 
 import { cleanName } from '#shared/classroom/names.ts'
-import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import { decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
 import type { RosterEntry, CodeOwner } from '#shared/lesson/homework/owner.ts'
-import { blankSheetSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
+import { createBlankSheetsInSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -58,11 +58,11 @@ export type ImportResult =
  * Replays a code and enters its answers into the worksheets generated from that round. Returns a refusal if the code is
  * invalid.
  */
-export function* verifyCodeSteps(
+export function* verifySubmissionInSteps(
   code: string,
   tasks: readonly HomeworkTask[],
 ): Generator<unknown, VerifiedCode | ImportResult, void> {
-  const checked = yield* checkCodeSteps(code, tasks)
+  const checked = yield* verifyCodeInSteps(code, tasks)
   if (!checked.ok) {
     const claimedName = cleanName(checked.name ?? '')
     return { is: 'refused', refusal: checked.refusal, name: claimedName.ok ? claimedName.name : null }
@@ -73,7 +73,7 @@ export function* verifyCodeSteps(
     { item: roundItemOf(task.exercise), content: encodeAttempt(task, solution, solution.createdAtMs) },
   ]
   if (!cleanedName.ok) return { is: 'refused', refusal: { code: 'unreadable' }, name: null }
-  for (const [sheetIndex, blank] of (yield* blankSheetSteps(task, outcome)).entries()) {
+  for (const [sheetIndex, blank] of (yield* createBlankSheetsInSteps(task, outcome)).entries()) {
     const work = withAnswers(blank, solution.sheets[sheetIndex] ?? '')
     if (work === null) return { is: 'refused', refusal: { code: 'unreadable' }, name: cleanedName.name }
     // The worksheet types are plain JSON.

@@ -15,9 +15,9 @@ import { Notice } from '../../../components/inbox-cards.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
-import type { TabProps } from '../tab.ts'
+import type { GradesTabProps } from '../tab.ts'
 import { formatCodeRefusal } from './refusal-text.ts'
-import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
@@ -31,7 +31,7 @@ const submissionKey = ({ student, submission }: SubmittedPiece): string => `${st
  * Fetches and replays the submitted rounds one at a time. Returns a function that looks up a submission's result, which
  * is undefined until its replay has finished.
  */
-export function useReplayed(
+export function useReplayResults(
   access: ClassAccess,
   task: HomeworkTask,
   pieces: readonly SubmittedPiece[],
@@ -47,7 +47,7 @@ export function useReplayed(
       if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
       const { content } = response.value
       const checked = await runInSlices(
-        checkCodeSteps(typeof content === 'string' ? content : '', [task]),
+        verifyCodeInSteps(typeof content === 'string' ? content : '', [task]),
         controller.signal,
         () => undefined,
       )
@@ -72,12 +72,12 @@ function encodeAcceptedRound({ task, outcome: { recording } }: AcceptedCode): st
 }
 
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
-export function ExerciseResults({ access, work, task }: TabProps & { task: HomeworkTask }) {
+export function ExerciseResults({ access, work, task }: GradesTabProps & { task: HomeworkTask }) {
   const { exercise } = task
   const { par } = exercise
   const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))
   const rounds = pieces.filter(({ item }) => item.kind === 'round')
-  const replayed = useReplayed(access, task, rounds)
+  const replayed = useReplayResults(access, task, rounds)
   const [errorText, setErrorText] = useState<string | null>(null)
   const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language))
   const rows = students.flatMap(student => {

@@ -4,8 +4,8 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import { texts } from '../../../texts/homework-tab.ts'
-import type { TabProps } from '../tab.ts'
-import { importVerifiedCode, verifyCodeSteps } from './import-code.ts'
+import type { GradesTabProps } from '../tab.ts'
+import { importVerifiedCode, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult } from './import-code.ts'
 
 /** Limits for one text or file: enough for a few codes from each student of the largest class. */
@@ -32,7 +32,7 @@ export interface ImportQueue {
   settle(entry: ImportEntry, action: (access: ClassAccess) => Promise<ImportResult>): Promise<void>
 }
 
-export function useImportQueue({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): ImportQueue {
+export function useImportQueue({ access, refresh }: GradesTabProps, tasks: readonly HomeworkTask[]): ImportQueue {
   const [entries, setEntries] = useState<readonly ImportEntry[]>([])
   const [errors, setErrors] = useState<readonly string[]>([])
   const next = entries.find(({ result }) => result === null)
@@ -45,14 +45,16 @@ export function useImportQueue({ access, refresh }: TabProps, tasks: readonly Ho
     if (next === undefined) return
     const controller = new AbortController()
     settle(next, async () => {
-      const verified = await runInSlices(verifyCodeSteps(next.code, tasks), controller.signal, () => undefined).catch(
-        (error: unknown): ImportResult => {
-          // A code that makes the mission throw must not block the rest of the queue.
-          if (controller.signal.aborted) throw error
-          console.error(error)
-          return { is: 'refused', refusal: { code: 'runaway' }, name: null }
-        },
-      )
+      const verified = await runInSlices(
+        verifySubmissionInSteps(next.code, tasks),
+        controller.signal,
+        () => undefined,
+      ).catch((error: unknown): ImportResult => {
+        // A code that makes the mission throw must not block the rest of the queue.
+        if (controller.signal.aborted) throw error
+        console.error(error)
+        return { is: 'refused', refusal: { code: 'runaway' }, name: null }
+      })
       return 'is' in verified ? verified : importVerifiedCode(access, verified)
     }).catch(() => undefined)
     return () => controller.abort()

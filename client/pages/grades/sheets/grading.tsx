@@ -3,9 +3,9 @@ import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { ClassWork, GradeLevel, GradeRequest, SubmittedPiece } from '#shared/wire/work.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice } from '../../../components/index.ts'
-import { Example } from '../../../components/sheets/editor/example.tsx'
+import { ExampleSheetButton } from '../../../components/sheets/editor/example.tsx'
 import { FilledSheet } from '../../../components/sheets/filled-sheet.tsx'
-import { RubricCounts } from '../../../components/sheets/rubric.tsx'
+import { RubricChecklist } from '../../../components/sheets/rubric.tsx'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { nextUngraded } from '../../../model/grading/grading-queues.ts'
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
@@ -33,7 +33,7 @@ const keyOf = (piece: SubmittedPiece | null): string =>
  * Fetches the submitted worksheet that is open, and prefetches the next one. `sheet` is null until it has loaded. If
  * the request failed, `errorText` is set and `again` retries it.
  */
-export function useSheet(
+export function useSubmittedSheet(
   access: ClassAccess,
   open: SubmittedPiece | null,
   next: SubmittedPiece | null,
@@ -74,7 +74,7 @@ interface GradingProps {
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
-export function Grading({ access, pile: { submissions, sheet: sheetId }, students, saveGrade }: GradingProps) {
+export function GradingView({ access, pile: { submissions, sheet: sheetId }, students, saveGrade }: GradingProps) {
   // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(
     () => findPieceInUrl(submissions) ?? nextUngraded(submissions, null) ?? submissions[0] ?? null,
@@ -85,7 +85,7 @@ export function Grading({ access, pile: { submissions, sheet: sheetId }, student
   const index = submissions.findIndex(({ student }) => student === opened?.student)
   const piece = submissions[index]
   const next = nextUngraded(submissions, opened?.student ?? null)
-  const { sheet, errorText, again: retry } = useSheet(access, opened, next)
+  const { sheet, errorText, again: retry } = useSubmittedSheet(access, opened, next)
   const nameOf = ({ student }: SubmittedPiece): string => students.find(({ id }) => id === student)?.name ?? ''
   const isCurrent = sheet !== null && sheet.n === piece?.submission.n
   const feedback = feedbackDrafts.get(piece?.student ?? '') ?? piece?.grade?.line ?? ''
@@ -195,8 +195,8 @@ export function Grading({ access, pile: { submissions, sheet: sheetId }, student
         </p>
         {sheet?.parsed.ok === true && (
           <>
-            <RubricCounts work={sheet.parsed.work} isGrading />
-            <Example sheet={sheet.parsed.work.sheet} label={texts.model} />
+            <RubricChecklist work={sheet.parsed.work} isGrading />
+            <ExampleSheetButton sheet={sheet.parsed.work.sheet} label={texts.model} />
             <RoundSummary from={sheet.parsed.work.from} />
           </>
         )}

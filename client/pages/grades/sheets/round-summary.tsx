@@ -35,10 +35,10 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
   const recording = from?.recording ?? null
   const report = useLoaded(() => (recording === null ? undefined : cachedReport(recording)), [recording])
   if (from === null) return <p class="marking-round quiet">{texts.none}</p>
-  const stop = findCourseEntry(from.mission)
+  const entry = findCourseEntry(from.mission)
   return (
     <section class="marking-round">
-      <h3>{stop === undefined ? from.mission : getCourseEntryText(stop).question}</h3>
+      <h3>{entry === undefined ? from.mission : getCourseEntryText(entry).question}</h3>
       <p>{recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}</p>
       {report !== null && <Summary report={report} node={from.node} />}
       {recording !== null && (

@@ -10,8 +10,8 @@ import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/grades.ts'
 import { findPieceInUrl } from '../piece-url.ts'
-import type { TabProps } from '../tab.ts'
-import { Grading } from './grading.tsx'
+import type { GradesTabProps } from '../tab.ts'
+import { GradingView } from './grading.tsx'
 import './sheets-tab.css'
 
 const texts = all.sheets
@@ -23,7 +23,7 @@ addEventListener('beforeunload', event => {
   if (outbox.pending.value.size > 0) event.preventDefault()
 })
 
-function formatPileLabel({ item, sheet, submissions }: GradingQueue): string {
+function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
   const occasion = parseOccasion(item.occasion)
   const when =
     occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
@@ -35,15 +35,15 @@ function formatPileLabel({ item, sheet, submissions }: GradingQueue): string {
 }
 
 /** The worksheets tab, where submissions are read and graded one worksheet at a time. */
-export function SheetsTab({ access, work, refresh }: TabProps) {
-  const piles = buildGradingQueues(work.pieces.map(outbox.withPendingGrade))
+export function SheetsTab({ access, work, refresh }: GradesTabProps) {
+  const queues = buildGradingQueues(work.pieces.map(outbox.withPendingGrade))
   const [selectedKey, setSelectedKey] = useState(
-    () => piles.find(({ submissions }) => findPieceInUrl(submissions))?.key ?? null,
+    () => queues.find(({ submissions }) => findPieceInUrl(submissions))?.key ?? null,
   )
   const pile =
-    piles.find(({ key }) => key === selectedKey) ??
-    piles.findLast(({ submissions }) => submissions.some(needsGrading)) ??
-    piles.at(-1)
+    queues.find(({ key }) => key === selectedKey) ??
+    queues.findLast(({ submissions }) => submissions.some(needsGrading)) ??
+    queues.at(-1)
   if (pile === undefined)
     return (
       <div class="grades-plain">
@@ -53,16 +53,16 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
     )
   // Pin the selection, so that it does not change when the last submission is graded or a new worksheet appears.
   if (pile.key !== selectedKey) setSelectedKey(pile.key)
-  const post: GradeApi = { send: (piece, grade) => gradeSubmission(access, piece, grade), refresh }
+  const gradeApi: GradeApi = { send: (piece, grade) => gradeSubmission(access, piece, grade), refresh }
   const nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? ''
   const pendingCount = outbox.pending.value.size
   return (
     <div class="marking">
       <div class="marking-head">
         <select aria-label={texts.which} value={pile.key} onChange={event => setSelectedKey(event.currentTarget.value)}>
-          {piles.map(candidate => (
+          {queues.map(candidate => (
             <option key={candidate.key} value={candidate.key}>
-              {formatPileLabel(candidate)}
+              {formatQueueLabel(candidate)}
             </option>
           ))}
         </select>
@@ -75,12 +75,12 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
           </div>
         ))}
       </div>
-      <Grading
+      <GradingView
         key={pile.key}
         access={access}
         pile={pile}
         students={work.students}
-        saveGrade={(piece, grade) => void outbox.submit(post, piece, grade)}
+        saveGrade={(piece, grade) => void outbox.submit(gradeApi, piece, grade)}
       />
     </div>
   )

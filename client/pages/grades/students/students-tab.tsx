@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { StudentCredentials } from '#shared/wire/work.ts'
-import { Button, CopyLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
+import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
 import { joinUrl, startPollingOrigins } from '../../../link/api/origins.ts'
 import { removeStudents, renewSeatToken } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { seatUrl } from '../../../link/storage/seats.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/grades.ts'
-import type { TabProps } from '../tab.ts'
+import type { GradesTabProps } from '../tab.ts'
 import './students.css'
 
 const t = all.students
@@ -19,7 +19,7 @@ export function RemoveStudentsDialog({
   refresh,
   selectedIds,
   onClose,
-}: TabProps & { selectedIds: string[]; onClose: () => void }) {
+}: GradesTabProps & { selectedIds: string[]; onClose: () => void }) {
   const [errorText, setErrorText] = useState('')
   const [busy, setBusy] = useState(false)
   const names = work.students.filter(({ id }) => selectedIds.includes(id)).map(({ name }) => name)
@@ -51,7 +51,7 @@ const texts = all.students
 type Student = StudentCredentials['student']
 
 /** The roster tab: issues a new link to a student whose browser has lost their credentials, and removes students. */
-export function StudentsTab({ access, work, refresh }: TabProps) {
+export function StudentsTab({ access, work, refresh }: GradesTabProps) {
   const [studentToRelink, setStudentToRelink] = useState<Student | null>(null)
   const [ticked, setTicked] = useState<readonly string[]>([])
   const [isRemoving, setRemoving] = useState(false)
@@ -132,7 +132,7 @@ function RenewLinkDialog({ access, student, onClose }: { access: ClassAccess; st
         </div>
       ) : (
         <>
-          <CopyLink label={texts.link} url={link} />
+          <CopyableLink label={texts.link} url={link} />
           <QrCode text={link} sizePx={200} label={texts.link} />
         </>
       )}

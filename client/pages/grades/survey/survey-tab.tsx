@@ -7,7 +7,7 @@ import { fetchSurveySummaries } from '../../../link/api/survey.ts'
 import { describeSurveyStatus } from '../../../localized/survey-status.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
-import type { TabProps } from '../tab.ts'
+import type { GradesTabProps } from '../tab.ts'
 import { MisconceptionsTable, percentOf, CorrectAnswersTable } from './tables.tsx'
 import './survey.css'
 
@@ -15,7 +15,7 @@ const texts = all.results
 const POLL_INTERVAL_MS = 3_000
 
 /** Compares the pre- and post-course surveys: what the class has learnt, and which misconceptions remain. */
-export function SurveyTab({ access }: TabProps) {
+export function SurveyTab({ access }: GradesTabProps) {
   const { value: surveys, errorText } = usePolled(fetchSurveySummaries, access, POLL_INTERVAL_MS)
   if (surveys === null) return errorText === null ? null : <Notice kind="error">{errorText}</Notice>
   const results = computeSurveyResults(surveys)

@@ -11,24 +11,25 @@ import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 
 const texts = all.results
-const ideas = language === 'en' ? english : (await import('#shared/lesson/survey/text/ideas-es.ts')).misconceptionText
+const misconceptionNames =
+  language === 'en' ? english : (await import('#shared/lesson/survey/text/ideas-es.ts')).misconceptionText
 
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 
 /** Lists each misconception with the share of students who chose it, most pressing first. */
 export function MisconceptionsTable({ results: { misconceptions } }: { results: SurveyResults }) {
-  const hasFates = misconceptions.some(({ trend }) => trend !== null)
+  const hasTrends = misconceptions.some(({ trend }) => trend !== null)
   return (
     <section>
       <h2>{texts.misconceptions}</h2>
-      {hasFates && <p class="quiet">{texts.fateDescription(HELD_ONE_IN)}</p>}
+      {hasTrends && <p class="quiet">{texts.fateDescription(HELD_ONE_IN)}</p>}
       <table>
         <thead>
           <tr>
             <th scope="col">{texts.idea}</th>
             <th scope="col">{texts.before}</th>
             <th scope="col">{texts.after}</th>
-            {hasFates && <th scope="col">{texts.fate}</th>}
+            {hasTrends && <th scope="col">{texts.fate}</th>}
             <th scope="col">{texts.card}</th>
           </tr>
         </thead>
@@ -36,7 +37,7 @@ export function MisconceptionsTable({ results: { misconceptions } }: { results: 
           {misconceptions.map(({ misconceptionId, question, option, card, chosen, trend }) => (
             <tr key={misconceptionId}>
               <th scope="row">
-                <b>{ideas[misconceptionId]}</b>
+                <b>{misconceptionNames[misconceptionId]}</b>
                 <small>
                   {surveyText[question].question} <i>{surveyText[question].options[option]}</i>
                 </small>

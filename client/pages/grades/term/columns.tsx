@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '#shared/lesson/term/items.ts'
 import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
-import { overPar, qualityPercentOf, summaryOf } from '#shared/lesson/term/table.ts'
+import { overPar, qualityPercentOf, summarizeStudent } from '#shared/lesson/term/table.ts'
 import type { PlayedParticipation, StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
@@ -17,7 +17,7 @@ const { text: t } = texts
  * A column of the term table, which lists each student's results over the whole school term. `value` returns a row's
  * sort key, or null if it has none.
  */
-export interface Column {
+export interface TermColumn {
   key: string
   kind: 'summary' | 'work' | 'round'
   title: string
@@ -30,8 +30,8 @@ export interface Column {
  * What a round's cell can show: the student's decision quality, the cluster's score relative to par (the bots'
  * reference score), or the percentage of the round that the student played.
  */
-export const MEASURES = ['quality', 'par', 'played'] as const
-export type Measure = (typeof MEASURES)[number]
+export const ROUND_MEASURES = ['quality', 'par', 'played'] as const
+export type RoundMeasure = (typeof ROUND_MEASURES)[number]
 
 const quiet = (text: string) => <span class="term-none">{text}</span>
 /** Renders a symbol with an accessible label. */
@@ -42,13 +42,13 @@ const symbolWithLabel = (symbol: string, label: string) => (
 )
 const pending = () => symbolWithLabel('…', t.parts.pending)
 
-export function summaryColumns({ rounds, items }: TermTableData, points: PointScale): Column[] {
+export function summaryColumns({ rounds, items }: TermTableData, points: PointScale): TermColumn[] {
   const column = (
     key: keyof typeof t.summary,
     text: (value: number, row: StudentRow) => string,
     roundSummaries: boolean,
-  ): Column => {
-    const value: Column['value'] = row => summaryOf(row, points)[key]
+  ): TermColumn => {
+    const value: TermColumn['value'] = row => summarizeStudent(row, points)[key]
     return {
       key,
       kind: 'summary',
@@ -110,7 +110,7 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
   )
 }
 
-export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext): Column[] =>
+export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext): TermColumn[] =>
   items.map((item, index) => {
     const isGraded = rows.some(({ pieces }) => pieces[index]?.grade)
     return {
@@ -131,13 +131,13 @@ export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext
     }
   })
 
-const MEASURE_GETTERS: { readonly [M in Measure]: (part: PlayedParticipation) => number | null } = {
+const MEASURE_GETTERS: { readonly [M in RoundMeasure]: (part: PlayedParticipation) => number | null } = {
   quality: ({ decisions }) => qualityPercentOf(decisions),
   par: overPar,
   played: ({ played }) => played,
 }
 
-function renderMeasure(part: PlayedParticipation, measure: Measure): ComponentChildren {
+function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): ComponentChildren {
   const value = MEASURE_GETTERS[measure](part)
   const { par, earned, decisions } = part
   if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notEvaluated) : `${value}%`
@@ -157,7 +157,7 @@ const formatTooltip = ({ cluster, node, level, played, decisions, earned, par }:
     texts.watch,
   ].join('\n')
 
-export const roundColumns = ({ rounds }: TermTableData, measure: Measure, naming: LabelContext): Column[] =>
+export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure, naming: LabelContext): TermColumn[] =>
   rounds.map(({ round, mission }, index) => ({
     key: `round ${round}`,
     kind: 'round',

@@ -5,7 +5,7 @@
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
 import { fetchRecordingText } from '../../../link/api/recording-text.ts'
-import { watchWorker } from '../../../link/page/updates.ts'
+import { reloadOnWorkerLoadFailure } from '../../../link/page/updates.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 
 /**
@@ -39,7 +39,7 @@ export function computeTermResults(
     ...ids.filter(id => !results.pars.has(id)).map(id => ({ id, want: 'par' as const })),
   ]
   const runWorker = async (): Promise<void> => {
-    const worker = watchWorker(
+    const worker = reloadOnWorkerLoadFailure(
       new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }),
     )
     signal.addEventListener('abort', () => worker.terminate())

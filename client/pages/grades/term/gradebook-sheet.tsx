@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchStudents, personOf } from '#shared/lesson/term/gradebook/match.ts'
 import type { ManualMatches, RosterMatch } from '#shared/lesson/term/gradebook/match.ts'
-import type { Person, PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
+import type { RosterPerson, PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
 import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
@@ -23,7 +23,7 @@ const NO_SELECTION = '?'
 
 interface MatchListProps {
   students: readonly StudentRow[]
-  people: readonly Person[]
+  people: readonly RosterPerson[]
   matches: ReadonlyMap<string, RosterMatch>
   onChoose: (newChoices: ManualMatches) => void
 }
@@ -37,7 +37,7 @@ export function MatchList({ students, people, matches, onChoose }: MatchListProp
   const rank = ({ id }: StudentRow): number => MATCH_ORDER.indexOf(initialMatches.get(id)?.is ?? 'open')
   const matchedPeople = [...matches.values()].map(personOf)
   const byName = people.toSorted((a, b) => a.name.localeCompare(b.name, language))
-  const renderOptions = (subset: readonly Person[]) =>
+  const renderOptions = (subset: readonly RosterPerson[]) =>
     subset.map(({ key, name, id }) => (
       <option key={key} value={key}>
         {`${name} (${id})`}
@@ -114,7 +114,7 @@ interface GradebookData {
   roundsPendingText: string | null
 }
 
-interface GradebookSheetProps extends GradebookData {
+interface GradebookDialogProps extends GradebookData {
   rosterImport: RosterImport
   onFile: (file: File) => void
   onClose: () => void
@@ -124,7 +124,12 @@ interface GradebookSheetProps extends GradebookData {
  * Dialog that reads a learning platform's roster and exports grades in that platform's import format. All processing
  * happens in the browser.
  */
-export function GradebookSheet({ rosterImport: { roster, refusal }, onFile, onClose, ...grades }: GradebookSheetProps) {
+export function GradebookDialog({
+  rosterImport: { roster, refusal },
+  onFile,
+  onClose,
+  ...grades
+}: GradebookDialogProps) {
   return (
     <Dialog title={texts.title} closeLabel={all.close} onClose={onClose}>
       {roster === null && (

@@ -1,13 +1,13 @@
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts } from '../../../texts/term.ts'
-import type { Column } from './columns.tsx'
+import type { TermColumn } from './columns.tsx'
 
 /** `key` is the key of the column to sort by, or `NAME_COLUMN_KEY` to sort by student name. */
 export interface SortOrder {
   key: string
   descending: boolean
 }
-export const BY_NAME = 'name'
+export const NAME_COLUMN_KEY = 'name'
 
 const ARROW_DELTAS: { readonly [key: string]: readonly [rows: number, columns: number] } = {
   ArrowUp: [-1, 0],
@@ -38,7 +38,7 @@ function moveFocus(event: KeyboardEvent): void {
 }
 
 interface GridProps {
-  columns: readonly Column[]
+  columns: readonly TermColumn[]
   rows: readonly StudentRow[]
   /** Omitted when printing. */
   sorting?: { order: SortOrder; onOrder: (order: SortOrder) => void }
@@ -46,7 +46,7 @@ interface GridProps {
 
 /** Table with one row per student. Clicking a heading sorts by its column, and clicking again reverses the order. */
 export function TermGrid({ columns, rows, sorting }: GridProps) {
-  const heading = ({ key, title, subtitle }: Pick<Column, 'key' | 'title' | 'subtitle'>, classes?: string) => {
+  const heading = ({ key, title, subtitle }: Pick<TermColumn, 'key' | 'title' | 'subtitle'>, classes?: string) => {
     const order = sorting?.order.key === key ? sorting.order : null
     const content = (
       <>
@@ -69,8 +69,10 @@ export function TermGrid({ columns, rows, sorting }: GridProps) {
         ) : (
           <button
             type="button"
-            tabIndex={key === BY_NAME ? 0 : -1}
-            onClick={() => sorting.onOrder({ key, descending: order === null ? key !== BY_NAME : !order.descending })}
+            tabIndex={key === NAME_COLUMN_KEY ? 0 : -1}
+            onClick={() =>
+              sorting.onOrder({ key, descending: order === null ? key !== NAME_COLUMN_KEY : !order.descending })
+            }
           >
             {content}
           </button>
@@ -85,7 +87,7 @@ export function TermGrid({ columns, rows, sorting }: GridProps) {
     <table class="term-grid" aria-label={texts.title} onKeyDown={moveFocus}>
       <thead>
         <tr>
-          {heading({ key: BY_NAME, title: texts.text.student })}
+          {heading({ key: NAME_COLUMN_KEY, title: texts.text.student })}
           {columns.map((column, index) => heading(column, classes[index]))}
         </tr>
       </thead>

@@ -48,14 +48,14 @@ function LevelInputs<L extends GradeLevel>({ values, max, labelOf, onChange }: L
   )
 }
 
-interface PointsSheetProps {
+interface PointsDialogProps {
   scale: GradingScale
   onChange: (scale: GradingScale) => void
   onClose: () => void
 }
 
 /** Dialog that sets the points for each grade level and the thresholds for grading homework rounds automatically. */
-export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }: PointsSheetProps) {
+export function PointsDialog({ scale: { points, thresholds }, onChange, onClose }: PointsDialogProps) {
   const [resetCount, setResetCount] = useState(0)
   const reset = (): void => {
     setResetCount(resetCount + 1)

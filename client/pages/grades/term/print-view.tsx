@@ -1,15 +1,15 @@
 import { render } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
-import type { Column } from './columns.tsx'
+import type { TermColumn } from './columns.tsx'
 import { TermGrid } from './grid.tsx'
 
 /** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
-const COLUMN_WIDTH: { readonly [K in Column['kind']]: number } = { summary: 3, work: 4, round: 3 }
+const COLUMN_WIDTH: { readonly [K in TermColumn['kind']]: number } = { summary: 3, work: 4, round: 3 }
 const PAGE_WIDTH = 27
 
-function paginateColumns(columns: readonly Column[]): Column[][] {
-  const pages: Column[][] = []
+function paginateColumns(columns: readonly TermColumn[]): TermColumn[][] {
+  const pages: TermColumn[][] = []
   let remainingWidth = 0
   for (const column of columns) {
     if (remainingWidth < COLUMN_WIDTH[column.kind]) {
@@ -25,7 +25,7 @@ function paginateColumns(columns: readonly Column[]): Column[][] {
 interface PrintViewProps {
   title: string
   note: string
-  columns: readonly Column[]
+  columns: readonly TermColumn[]
   rows: readonly StudentRow[]
 }
 

@@ -6,29 +6,29 @@ import { sortedBy, buildTermTable } from '#shared/lesson/term/table.ts'
 import type { ComputedRounds, StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { Button, Notice, Segmented } from '../../../components/index.ts'
+import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
 import { SaveTablesDialog } from '../../../components/tables/save-tables.tsx'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
-import type { TabProps } from '../tab.ts'
-import { MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
-import type { Column, Measure } from './columns.tsx'
-import { GradebookSheet } from './gradebook-sheet.tsx'
-import { BY_NAME, TermGrid } from './grid.tsx'
+import type { GradesTabProps } from '../tab.ts'
+import { ROUND_MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
+import type { TermColumn, RoundMeasure } from './columns.tsx'
+import { GradebookDialog } from './gradebook-sheet.tsx'
+import { NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { SortOrder } from './grid.tsx'
 import { storeTerm, loadStoredTerm } from './term-storage.ts'
 import type { GradingScale } from './term-storage.ts'
 import { importRosterFile } from './roster-import.ts'
 import type { RosterImport } from './roster-import.ts'
 import { PrintView } from './print-view.tsx'
-import { PointsSheet } from './points-sheet.tsx'
+import { PointsDialog } from './points-sheet.tsx'
 import { useFinishedRounds, useTermResults } from './use-rounds.ts'
 import './term.css'
 
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
-export function TermTab({ access, work }: TabProps) {
+export function TermTab({ access, work }: GradesTabProps) {
   const rounds = useFinishedRounds(access)
   if (rounds === null) return null
   const isEmpty = rounds.length + work.pieces.length === 0
@@ -56,17 +56,21 @@ function progressOf(
 /** Sorts rows by a column, breaking ties by name. */
 function sortRows(
   rows: readonly StudentRow[],
-  columns: readonly Column[],
+  columns: readonly TermColumn[],
   { key, descending }: SortOrder,
 ): StudentRow[] {
   const { compare } = new Intl.Collator(language, { numeric: true })
   const byName = rows.toSorted((a, b) => compare(a.name, b.name))
   const column = columns.find(candidate => candidate.key === key)
   if (column !== undefined) return sortedBy(byName, column.value, descending)
-  return key === BY_NAME && descending ? byName.toReversed() : byName
+  return key === NAME_COLUMN_KEY && descending ? byName.toReversed() : byName
 }
 
-function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
+function TermTable({
+  code,
+  work,
+  rounds,
+}: Pick<GradesTabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
   const [scale, setScale] = useState<GradingScale>(() => loadStoredTerm(code))
   const { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
@@ -77,8 +81,8 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
   )
   const naming: LabelContext = { language, t: texts.text, exercises: work.exercises }
   const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
-  const [measure, setMeasure] = useState<Measure>('quality')
-  const [order, setOrder] = useState<SortOrder>({ key: BY_NAME, descending: false })
+  const [measure, setMeasure] = useState<RoundMeasure>('quality')
+  const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
   const [openDialog, setOpenDialog] = useState<'points' | 'csv' | 'gradebook' | null>(null)
   const [rosterImport, setRosterImport] = useState<RosterImport>({ roster: null, refusal: null })
   const close = (): void => setOpenDialog(null)
@@ -111,7 +115,7 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
       <div class="term">
         <div class="term-line">
           {term.rounds.length > 0 && term.items.length > 0 && (
-            <Segmented
+            <SegmentedControl
               label={texts.columns.label}
               value={columnFilter}
               onChange={setColumnFilter}
@@ -119,11 +123,11 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
             />
           )}
           {hasRounds && (
-            <Segmented
+            <SegmentedControl
               label={texts.measures.label}
               value={measure}
               onChange={setMeasure}
-              options={MEASURES.map(value => ({ value, label: texts.measures[value] }))}
+              options={ROUND_MEASURES.map(value => ({ value, label: texts.measures[value] }))}
             />
           )}
           <div class="term-line term-actions">
@@ -153,7 +157,7 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
             </label>
           )}
         </footer>
-        {openDialog === 'points' && <PointsSheet scale={scale} onChange={chooseScale} onClose={close} />}
+        {openDialog === 'points' && <PointsDialog scale={scale} onChange={chooseScale} onClose={close} />}
         {openDialog === 'csv' && (
           <SaveTablesDialog
             onClose={close}
@@ -167,7 +171,7 @@ function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: stri
           />
         )}
         {openDialog === 'gradebook' && (
-          <GradebookSheet
+          <GradebookDialog
             {...{ code, title: work.title, term: sorted, points, naming, roundsPendingText, rosterImport }}
             onFile={importRoster}
             onClose={close}

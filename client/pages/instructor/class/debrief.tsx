@@ -1,17 +1,17 @@
 import { findFirstCause, pickReplay } from '#shared/analysis/worst-first.ts'
 import type { Par } from '#shared/report/par.ts'
-import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.ts'
+import { ViolationItem, Button, Icon, ObjectiveVerdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { describeEvidence } from '../../../model/replay/evidence.ts'
-import { formatMetric, formatObjective, sumText } from '../../../model/cluster/format-metric.ts'
-import { isAnyExercised, formatSafety } from '../../../model/cluster/format-status.ts'
+import { formatMetric, formatObjective, formatEarnedSum } from '../../../model/cluster/format-metric.ts'
+import { isSafetyExercisedInAnyCluster, formatSafety } from '../../../model/cluster/format-status.ts'
 import { texts } from '../../../texts/instructor-view.ts'
 import { describeLoadState } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
 import { ProjectorCards } from '../lesson/projector-cards.tsx'
-import { InstructorBar } from './lobby.tsx'
+import { InstructorTopBar } from './lobby.tsx'
 import { subscribeToFacts } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { SetupForm } from '../setup/setup.tsx'
@@ -21,7 +21,7 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 import type { StartPosition } from '#shared/sim/model/view/position.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 
@@ -45,12 +45,12 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
   // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
   const roundRecordings = session.recordings.value
   const playedMission = roundRecordings === null ? null : getMissionIfLoaded(roundRecordings.mission)
-  const position = findPosition(playedMission, roundRecordings?.position)
+  const position = findStartPosition(playedMission, roundRecordings?.position)
   const questions = mission?.lesson.questions ?? []
   const question = session.question.value
   return (
     <div class="instructor-debrief">
-      <InstructorBar session={session} lobby={lobby} />
+      <InstructorTopBar session={session} lobby={lobby} />
       <main>
         <section class="debrief-main" aria-label={t.what}>
           <h1>{t.round(lobby.round, session.mission()?.title ?? '')}</h1>
@@ -164,7 +164,7 @@ function LazyCounterfactual(props: { mission: Mission; ids: readonly string[] })
  */
 function LazyPositionSummary(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
   const module = useLoaded(() => import('../../../components/position/closing.tsx'), [])
-  return module && <module.ClassClosing {...props} />
+  return module && <module.ClassPositionSummary {...props} />
 }
 
 interface ResultProps {
@@ -187,7 +187,9 @@ function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
       <div class="debrief-feed">
         {feed.length === 0 && (
           <p class="quiet">
-            {isAnyExercised(classView?.clusters ?? []) ? texts.checker.empty : texts.checker.notExercised}
+            {isSafetyExercisedInAnyCluster(classView?.clusters ?? [])
+              ? texts.checker.empty
+              : texts.checker.notExercised}
           </p>
         )}
         {feed.map(item => {
@@ -301,7 +303,7 @@ function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
               <td>
                 {earned.total}
                 {par !== undefined && <small title={t.parNote(par.low, par.high)}> {t.par(par.total)}</small>}
-                {earned.total !== earned.right && <small class="debrief-sum">{sumText(earned)}</small>}
+                {earned.total !== earned.right && <small class="debrief-sum">{formatEarnedSum(earned)}</small>}
               </td>
               <td>{formatSafety(score.safety)}</td>
               {hasRequests && (
@@ -313,7 +315,7 @@ function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
                 <td key={metric.id}>
                   {formatMetric(metric, t.none)}{' '}
-                  <Verdict objective={metric.objective} value={metric.value} missedOnly />
+                  <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />
                 </td>
               ))}
               <td>

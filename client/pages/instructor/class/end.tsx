@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import { Button, Dialog } from '../../../components/index.ts'
-import { ClassRetention } from '../../../components/class/class-retention.tsx'
+import { ClassRetentionPanel } from '../../../components/class/class-retention.tsx'
 import { removeSavedClass, findSavedClass } from '../../../link/storage/saved-classes.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { texts } from '../../../texts/instructor.ts'
@@ -27,7 +27,7 @@ export function RetentionControls({ session, onRestored }: { session: Instructor
   }
   return (
     <>
-      <ClassRetention
+      <ClassRetentionPanel
         code={code}
         secret={secret}
         onDeleted={leave}

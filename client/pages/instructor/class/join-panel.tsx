@@ -1,5 +1,5 @@
 import { Icon, QrCode, formatClassCode } from '../../../components/index.ts'
-import { stripProtocol, isLoopbackHost, joinUrl, origins, getPublicUrl } from '../../../link/api/origins.ts'
+import { stripProtocol, isLoopbackHost, joinUrl, publicBaseUrls, getPublicUrl } from '../../../link/api/origins.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { texts } from '../../../texts/instructor.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -13,7 +13,7 @@ const OTHER_ORIGINS_MAX = 2
 export function JoinPanel({ session }: { session: InstructorSession }) {
   const { code } = session
   const projectorKey = session.links.value?.projector
-  const [primaryOrigin = getPublicUrl(), ...otherOrigins] = origins.value
+  const [primaryOrigin = getPublicUrl(), ...otherOrigins] = publicBaseUrls.value
   const [prefix, address, suffix] = texts.join.open(stripProtocol(primaryOrigin))
   const preflightUrl = `${stripProtocol(primaryOrigin)}/preflight`
   return (

@@ -8,20 +8,20 @@ import { RunbookList } from '../lesson/runbook-panel.tsx'
 import type { InstructorSession } from '../state/session.ts'
 import { SessionPlansButton } from '../session/strip.tsx'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
-import { autoRunPlan } from '../faults/plans.ts'
+import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { describeFaultPlan, SetupForm } from '../setup/setup.tsx'
 import { toggleTheme, theme } from '../state/theme.ts'
 import { ruleCardAtLevel } from '#shared/missions/text.ts'
 import { texts } from '../../../texts/instructor.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400
 
 /** Top bar between rounds. */
-export function InstructorBar({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+export function InstructorTopBar({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const { link } = session
   const rttMs = link.rttMs.value
   return (
@@ -105,7 +105,7 @@ export function InstructorBar({ session, lobby }: { session: InstructorSession; 
 export function LobbyPage({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   return (
     <div class="instructor-lobby">
-      <InstructorBar session={session} lobby={lobby} />
+      <InstructorTopBar session={session} lobby={lobby} />
       <main>
         <JoinPanel session={session} />
         <Roster session={session} lobby={lobby}>
@@ -139,7 +139,7 @@ export function LobbyPage({ session, lobby }: { session: InstructorSession; lobb
 function Briefing({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const mission = session.mission()
   if (mission === null) return null
-  const position = findPosition(mission, lobby.position)
+  const position = findStartPosition(mission, lobby.position)
   const { brief } = position ?? mission.lesson
   const backToSetup = (): void => {
     void session.command({
@@ -174,7 +174,7 @@ function Briefing({ session, lobby }: { session: InstructorSession; lobby: Lobby
         kind="primary"
         icon="play"
         onClick={() => {
-          void session.command({ kind: 'start', chaos: autoRunPlan.value })
+          void session.command({ kind: 'start', chaos: shouldAutoRunPlan.value })
         }}
       >
         {texts.setup.start}

@@ -8,7 +8,7 @@ import { parseInstructorHash } from '../../../link/room/instructor-connection.ts
 import { texts } from '../../../texts/instructor.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
-import { linkedSession } from '../session/session-link.ts'
+import { linkedSessionFragment } from '../session/session-link.ts'
 import { lastDeletedTitle } from './end.tsx'
 import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -16,7 +16,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 const TITLE_LENGTH_MAX = 60
 
 /** Start page: opens a new class or returns to an existing one. */
-export function OpenClass() {
+export function OpenClassPage() {
   const [title, setTitle] = useState<string>(texts.open.defaultName)
   const [busy, setBusy] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
@@ -60,7 +60,7 @@ export function OpenClass() {
             </Button>
           </form>
           <PendingPlanNotice />
-          {linkedSession.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
+          {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
           {errorText !== null && <Notice kind="error">{errorText}</Notice>}
           {lastDeletedTitle.value !== null && (
             <Notice kind="info">{privacy.classes.gone(lastDeletedTitle.value)}</Notice>
@@ -86,7 +86,7 @@ function PendingPlanNotice() {
 }
 
 /** Asks for the instructor link of a class whose secret this browser does not have. */
-export function NoSecret({ code }: { code: string }) {
+export function MissingSecretPage({ code }: { code: string }) {
   const [input, setInput] = useState('')
   const [isInvalid, setIsInvalid] = useState(false)
   const [classLabel, formattedCode] = texts.noSecret.classOf(code)

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { NOTICE_LENGTH_MAX } from '#shared/wire/messages.ts'
 import { STAND_IN_OPTIONS_S } from '#shared/classroom/limits.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
-import { Button, NodeGlyph, Segmented, Dialog } from '../../../components/index.ts'
+import { Button, NodeGlyph, SegmentedControl, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '../../../texts/lesson-controls.ts'
 import { RemoveSameAddressButton } from './roster.tsx'
@@ -59,7 +59,7 @@ export function PeopleSheet({
             <span>
               <b>{t.standIn.label}</b> <small>{t.standIn.description}</small>
             </span>
-            <Segmented
+            <SegmentedControl
               label={t.standIn.label}
               value={String(lobby.standInAfterS)}
               onChange={seconds => {
@@ -72,7 +72,7 @@ export function PeopleSheet({
             <span>
               <b>{t.sharedLaptops.label}</b> <small>{t.sharedLaptops.description}</small>
             </span>
-            <Segmented
+            <SegmentedControl
               label={t.sharedLaptops.label}
               value={lobby.sharedLaptops ? 'yes' : 'no'}
               onChange={value => {

@@ -8,8 +8,8 @@ import { RetentionControls } from './end.tsx'
 import type { InstructorSession } from '../state/session.ts'
 
 function missionTitle(id: string): string | undefined {
-  const stop = findCourseEntry(id)
-  return stop === undefined ? undefined : getCourseEntryText(stop).question
+  const entry = findCourseEntry(id)
+  return entry === undefined ? undefined : getCourseEntryText(entry).question
 }
 
 /**

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { Button, CopyLink, QrCode, Segmented, Dialog } from '../../../components/index.ts'
+import { Button, CopyableLink, QrCode, SegmentedControl, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
 import { texts } from '../../../texts/lesson-controls.ts'
@@ -23,14 +23,14 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
       }}
     >
       <div class="share-row">
-        <CopyLink label={t.join} url={joinUrl(code)} />
+        <CopyableLink label={t.join} url={joinUrl(code)} />
         <QrCode text={joinUrl(code)} sizePx={92} label={t.join} />
       </div>
       {keys === null ? (
         <p class="quiet">{t.onlyInstructor}</p>
       ) : (
         <>
-          <CopyLink label={t.projector} url={`${origin}/projector#${code}.${keys.projector}`}>
+          <CopyableLink label={t.projector} url={`${origin}/projector#${code}.${keys.projector}`}>
             <a
               class="button button-plain"
               href={pathTo(`/projector#${code}.${keys.projector}`)}
@@ -39,11 +39,11 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
             >
               <span>{t.openProjector}</span>
             </a>
-          </CopyLink>
-          <CopyLink label={t.co} url={`${origin}/instructor#${code}.${keys.coInstructor}`} />
+          </CopyableLink>
+          <CopyableLink label={t.co} url={`${origin}/instructor#${code}.${keys.coInstructor}`} />
           {isOwnLinkVisible ? (
             <div class="share-row">
-              <CopyLink label={t.own} url={`${origin}/instructor#${code}.${session.secret}`} />
+              <CopyableLink label={t.own} url={`${origin}/instructor#${code}.${session.secret}`} />
               <QrCode text={`${origin}/instructor#${code}.${session.secret}`} sizePx={92} label={t.own} />
             </div>
           ) : (
@@ -60,7 +60,7 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
         <span>
           <b>{texts.scores.label}</b> <small>{texts.scores.description}</small>
         </span>
-        <Segmented
+        <SegmentedControl
           label={texts.scores.label}
           value={lobby.scoresLive ? 'live' : 'after'}
           onChange={when => {

@@ -57,13 +57,22 @@ export function resolveParams(
   fault: Fault,
   values: { readonly [name: string]: Json | FormValue },
 ): FaultParams {
-  const cast = createTargetContext(cluster.nodes, leaderOrFirstNode(cluster), selectorSeed.value, cluster.cluster)
+  const targetContext = createTargetContext(
+    cluster.nodes,
+    leaderOrFirstNode(cluster),
+    selectorSeed.value,
+    cluster.cluster,
+  )
   return resolveFormValues(
     fault,
     values,
     cluster.hasLeaderRole
-      ? cast
-      : { ...cast, leader: cast.ids[cast.pick('stand-in', 0, cast.ids.length - 1)] ?? cast.leader },
+      ? targetContext
+      : {
+          ...targetContext,
+          leader:
+            targetContext.ids[targetContext.pick('stand-in', 0, targetContext.ids.length - 1)] ?? targetContext.leader,
+        },
   )
 }
 

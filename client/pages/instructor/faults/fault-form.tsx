@@ -24,7 +24,7 @@ import {
   setDuration,
   startFaultWithSelectors,
 } from './fault-commands.ts'
-import { FormField } from '../../../components/fault-fields.tsx'
+import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { signal } from '@preact/signals'
@@ -152,7 +152,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
         </div>
         {Object.keys(fault.fields).length > 0 && <h3>{texts.faults.dials}</h3>}
         {Object.entries(fault.fields).map(([name, field]) => (
-          <FormField
+          <FaultParameterField
             key={name}
             field={field}
             value={values[name] ?? ''}

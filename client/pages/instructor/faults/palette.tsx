@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks'
-import { Segmented } from '../../../components/index.ts'
+import { SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { disallowedReason } from '../../../model/faults/preview.ts'
 import { texts } from '../../../texts/instructor-view.ts'
@@ -33,7 +33,7 @@ export function FaultPalette({ session, cluster }: { session: InstructorSession;
     <div class="palette" ref={paletteRef}>
       <div class="palette-where">
         <h2 class="panel-head">{texts.faults.break}</h2>
-        <Segmented
+        <SegmentedControl
           label={texts.faults.where}
           value={targetsAllClusters.value ? 'all' : 'one'}
           onChange={value => {

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { partitionTarget } from '../../../model/faults/preview.ts'
+import { previewPartition } from '../../../model/faults/preview.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
 import { stageHighlight, targetsAllClusters } from './fault-commands.ts'
 
@@ -30,7 +30,7 @@ export function PartitionBar({ cluster, clusterCount, byKeyboard, draggedSide, o
   const isValid = side.length > 0 && side.length < cluster.nodes.length
   const previewSide = draggedSide ?? (isValid ? side : null)
   useEffect(() => {
-    stageHighlight.value = previewSide === null ? null : partitionTarget(previewSide, cluster.nodes)
+    stageHighlight.value = previewSide === null ? null : previewPartition(previewSide, cluster.nodes)
     return () => {
       stageHighlight.value = null
     }

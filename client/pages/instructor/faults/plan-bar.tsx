@@ -4,7 +4,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { MOVE_FAR_MS } from '../../../model/faults/plan-edit.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { canUndo, selectedStep, upcomingSteps, clearUndo, moveStep, removeStep, undoPlan } from './plan-draft.ts'
+import { canUndo, selectedStep, upcomingSteps, clearUndo, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -82,7 +82,7 @@ export function PlanBar({
         <Button
           icon="undo"
           onClick={() => {
-            undoPlan(session, lobby, cluster)
+            undoPlanEdit(session, lobby, cluster)
             focusStep(0)
           }}
         >

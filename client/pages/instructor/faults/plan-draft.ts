@@ -6,9 +6,9 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import {
   pendingSteps,
   withStepMoved,
-  dropStarted,
+  dropStartedSteps,
   pendingStepsToPlan,
-  dropStartedOrPast,
+  dropStartedOrPastSteps,
   addStep,
   withoutStep,
 } from '../../../model/faults/plan-edit.ts'
@@ -52,7 +52,7 @@ export function upcomingSteps(cluster: ObservedCluster, endMs: number): readonly
   return ownDraft !== null &&
     ownDraft.cluster === cluster.cluster &&
     (ownDraft.isPending || ownDraft.basePlans === cluster.plans)
-    ? dropStartedOrPast(ownDraft.upcoming, cluster.observer.faults, nowMs, ownDraft.atMs)
+    ? dropStartedOrPastSteps(ownDraft.upcoming, cluster.observer.faults, nowMs, ownDraft.atMs)
     : pendingSteps(cluster.plans, cluster.observer.faults, nowMs, endMs)
 }
 
@@ -80,7 +80,7 @@ function applyDraft(
   sendTimer = setTimeout(() => {
     const plan = pendingStepsToPlan(
       texts.plans.savedTitle(lobby.title, lobby.round, cluster.name),
-      dropStarted(next, cluster.observer.faults, ownDraft.atMs),
+      dropStartedSteps(next, cluster.observer.faults, ownDraft.atMs),
       cluster.observer.faults,
       nowOf(cluster),
     )
@@ -153,7 +153,7 @@ export function scheduleFault(
 }
 
 /** Reverts the last edit of this cluster's plan. Steps that have started since are not affected. */
-export function undoPlan(session: InstructorSession, lobby: LobbyView, cluster: ObservedCluster): void {
+export function undoPlanEdit(session: InstructorSession, lobby: LobbyView, cluster: ObservedCluster): void {
   const last = undoStack.value.findLast(entry => entry.cluster === cluster.cluster)
   if (last === undefined) return
   undoStack.value = undoStack.value.filter(entry => entry !== last)
@@ -162,6 +162,6 @@ export function undoPlan(session: InstructorSession, lobby: LobbyView, cluster: 
     session,
     lobby,
     cluster,
-    dropStartedOrPast(last.upcoming, cluster.observer.faults, nowOf(cluster), last.atMs),
+    dropStartedOrPastSteps(last.upcoming, cluster.observer.faults, nowOf(cluster), last.atMs),
   )
 }

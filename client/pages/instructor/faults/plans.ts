@@ -25,9 +25,9 @@ function loadAutoRun(): boolean {
 }
 
 /** Whether the fault plan runs automatically. Sent when a round starts, and persisted in local storage. */
-export const autoRunPlan = signal(loadAutoRun())
+export const shouldAutoRunPlan = signal(loadAutoRun())
 export function setAutoRunPlan(enabled: boolean): void {
-  autoRunPlan.value = enabled
+  shouldAutoRunPlan.value = enabled
   try {
     localStorage.setItem(STORAGE_KEY, enabled ? 'on' : 'off')
   } catch {

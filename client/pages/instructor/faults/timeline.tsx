@@ -1,13 +1,13 @@
 import { useRef, useState } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
-import { Button, CopyLink, FilePicker, Dialog, Timeline } from '../../../components/index.ts'
-import type { BandEdit } from '../../../components/timeline/timeline-band.tsx'
+import { Button, CopyableLink, FilePicker, Dialog, Timeline } from '../../../components/index.ts'
+import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { summarizeParams } from '../../../model/faults/form.ts'
-import { planDurationMs, exportPlan } from '../../../model/faults/plan-script.ts'
+import { planDurationMs, buildPlanFromRound } from '../../../model/faults/plan-script.ts'
 import { shortFaultName } from '../../../model/faults/groups.ts'
 import { texts } from '../../../texts/instructor.ts'
 import { describePlanError } from '../../../localized/plan-errors.ts'
@@ -51,7 +51,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   const sectionRef = useRef<HTMLElement>(null)
   const [link, setLink] = useState<string | null>(null)
   const currentPlan = (): FaultPlan =>
-    exportPlan(
+    buildPlanFromRound(
       texts.plans.savedTitle(lobby.title, lobby.round, cluster.name),
       lobby.missionId,
       cluster.observer.faults,
@@ -112,7 +112,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       0,
     )
   }
-  const editOf = (index: number): BandEdit => ({
+  const editOf = (index: number): BandEditControls => ({
     isSelected: selectedStep.value === index,
     select: () => {
       selectedStep.value = selectedStep.value === index ? null : index
@@ -231,7 +231,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       />
       {link !== null && (
         <Dialog title={texts.plans.linkLong} closeLabel={common.close} onClose={() => setLink(null)}>
-          <CopyLink label={texts.plans.linkDescription} url={link} />
+          <CopyableLink label={texts.plans.linkDescription} url={link} />
         </Dialog>
       )}
     </section>
@@ -279,7 +279,7 @@ export function describeCondition(when: PlanCondition): string {
 }
 
 /** Returns the band of a step that has not started, labelled with its condition if it has one. */
-function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit?: BandEdit): TimelineBand[] {
+function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit?: BandEditControls): TimelineBand[] {
   if (fromMs >= endMs) return []
   const editProps = edit === undefined ? {} : { edit }
   const conditionText = step.when === undefined ? '' : `, ${describeCondition(step.when)}`

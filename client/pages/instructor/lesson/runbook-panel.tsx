@@ -1,5 +1,5 @@
-import { simulatedMs } from '#shared/classroom/round-length.ts'
-import { MissionCards } from '../../../components/cards/card-links.tsx'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { MissionCardLinks } from '../../../components/cards/card-links.tsx'
 import { Button } from '../../../components/index.ts'
 import { elapsedMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -15,12 +15,12 @@ import { texts } from '../../../texts/lesson-controls.ts'
 import type { SmallTable } from '#shared/sim/model/view/screen.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
 import { describeCondition } from '../faults/timeline.tsx'
-import { autoRunPlan } from '../faults/plans.ts'
+import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { RoundGuide } from '../session/dock.tsx'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 /** Renders the table that accompanies an entry of the runbook (the instructor's timed notes for a round). */
 export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
@@ -56,7 +56,7 @@ function filterForSessionFaults(
   findCause: (entry: RunbookEntry) => RunbookEntryStatus | null,
 ): readonly ScheduledEntry[] {
   const faults = session.runningPlan.value?.plan.mission.faults ?? 'mission'
-  const hasOwnFaults = faults !== 'mission' && autoRunPlan.value && (session.plan.value?.steps.length ?? 0) > 0
+  const hasOwnFaults = faults !== 'mission' && shouldAutoRunPlan.value && (session.plan.value?.steps.length ?? 0) > 0
   return hasOwnFaults ? dropUncausedEntries(due, entry => findCause(entry) !== null) : due
 }
 
@@ -66,7 +66,7 @@ function filterForSessionFaults(
  */
 function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
   const mission = session.mission()
-  return (findPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
+  return (findStartPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
 }
 
 /** Returns a cluster's current and next runbook entries, each null if there is none. */
@@ -157,8 +157,9 @@ export function RunbookList({ session }: { session: InstructorSession }) {
   const runbook = runbookOf(session)
   const lobby = session.link.lobby.value
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
-  const endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
-  const upcoming = autoRunPlan.value
+  const endMs =
+    mission === null || lobby === null ? Infinity : minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
+  const upcoming = shouldAutoRunPlan.value
     ? (session.plan.value?.steps ?? mission?.faults.plan ?? []).map(step => ({ step, atMs: step.atMs }))
     : []
   return (
@@ -183,7 +184,7 @@ export function RunbookList({ session }: { session: InstructorSession }) {
           )
         })}
       </ol>
-      {mission !== null && <MissionCards mission={mission.id} />}
+      {mission !== null && <MissionCardLinks mission={mission.id} />}
     </section>
   )
 }

@@ -5,7 +5,7 @@ import type {
   InvariantStatusView as InvariantStatusSeen,
   ObservedCluster,
 } from '../../../model/cluster/instructor-model.ts'
-import { isAnyExercised, formatInvariantStatus } from '../../../model/cluster/format-status.ts'
+import { isSafetyExercisedInAnyCluster, formatInvariantStatus } from '../../../model/cluster/format-status.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
@@ -60,7 +60,9 @@ export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cl
             <span>{total === 0 ? texts.feedAll : texts.feedOf(total)}</span>
           </h2>
           {feed.length === 0 && (
-            <p class="quiet">{isAnyExercised(classView?.clusters ?? []) ? texts.empty : texts.notExercised}</p>
+            <p class="quiet">
+              {isSafetyExercisedInAnyCluster(classView?.clusters ?? []) ? texts.empty : texts.notExercised}
+            </p>
           )}
           {feed.map(item => {
             const factCount = witnessFactNumbers(session, item).length

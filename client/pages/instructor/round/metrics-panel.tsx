@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { Verdict } from '../../../components/index.ts'
+import { ObjectiveVerdict } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { formatSafety } from '../../../model/cluster/format-status.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
-import { Charts } from './charts/charts.tsx'
+import { ClusterCharts } from './charts/charts.tsx'
 import { FaultTimeline } from '../faults/timeline.tsx'
 import { SessionStrip } from '../session/strip.tsx'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
@@ -28,7 +28,7 @@ export function MetricsPanel({ session, lobby, cluster }: SessionProps & { clust
         {showsCharts ? texts.numbers : texts.curves}
       </button>
       <MetricValues session={session} cluster={cluster} />
-      <Charts session={session} cluster={cluster} />
+      <ClusterCharts session={session} cluster={cluster} />
       <SessionStrip session={session} lobby={lobby} />
       <FaultTimeline session={session} lobby={lobby} cluster={cluster} />
     </div>
@@ -58,7 +58,7 @@ function MetricValues({ session, cluster }: { session: InstructorSession; cluste
       label: metric.title,
       value: formatMetric(metric, all.none),
       note: formatObjective(metric),
-      verdict: <Verdict objective={metric.objective} value={metric.value} missedOnly />,
+      verdict: <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />,
     })),
   ]
   return (

@@ -14,7 +14,7 @@ import { FaultPalette } from '../faults/palette.tsx'
 import { viewAsNode, activeViewpoint } from '../state/node-view.ts'
 import { selectedCluster } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { StageBox } from './stage-box.tsx'
+import { ClusterStage } from './stage-box.tsx'
 import type { PartitionMode } from './stage-box.tsx'
 import { ClusterTiles } from './clusters/tiles.tsx'
 
@@ -94,7 +94,7 @@ export function RoundView({ session, lobby }: SessionProps) {
         {cluster === null ? (
           <div class="stage-box" />
         ) : (
-          <StageBox
+          <ClusterStage
             session={session}
             lobby={lobby}
             cluster={cluster}

@@ -40,7 +40,7 @@ const MENU_OFFSET_PX = 44
 
 /** How the instructor began drawing a partition, or null if none is being drawn. */
 export type PartitionMode = 'pointer' | 'keyboard' | null
-export interface StageBoxProps extends SessionProps {
+export interface ClusterStageProps extends SessionProps {
   cluster: ObservedCluster
   partitionMode: PartitionMode
   setPartitionMode: (partitionMode: PartitionMode) => void
@@ -53,7 +53,7 @@ export interface StageBoxProps extends SessionProps {
 }
 
 /** Draws the selected cluster, either in its true state or as one of its nodes knows it. */
-export function StageBox(props: StageBoxProps) {
+export function ClusterStage(props: ClusterStageProps) {
   const {
     session,
     lobby,

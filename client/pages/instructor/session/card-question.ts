@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { deck } from '../../../localized/cards.ts'
+import { cardTexts } from '../../../localized/cards.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
@@ -13,7 +13,7 @@ import { markVoted } from './votes.ts'
 export function startCardPoll(session: InstructorSession, id: string): void {
   const running = session.runningPlan.peek()
   if (!isCardId(id)) return
-  const { question, answer, vote } = deck[id]
+  const { question, answer, vote } = cardTexts[id]
   if (vote === null) return running === null ? undefined : markVoted(running)
   const right = vote.correctOption === null ? {} : { right: { option: vote.correctOption, why: answer } }
   void session.command({ kind: 'ask', text: question, options: vote.options, ...right })
@@ -27,8 +27,9 @@ export function useCardQuestion({ session, lobby }: SessionProps): (() => void) 
   const slide = lobby.shown?.slide
   const id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null
   const question = session.question.value
-  const startPoll = id === null || deck[id].vote === null || question !== null ? null : () => startCardPoll(session, id)
-  const isVoteDone = id !== null && question?.text === deck[id].question
+  const startPoll =
+    id === null || cardTexts[id].vote === null || question !== null ? null : () => startCardPoll(session, id)
+  const isVoteDone = id !== null && question?.text === cardTexts[id].question
   useLayoutEffect(() => {
     const running = session.runningPlan.peek()
     if (isVoteDone && running !== null) markVoted(running)

@@ -6,7 +6,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 import { isHandledElsewhere } from '../round/shortcuts.ts'
-import { backAction, isOneScreen, nextAction, toggleBlank, toggleOneScreen } from './navigation.ts'
+import { backAction, isOneScreenMode, nextAction, toggleBlank, toggleOneScreenMode } from './navigation.ts'
 import './session.css'
 
 /**
@@ -16,7 +16,7 @@ function shortcutAction(key: string, props: SessionProps): (() => void) | undefi
   const { session, lobby } = props
   const running = session.runningPlan.peek()
   const step = running === null ? null : stepToShorten(running)
-  if (key === 'w' || (key === 'escape' && isOneScreen.peek())) return toggleOneScreen
+  if (key === 'w' || (key === 'escape' && isOneScreenMode.peek())) return toggleOneScreenMode
   if (lobby.phase === 'round') return undefined
   if (key === 'l' && step !== null) return () => void session.command({ kind: 'session-shorten', step, on: true })
   if ([' ', 'arrowright', 'pagedown'].includes(key)) return nextAction(props)?.run
@@ -35,7 +35,7 @@ export function useSessionShortcuts(props: SessionProps): void {
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       const { session, lobby } = latest.current
-      const isPresenting = session.runningPlan.peek() !== null || lobby.shown !== undefined || isOneScreen.peek()
+      const isPresenting = session.runningPlan.peek() !== null || lobby.shown !== undefined || isOneScreenMode.peek()
       const key = (event.key.length === 1 && event.key !== ' ' ? latinKey(event) : event.key).toLowerCase()
       const action = isPresenting && !isHandledElsewhere(event) ? shortcutAction(key, latest.current) : undefined
       if (action === undefined) return
@@ -58,14 +58,14 @@ export function SessionFrame({ session, lobby, children }: SessionProps & { chil
   const isPresenting = session.runningPlan.value !== null || projected !== undefined
   const presenterModule = useLoaded(() => (isPresenting ? import('./presenter.tsx') : undefined), [isPresenting])
   const oneScreenModule = useLoaded(
-    () => (isOneScreen.value ? import('./one-screen.tsx') : undefined),
-    [isOneScreen.value],
+    () => (isOneScreenMode.value ? import('./one-screen.tsx') : undefined),
+    [isOneScreenMode.value],
   )
-  if (isOneScreen.value) return oneScreenModule && <oneScreenModule.OneScreen session={session} lobby={lobby} />
+  if (isOneScreenMode.value) return oneScreenModule && <oneScreenModule.OneScreenView session={session} lobby={lobby} />
   if (lobby.phase === 'round') return <>{children}</>
   const presenter =
     presenterModule === null || projected === undefined || projected.slide.kind === 'result' ? null : (
-      <presenterModule.Presenter session={session} lobby={lobby} activeSlide={projected} slide={projected.slide} />
+      <presenterModule.PresenterView session={session} lobby={lobby} activeSlide={projected} slide={projected.slide} />
     )
   return (
     <div class="session-frame">

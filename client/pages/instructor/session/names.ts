@@ -5,11 +5,11 @@ import type { Cue, RunningSession, SessionPlan, SessionStep } from '#shared/clas
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { cardRegistry } from '#shared/lesson/cards/registry.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
-import { firstCue, shortMinutes } from '#shared/lesson/sessions/cues.ts'
+import { firstUnskippedCueIndex, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
 import { classNumberOf } from '#shared/lesson/sessions/presets.ts'
 import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
@@ -19,8 +19,8 @@ export const cardName = (id: string): string => (isCardId(id) ? cardRegistry[id]
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
 export function missionName(missionId: string): string {
-  const stop = findCourseEntry(missionId)
-  return stop === undefined ? missionId : getCourseEntryText(stop).name
+  const entry = findCourseEntry(missionId)
+  return entry === undefined ? missionId : getCourseEntryText(entry).name
 }
 
 /**
@@ -30,7 +30,7 @@ export function missionName(missionId: string): string {
 const roundName = (missionId: string, position: string | undefined): string =>
   position === undefined
     ? missionName(missionId)
-    : (findPosition(getMissionIfLoaded(missionId), position)?.title ?? position)
+    : (findStartPosition(getMissionIfLoaded(missionId), position)?.title ?? position)
 
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title
@@ -74,7 +74,7 @@ export function currentGuidance(running: RunningSession): { students: string; ta
   const { plan, at: position } = running
   const step = plan.steps[position.step]
   const textFor = (field: 'students' | 'say'): string =>
-    step !== undefined && appliesAtCue(step, field, position.cue, firstCue(running, position.step))
+    step !== undefined && appliesAtCue(step, field, position.cue, firstUnskippedCueIndex(running, position.step))
       ? stepGuidance(step)[field]
       : ''
   return { students: textFor('students'), talkingPoints: textFor('say') }
@@ -86,7 +86,7 @@ export function describeLateChanges(plan: SessionPlan, cues: readonly Cue[]): st
     if (cue.late === 'skip')
       return cue.kind === 'sheet' ? texts.late.atHome(sheetName(cue.sheet)) : texts.late.skip(cueName(plan, cue))
     if (cue.late === undefined) return []
-    if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind](shortMinutes(cue))
+    if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind](shortenedCueMinutes(cue))
     return cue.kind === 'sentences' || cue.kind === 'replay' ? texts.late[cue.kind] : []
   })
   return changes.join('; ')

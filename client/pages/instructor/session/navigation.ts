@@ -24,13 +24,13 @@ export interface NavAction {
  * Whether this page shows the projector view instead of the instructor view. Persisted so that a reload does not
  * project student names.
  */
-export const isOneScreen = signal(getTabItem('one-screen') !== null)
+export const isOneScreenMode = signal(getTabItem('one-screen') !== null)
 
-export function toggleOneScreen(): void {
-  isOneScreen.value = !isOneScreen.value
-  setTabItem('one-screen', isOneScreen.value ? 'on' : null)
+export function toggleOneScreenMode(): void {
+  isOneScreenMode.value = !isOneScreenMode.value
+  setTabItem('one-screen', isOneScreenMode.value ? 'on' : null)
   // If the browser refuses full screen, the projector view fills the window.
-  const change = isOneScreen.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
+  const change = isOneScreenMode.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
   change?.catch(() => undefined)
 }
 
@@ -96,7 +96,7 @@ function advanceAction(session: InstructorSession, running: RunningSession): Nav
   if (next !== undefined && cue !== undefined)
     return { label: cueName(plan, cue), run: () => void goToCue(session, next) }
   // The grades page has student names, which must not be projected.
-  if (isOneScreen.value) return { label: texts.presenter.notesAgain, run: toggleOneScreen }
+  if (isOneScreenMode.value) return { label: texts.presenter.notesAgain, run: toggleOneScreenMode }
   return {
     label: texts.next.grades,
     run: () => void open(gradesPath(session.code, session.secret), '_blank', 'noreferrer'),

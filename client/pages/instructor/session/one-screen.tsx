@@ -5,7 +5,7 @@ import { texts } from '../../../texts/session.ts'
 import { ProjectorPage } from '../../projector/projector.tsx'
 import type { SessionProps } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
-import { nextAction, toggleOneScreen } from './navigation.ts'
+import { nextAction, toggleOneScreenMode } from './navigation.ts'
 import { formatStepTimeLeft } from './strip.tsx'
 import '../../projector/projector.css'
 import '../../projector/after-round.css'
@@ -14,7 +14,7 @@ import '../../projector/after-round.css'
  * Shows the projector view, which has no student names, above a row of controls. For an instructor whose only screen is
  * the projector.
  */
-export function OneScreen({ session, lobby }: SessionProps) {
+export function OneScreenView({ session, lobby }: SessionProps) {
   const link = useMemo(() => connectProjector({ code: session.code, key: session.secret }), [session])
   const running = session.runningPlan.value
   const next = nextAction({ session, lobby })
@@ -26,7 +26,7 @@ export function OneScreen({ session, lobby }: SessionProps) {
         <ProjectorPage link={link} />
       </div>
       <footer>
-        <Button kind="quiet" onClick={toggleOneScreen}>
+        <Button kind="quiet" onClick={toggleOneScreenMode}>
           <kbd>W</kbd> {texts.presenter.notesAgain}
         </Button>
         <span>{running !== null && formatStepTimeLeft(session, running)}</span>

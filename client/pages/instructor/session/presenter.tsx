@@ -15,7 +15,7 @@ import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
 import { StepGuide } from './dock.tsx'
-import { isBlanked, toggleBlank, toggleOneScreen } from './navigation.ts'
+import { isBlanked, toggleBlank, toggleOneScreenMode } from './navigation.ts'
 import { stepName } from './names.ts'
 import { formatStepTimeLeft, SessionPlansButton } from './strip.tsx'
 import './presenter.css'
@@ -28,7 +28,7 @@ interface PresenterProps extends SessionProps {
 }
 
 /** The instructor view while a slide is shown: a preview of the projector beside the presenter notes. */
-export function Presenter({ session, lobby, activeSlide, slide }: PresenterProps) {
+export function PresenterView({ session, lobby, activeSlide, slide }: PresenterProps) {
   subscribeToTicks(session)
   const running = session.runningPlan.value
   const submissionCount = useSubmissionCount(session, slide.kind === 'sheet')
@@ -98,7 +98,7 @@ function PresenterBar({ session, lobby }: SessionProps) {
           <kbd>A</kbd> {t.askAll}
         </Button>
       )}
-      <Button onClick={toggleOneScreen}>
+      <Button onClick={toggleOneScreenMode}>
         <kbd>W</kbd> {t.oneScreen}
       </Button>
     </header>

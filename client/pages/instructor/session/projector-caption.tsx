@@ -1,9 +1,9 @@
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { highlightSteps } from '#shared/debrief/highlight.ts'
+import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
-import { useSteps } from '../../../components/hooks/use-steps.ts'
+import { useTimeSliced } from '../../../components/hooks/use-steps.ts'
 import { texts as debrief } from '../../../texts/debrief.ts'
 import { texts } from '../../../texts/session.ts'
 import { describeHighlight } from '../../projector/highlight.tsx'
@@ -18,7 +18,10 @@ interface ProjectorCaptionProps {
 /** Shows the instructor the moment and question that are on the projector after a round, with the answer. */
 export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) {
   const recordings = useRecordings(ids)
-  const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
+  const highlight = useTimeSliced(
+    () => (recordings?.length ? findHighlightInSteps(mission, recordings) : null),
+    [recordings],
+  )
   if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{debrief.lifting}</p>
   const { title, invariantText, question, answer } = describeHighlight(highlight, mission)
   return (

@@ -3,18 +3,18 @@ import { replaceUrl } from '../../../link/page/history-entry.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 
 /** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
-export const linkedSession = signal(getTabItem('session-link'))
+export const linkedSessionFragment = signal(getTabItem('session-link'))
 
 /** Moves a session plan fragment, if there is one, from the URL into `linkedSessionFragment`. */
-export function takeSessionLink(): void {
+export function takeSessionFragmentFromUrl(): void {
   if (!location.hash.startsWith('#session=')) return
-  linkedSession.value = location.hash
+  linkedSessionFragment.value = location.hash
   setTabItem('session-link', location.hash)
   replaceUrl(`${location.pathname}${location.search}`)
 }
 
 /** Clears the fragment after its plan has been offered. */
-export function forgetSessionLink(): void {
-  linkedSession.value = null
+export function clearLinkedSessionFragment(): void {
+  linkedSessionFragment.value = null
   setTabItem('session-link', null)
 }

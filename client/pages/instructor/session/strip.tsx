@@ -8,7 +8,7 @@ import {
   stepMinutes,
   stepToShorten,
 } from '#shared/lesson/sessions/clock.ts'
-import { firstCue } from '#shared/lesson/sessions/cues.ts'
+import { firstUnskippedCueIndex } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { texts } from '../../../texts/session.ts'
 import { subscribeToTicks } from '../state/session.ts'
@@ -75,7 +75,7 @@ function StepList({ session, lobby, running }: RunningSessionProps) {
     1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, position.step)) * 60_000)
   const goToStep = (step: number): void => {
     if (lobby.phase === 'round') session.showNotice(texts.inRound)
-    else void goToCue(session, { step, cue: firstCue(running, step) })
+    else void goToCue(session, { step, cue: firstUnskippedCueIndex(running, step) })
   }
   return (
     <ol>

@@ -1,6 +1,6 @@
-import { WRONG_COSTS, WRONG_COSTS_MAX } from '#shared/sim/model/limits.ts'
+import { WRONG_ANSWER_PENALTY_KEY, WRONG_ANSWER_PENALTY_MAX } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { missionChoices } from '../../../model/cluster/mission-choices.ts'
+import { missionSpecificParameters } from '../../../model/cluster/mission-choices.ts'
 import { texts } from '../../../texts/instructor.ts'
 
 const t = texts.setup
@@ -25,7 +25,7 @@ export function ClusterParameters({
     <details class="setup-numbers">
       <summary>{t.numbers}</summary>
       <div class="setup-choices">
-        {missionChoices(mission).map(([name, choice]) => (
+        {missionSpecificParameters(mission).map(([name, choice]) => (
           <label class="setup-field" key={name}>
             <span>{choice.label}</span>
             <select
@@ -49,12 +49,14 @@ export function ClusterParameters({
             class="field"
             type="number"
             min={0}
-            max={WRONG_COSTS_MAX}
-            value={chosen[WRONG_COSTS] ?? mission.scoring.pay.wrongCosts}
+            max={WRONG_ANSWER_PENALTY_MAX}
+            value={chosen[WRONG_ANSWER_PENALTY_KEY] ?? mission.scoring.pay.wrongCosts}
             onChange={event => {
               const value = Math.round(event.currentTarget.valueAsNumber)
-              if (value >= 0 && value <= WRONG_COSTS_MAX) choose(WRONG_COSTS, value, mission.scoring.pay.wrongCosts)
-              else event.currentTarget.value = String(chosen[WRONG_COSTS] ?? mission.scoring.pay.wrongCosts)
+              if (value >= 0 && value <= WRONG_ANSWER_PENALTY_MAX)
+                choose(WRONG_ANSWER_PENALTY_KEY, value, mission.scoring.pay.wrongCosts)
+              else
+                event.currentTarget.value = String(chosen[WRONG_ANSWER_PENALTY_KEY] ?? mission.scoring.pay.wrongCosts)
             }}
           />
         </label>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { MissionCards } from '../../../components/cards/card-links.tsx'
+import { MissionCardLinks } from '../../../components/cards/card-links.tsx'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { coursePlans } from '#shared/lesson/sessions/presets.ts'
 import { SelectedMissionSummary, CourseMap } from '../../../components/course/course-map.tsx'
@@ -35,9 +35,9 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
     )
   }, [session])
   const progress = { course: selectedCourse.value, played: new Set(played === 'unknown' ? [] : played) }
-  const selectedStop = findCourseEntry(pickedId ?? nextMission(courseEntries, progress)?.id ?? currentMissionId)
-  if (selectedStop === undefined) return null
-  const plan = coursePlans.find(({ mission }) => mission.missionId === selectedStop.id)
+  const selectedEntry = findCourseEntry(pickedId ?? nextMission(courseEntries, progress)?.id ?? currentMissionId)
+  if (selectedEntry === undefined) return null
+  const plan = coursePlans.find(({ mission }) => mission.missionId === selectedEntry.id)
   const run = (sessionPlan: SessionPlan): void => {
     onClose()
     void session.command({ kind: 'session', plan: sessionPlan })
@@ -45,10 +45,10 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
   return (
     <Dialog title={texts.title} closeLabel={directTexts.close} onClose={onClose}>
       {/* Submitting a `dialog` form closes the dialog and restores the focus. Enter on a mission also submits it. */}
-      <form class="course-sheet" method="dialog" onSubmit={() => onConfirm(selectedStop.id)}>
+      <form class="course-sheet" method="dialog" onSubmit={() => onConfirm(selectedEntry.id)}>
         <CourseMap
           progress={progress}
-          selectedId={selectedStop.id}
+          selectedId={selectedEntry.id}
           minutesOf={classMinutes}
           onChoose={({ id }) => setPickedId(id)}
         />
@@ -60,16 +60,16 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
           }}
         />
         <div class="course-dock">
-          <SelectedMissionSummary entry={selectedStop} progress={progress} />
+          <SelectedMissionSummary entry={selectedEntry} progress={progress} />
           <p class="quiet">
-            {texts.plans[selectedStop.plan](classMinutes(selectedStop))} {texts.anyTime}{' '}
+            {texts.plans[selectedEntry.plan](classMinutes(selectedEntry))} {texts.anyTime}{' '}
             {plan !== undefined && (
               <button type="button" class="link" onClick={() => run(plan)}>
-                {sessionTexts.choose.ofStop(courseEntries.indexOf(selectedStop) + 1)}
+                {sessionTexts.choose.ofStop(courseEntries.indexOf(selectedEntry) + 1)}
               </button>
             )}
           </p>
-          <MissionCards mission={selectedStop.id} />
+          <MissionCardLinks mission={selectedEntry.id} />
         </div>
         <p class="course-count" role="status">
           {played === 'unknown'

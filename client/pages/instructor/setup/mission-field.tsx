@@ -47,16 +47,16 @@ export function MissionField({
           onChoose(id, position)
         }}
       >
-        {courseEntries.map(stop => (
-          <option key={stop.id} value={stop.id}>
-            {`${getCourseEntryText(stop).name}: ${getCourseEntryText(stop).question}`}
+        {courseEntries.map(entry => (
+          <option key={entry.id} value={entry.id}>
+            {`${getCourseEntryText(entry).name}: ${getCourseEntryText(entry).question}`}
           </option>
         ))}
         <optgroup label={texts.setup.positions}>
-          {courseEntries.flatMap(stop =>
-            Object.entries(getMissionIfLoaded(stop.id)?.setup.positions ?? {}).map(([id, { title }]) => (
-              <option key={`${stop.id}/${id}`} value={`${stop.id}/${id}`}>
-                {`${getCourseEntryText(stop).name}: ${title}`}
+          {courseEntries.flatMap(entry =>
+            Object.entries(getMissionIfLoaded(entry.id)?.setup.positions ?? {}).map(([id, { title }]) => (
+              <option key={`${entry.id}/${id}`} value={`${entry.id}/${id}`}>
+                {`${getCourseEntryText(entry).name}: ${title}`}
               </option>
             )),
           )}

@@ -2,10 +2,10 @@ import { useRef, useState } from 'preact/hooks'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
-import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
+import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { Button, FilePicker, Segmented } from '../../../components/index.ts'
+import { Button, FilePicker, SegmentedControl } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
@@ -16,7 +16,7 @@ import {
   isRandomPlan,
   loadedPlan,
   createRandomPlan,
-  autoRunPlan,
+  shouldAutoRunPlan,
   readPlanFile,
   setAutoRunPlan,
 } from '../faults/plans.ts'
@@ -24,7 +24,7 @@ import { ClusterParameters } from './cluster-parameters.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { InstructorSession } from '../state/session.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
 const t = texts.setup
@@ -66,7 +66,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
     const nextMission = getMissionIfLoaded(missionId)
     const { min = 3, max = 7 } = nextMission?.setup.nodes ?? {}
     const size = (setup.clusterSize =
-      findPosition(nextMission, setup.position)?.nodes ?? Math.max(min, Math.min(max, setup.clusterSize)))
+      findStartPosition(nextMission, setup.position)?.nodes ?? Math.max(min, Math.min(max, setup.clusterSize)))
     if (nextMission !== null) setup.minutes = Math.min(setup.minutes, maxRoundMinutes(nextMission, setup.level))
     // Parameters chosen for another mission or cluster size may be invalid here.
     if (missionId !== lobby.missionId || size !== lobby.clusterSize) setup.chosen = {}
@@ -86,7 +86,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
     )
       void session.command({ kind: 'plan', plan: createRandomPlan(nextMission, size) })
   }
-  const fixedSize = findPosition(mission, lobby.position)?.nodes
+  const fixedSize = findStartPosition(mission, lobby.position)?.nodes
   const minSize = fixedSize ?? mission?.setup.nodes.min ?? 3
   const sizes = Array.from(
     { length: (fixedSize ?? mission?.setup.nodes.max ?? 7) - minSize + 1 },
@@ -100,7 +100,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
         onChoose={(missionId, position) => {
           const nextMission = getMissionIfLoaded(missionId)
           const defaultLevel = nextMission?.setup.defaultLevel
-          const { minutes } = findPosition(nextMission, position) ?? {}
+          const { minutes } = findStartPosition(nextMission, position) ?? {}
           updateSetup({
             missionId,
             position,
@@ -122,7 +122,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
       )}
       <div class="setup-field">
         <span>{t.help}</span>
-        <Segmented
+        <SegmentedControl
           label={t.helpLevel}
           value={lobby.level}
           onChange={level => updateSetup({ level })}
@@ -146,7 +146,7 @@ export function SetupForm({ session, lobby }: { session: InstructorSession; lobb
               <span>{t.sameSeed}</span>
             </label>
           </span>
-          <Segmented
+          <SegmentedControl
             label={t.nodes}
             value={lobby.clusterSize}
             onChange={clusterSize => updateSetup({ clusterSize })}
@@ -187,7 +187,7 @@ type FaultSource = 'mission' | 'none' | 'random' | 'file'
 
 function faultSourceOf(session: InstructorSession): FaultSource {
   const plan = session.plan.value
-  if (!autoRunPlan.value) return 'none'
+  if (!shouldAutoRunPlan.value) return 'none'
   return plan === null ? 'mission' : isRandomPlan(plan) ? 'random' : 'file'
 }
 
@@ -220,7 +220,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
   return (
     <div class="setup-field setup-breaker">
       <span>{t.breaker}</span>
-      <Segmented
+      <SegmentedControl
         label={t.breaker}
         value={source}
         onChange={choose}
@@ -295,7 +295,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
 export function describeFaultPlan(session: InstructorSession, lobby: LobbyView): string {
   const plan = session.plan.value
   const mission = session.mission()
-  const durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
+  const durationMs = mission === null ? 0 : minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
   const steps =
     mission === null
       ? []

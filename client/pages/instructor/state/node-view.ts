@@ -4,7 +4,7 @@ import { signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
 import type { ClockMs, SimMs } from '#shared/sim/model/types.ts'
-import type { ToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { packetsVisibleTo } from '../../../model/replay/visible-packets.ts'
@@ -25,8 +25,8 @@ export const activeViewpoint = signal<Viewpoint | null>(null)
  * The server's latest snapshot of a node. It cannot be derived from the facts (the event log): what a student dismissed
  * or set by hand is only in the node's own state, `self`.
  */
-const latestNodeState = signal<ToClient['looked'] | null>(null)
-export const receiveNodeState = (message: ToClient['looked']): void => {
+const latestNodeState = signal<MessagesToClient['looked'] | null>(null)
+export const receiveNodeState = (message: MessagesToClient['looked']): void => {
   latestNodeState.value = message
 }
 

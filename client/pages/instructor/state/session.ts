@@ -4,11 +4,11 @@ import { getMissionIfLoaded, waitForMission } from '../../../localized/missions.
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { InstructorCommand, IdleSeat, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { connectAsInstructor } from '../../../link/room/instructor-connection.ts'
-import { orderHandlers } from '../../../link/room/ordered-handlers.ts'
+import { withPrerequisites } from '../../../link/room/ordered-handlers.ts'
 import type { InstructorConnection } from '../../../link/room/instructor-connection.ts'
 import { receiveNodeState } from './node-view.ts'
 import { createInstructorModel } from '../../../model/cluster/instructor-model.ts'
@@ -35,17 +35,17 @@ export interface InstructorSession {
   readonly code: string
   readonly link: InstructorConnection
   readonly classView: ReadonlySignal<InstructorModel | null>
-  readonly recordings: ReadonlySignal<ToClient['recordings'] | null>
+  readonly recordings: ReadonlySignal<MessagesToClient['recordings'] | null>
   /** The fault plan of the next rounds, or null for the mission's own. */
   readonly plan: ReadonlySignal<FaultPlan | null>
   /** The current poll with its tally, or null. */
   readonly question: ReadonlySignal<QuestionView | null>
   /** State of the pre- and post-course surveys. */
-  readonly surveys: ReadonlySignal<ToClient['sittings']>
+  readonly surveys: ReadonlySignal<MessagesToClient['sittings']>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
-  readonly links: ReadonlySignal<ToClient['instructorWelcome']['links']>
+  readonly links: ReadonlySignal<MessagesToClient['instructorWelcome']['links']>
   /** For the student last queried, how many names joined from the same IP address. */
-  readonly sameAddressCounts: Signal<ToClient['alike'] | null>
+  readonly sameAddressCounts: Signal<MessagesToClient['alike'] | null>
   /** Students who are leaving messages or requests unhandled. */
   readonly idle: ReadonlySignal<readonly IdleSeat[]>
   /** The session plan that the class is following, or null. */
@@ -72,19 +72,19 @@ export interface InstructorSession {
 }
 
 /** Connects to a class as an instructor. The caller must call `close`. */
-export function openSession(code: string, secret: string): InstructorSession {
+export function openInstructorSession(code: string, secret: string): InstructorSession {
   const classView = signal<InstructorModel | null>(null)
-  const recordings = signal<ToClient['recordings'] | null>(null)
+  const recordings = signal<MessagesToClient['recordings'] | null>(null)
   const plan = signal<FaultPlan | null>(null)
   const selected = signal(0)
   const tick = signal(0)
   const notice = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
-  const surveys = signal<ToClient['sittings']>({ before: null, after: null })
-  const links = signal<ToClient['instructorWelcome']['links']>(null)
+  const surveys = signal<MessagesToClient['sittings']>({ before: null, after: null })
+  const links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   const instructorCount = signal(1)
   const idle = signal<readonly IdleSeat[]>([])
-  const sameAddressCounts = signal<ToClient['alike'] | null>(null)
+  const sameAddressCounts = signal<MessagesToClient['alike'] | null>(null)
   const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
   const runningPlan = signal<RunningSession | null>(null)
   /** The server's clock minus this computer's. */
@@ -97,7 +97,7 @@ export function openSession(code: string, secret: string): InstructorSession {
     resyncedAtMs = performance.now()
     link.resync()
   }
-  const handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {
+  const handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void } = {
     instructorView: rebuildView,
     facts: message => {
       if (classView.value === null || classView.value.applyFacts(message, performance.now()) === 'gap') resync()
@@ -147,14 +147,14 @@ export function openSession(code: string, secret: string): InstructorSession {
   const link = connectAsInstructor(
     code,
     secret,
-    orderHandlers(handlers, (name, message) =>
-      name === 'instructorView' ? waitForMission((message as ToClient['instructorView']).mission) : null,
+    withPrerequisites(handlers, (name, message) =>
+      name === 'instructorView' ? waitForMission((message as MessagesToClient['instructorView']).mission) : null,
     ),
   )
   const mission = (): Mission | null => getMissionIfLoaded(link.lobby.value?.missionId ?? '')
 
   /** Uses the mission in the message, because during a debrief the lobby may already name the next one. */
-  function rebuildView(message: ToClient['instructorView']): void {
+  function rebuildView(message: MessagesToClient['instructorView']): void {
     const mission = getMissionIfLoaded(message.mission)
     if (mission === null) return
     const next = createInstructorModel(mission, message.level)

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { texts } from '../../../texts/debrief.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { NodeAt, ClusterMapPicture } from '../../../components/stage/cluster-map.tsx'
+import { PositionedNodeGlyph, ClusterMapPicture } from '../../../components/stage/cluster-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { BeliefSnapshot } from '#shared/debrief/belief-snapshot.ts'
@@ -69,7 +69,7 @@ export function BeliefMap({ debrief }: { debrief: Debrief }) {
             {snapshot.peers.map(
               ({ id, believed: { belief, fill, isLeader } }) =>
                 positions[id] && (
-                  <NodeAt
+                  <PositionedNodeGlyph
                     key={id}
                     position={positions[id]}
                     glyph={id}

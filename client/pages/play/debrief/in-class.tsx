@@ -20,10 +20,10 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { parseReplayable } from '#shared/recording/replay.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 
 /**
  * Shows a seat's debrief from the recording `id`. Calls `onDone('failed')` if the recording cannot be replayed here.
@@ -55,7 +55,7 @@ export function ClassDebrief({
   if (recording === null || mission === null || debrief === null) return <SummaryPlaceholder />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
-  const steps = findPosition(mission, settings.position)?.faultPlan ?? debrief.faults
+  const steps = findStartPosition(mission, settings.position)?.faultPlan ?? debrief.faults
   const retry = (): void =>
     onAgain({
       mission,
@@ -101,7 +101,7 @@ export function RetryWithBots({ choice, onBack }: { choice: SoloChoice; onBack: 
 const WARM_UP_MS = 200_000
 
 /** Computes and discards the debrief of a dummy round to warm up the JIT. Cold code is several times slower. */
-export async function warmUp(mission: Mission, signal: AbortSignal): Promise<void> {
+export async function warmUpDebrief(mission: Mission, signal: AbortSignal): Promise<void> {
   const settings = createSettings(
     mission,
     1,
@@ -116,5 +116,5 @@ export async function warmUp(mission: Mission, signal: AbortSignal): Promise<voi
       entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
     }),
   )
-  if (recording !== null) await runInSlices(debriefSteps(mission, recording, 0), signal, () => undefined)
+  if (recording !== null) await runInSlices(buildDebriefInSteps(mission, recording, 0), signal, () => undefined)
 }

@@ -31,7 +31,7 @@ export function usePreloadDebrief(mission: Mission | null): void {
     const timer = setTimeout(() => void preload(load), 5_000 + Math.random() * 10_000)
     const controller = new AbortController()
     // Rejects if the round ends first.
-    module?.warmUp(mission, controller.signal).catch(() => undefined)
+    module?.warmUpDebrief(mission, controller.signal).catch(() => undefined)
     return () => {
       clearTimeout(timer)
       controller.abort()

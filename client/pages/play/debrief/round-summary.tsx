@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { replaySteps } from '#shared/recording/replay.ts'
+import { replayIncrementally } from '#shared/recording/replay.ts'
 import { texts } from '../../../texts/debrief.ts'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { ScoreTimeline } from './score-timeline.tsx'
@@ -22,12 +22,12 @@ import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { useSteps } from '../../../components/hooks/use-steps.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { useTimeSliced } from '../../../components/hooks/use-steps.ts'
 import { findSlumps } from '#shared/debrief/slump.ts'
 import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
-import { OwnClosing } from '../../../components/position/closing.tsx'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { OwnPositionSummary } from '../../../components/position/closing.tsx'
 
 const DOUBTFUL_DECISIONS_MAX = 12
 
@@ -91,7 +91,7 @@ const DEBRIEF_SLICE_MS = 250
  * the same way as the replay's "what if".
  */
 function* countViolatingFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
-  const runFuture = createFutureRunner(forkOriginOf(mission, yield* replaySteps(recording), atMs), {
+  const runFuture = createFutureRunner(forkOriginOf(mission, yield* replayIncrementally(recording), atMs), {
     atMs,
     changes: [],
   })
@@ -110,8 +110,8 @@ export const useDebrief = (
   seat: number,
   onFailed: () => void,
 ): Debrief | null =>
-  useSteps(
-    () => (mission === null || recording === null ? null : debriefSteps(mission, recording, seat)),
+  useTimeSliced(
+    () => (mission === null || recording === null ? null : buildDebriefInSteps(mission, recording, seat)),
     [mission, recording, seat],
     {
       sliceMs: DEBRIEF_SLICE_MS,
@@ -154,13 +154,13 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
     [ownMoments, par],
   )
   const recordings = useMemo(() => [recording], [recording])
-  const position = findPosition(mission, recording.header.settings.position)
+  const position = findStartPosition(mission, recording.header.settings.position)
   const t = texts.keys
   const doubtful = ownMoments.find(moment => isUnsound(moment) && moment.cost > 0) ?? ownMoments.find(isUnsound)
   const forkMs = replayStartMs((doubtful ?? ownMoments[0])?.atMs ?? 0)
   // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
   const shouldCountFutures = par !== null && doubtful !== undefined
-  const violatingCount = useSteps(
+  const violatingCount = useTimeSliced(
     () => (shouldCountFutures ? countViolatingFutures(mission, recording, forkMs) : null),
     [debrief, shouldCountFutures],
   )
@@ -197,7 +197,7 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
         {position === undefined ? (
           <BeliefMap debrief={debrief} />
         ) : (
-          <OwnClosing mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
+          <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
         )}
         <div class="summary-story">
           <ScoreTimeline debrief={debrief} par={par} moments={moments} />

@@ -3,7 +3,7 @@ import { formatLogicalTimestamp } from '#shared/sim/model/fields.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { Button, ShortcutButton, Slider } from '../../../components/controls.tsx'
-import type { OpenField, ActionButton } from '../../../model/student/action-panel.ts'
+import type { StudentFilledField, ActionButton } from '../../../model/student/action-panel.ts'
 import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
@@ -13,7 +13,7 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 function initialSliderValue(
   { currentValues }: ActionButton,
   name: string,
-  { min, max, step, defaultValue }: Extract<OpenField['field'], { type: 'integer' }>,
+  { min, max, step, defaultValue }: Extract<StudentFilledField['field'], { type: 'integer' }>,
 ): number {
   const value = currentValues[name]
   return value === undefined ? defaultValue : Math.max(min, Math.min(max, Math.round(value / step) * step))
@@ -94,7 +94,7 @@ function ArgumentForm({
     setValues(all)
     if (choice.openFields.every(argument => Object.hasOwn(all, argument.name))) game.controller.submitForm(choice, all)
   }
-  const renderInput = ({ name, field }: OpenField) => {
+  const renderInput = ({ name, field }: StudentFilledField) => {
     if (field.type === 'integer') {
       const value = Number(values[name] ?? initialSliderValue(choice, name, field))
       return (

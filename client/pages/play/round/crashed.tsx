@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
-import { Segmented } from '../../../components/controls.tsx'
+import { SegmentedControl } from '../../../components/controls.tsx'
 import type { CrashState, SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/game.ts'
@@ -38,7 +38,7 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
  * Asks the student to predict what the node will remember after its restart. Gives feedback on unmount, when the node
  * restarts.
  */
-export function PredictionForm({ game, seat }: { game: StudentSession; seat: SeatState }) {
+export function RestartPredictionForm({ game, seat }: { game: StudentSession; seat: SeatState }) {
   const [question] = useState(() => crashQuestionOf(seat.mission.view.student(seat.self).statePanel))
   const [guess, setGuess] = useState('')
   const [confidence, setConfidence] = useState<Confidence>(75)
@@ -70,7 +70,7 @@ export function PredictionForm({ game, seat }: { game: StudentSession; seat: Sea
   return (
     <div class="prediction">
       <b>{questionText}</b>
-      <Segmented
+      <SegmentedControl
         label={questionText}
         value={guess}
         onChange={next => predict(next, confidence)}

@@ -6,7 +6,7 @@ import type { SeatState } from '../../../model/student/student-types.ts'
 import { computeHints } from '../../../model/student/hint.ts'
 import { buildStatusLine } from '../../../model/student/status-line.ts'
 import { texts } from '../../../texts/play.ts'
-import { PredictionForm } from './crashed.tsx'
+import { RestartPredictionForm } from './crashed.tsx'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { GlossaryText } from './glossary-text.tsx'
 import { ActionButtons } from './action-buttons.tsx'
@@ -16,7 +16,7 @@ import { PolicyPanel, policyPrompt } from './policy.tsx'
 const BUTTONS_BESIDE_LEVEL_MAX = 2
 
 /** The bottom bar: what needs attention now, and the actions that the node can take on its own initiative. */
-export function Dock({
+export function ActionDock({
   game,
   controls,
   seat,
@@ -81,7 +81,7 @@ export function Dock({
       </p>
       <div class="dock-keys">
         {crashed ? (
-          <PredictionForm game={game} seat={seat} />
+          <RestartPredictionForm game={game} seat={seat} />
         ) : isPolicy ? (
           <PolicyPanel game={game} controls={controls} seat={seat} />
         ) : (

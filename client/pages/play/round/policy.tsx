@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { RECENT_MS } from '#shared/analysis/recent-metrics.ts'
+import { RECENT_WINDOW_MS } from '#shared/analysis/recent-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { InlineSlider } from '../../../components/controls.tsx'
-import { Verdict } from '../../../components/verdict.tsx'
+import { ObjectiveVerdict } from '../../../components/verdict.tsx'
 import { ViewPanels } from '../../../components/view-panels.tsx'
 import type { ActionPanel } from '../../../model/student/action-panel.ts'
 import { tunableScope, formatValueWithUnit } from '../../../model/student/sliders.ts'
@@ -21,7 +21,9 @@ import { RuleCard } from './rule-card.tsx'
 export function policyPrompt({ mission }: SeatState): { visible: string[]; spoken: string } {
   const settableKind = tunableScope(mission)
   const lines =
-    settableKind === 'nothing' ? [texts.nothingToSet] : [mission.view.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
+    settableKind === 'nothing'
+      ? [texts.nothingToSet]
+      : [mission.view.chart?.task ?? texts.setNow(RECENT_WINDOW_MS / 60_000)]
   if (settableKind === 'peers too') lines.push(texts.pickPeer)
   return { visible: lines, spoken: lines.join(' ') }
 }
@@ -177,7 +179,7 @@ export function MissionMetrics({ mission, values, before = null, isFinal = false
               <td class={met === false ? 'is-missed' : undefined}>
                 {metric.objective !== null && (
                   <span class="metric-objective">
-                    <Verdict objective={metric.objective} value={value} /> {formatObjective(metric)}
+                    <ObjectiveVerdict objective={metric.objective} value={value} /> {formatObjective(metric)}
                   </span>
                 )}
                 {previous !== null && (

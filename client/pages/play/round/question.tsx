@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { Segmented } from '../../../components/controls.tsx'
+import { SegmentedControl } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import { texts } from '../../../texts/play.ts'
@@ -14,7 +14,7 @@ export function ConfidencePicker({ value, onChange }: { value: Confidence; onCha
   return (
     <div class="question-sure">
       <span>{texts.howSure}</span>
-      <Segmented
+      <SegmentedControl
         label={texts.howSure}
         value={value}
         onChange={onChange}
@@ -59,7 +59,7 @@ export function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps)
 
 /** Handles a digit key while a question is open. Set by the mounted `QuestionSheet`. */
 let answerHandler: (digit: number) => void = () => undefined
-export const pressAnswer = (digit: number): void => answerHandler(digit)
+export const answerQuestionByDigit = (digit: number): void => answerHandler(digit)
 
 /**
  * Shows the instructor's question over the stage, with its options and a confidence picker, and afterwards the class's
@@ -119,7 +119,7 @@ export function StandaloneQuestion({ game }: { game: StudentSession }) {
     const digit = digitOf(event)
     if (digit === null || game.student.question.value?.open !== true) return
     event.preventDefault()
-    pressAnswer(digit)
+    answerQuestionByDigit(digit)
   })
   return <QuestionSheet game={game} />
 }

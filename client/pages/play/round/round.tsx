@@ -15,15 +15,15 @@ import type { StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/play.ts'
 import { CrashedOverlay } from './crashed.tsx'
 import { MissionDrawing } from '../../../components/stage/mission-drawing.tsx'
-import { Dock } from './dock.tsx'
+import { ActionDock } from './dock.tsx'
 import type { StudentSession } from '../../../model/student/game.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './glossary-text.tsx'
 import { Inbox } from './inbox.tsx'
-import { pressAnswer, QuestionSheet } from './question.tsx'
+import { answerQuestionByDigit, QuestionSheet } from './question.tsx'
 import { hasMetricsAside, MetricsAside, PastSettingsAside } from './policy.tsx'
 import { RequestsPanel } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
-import { Scores } from './scores.tsx'
+import { ScoreMeters } from './scores.tsx'
 import { playSound } from '../../../sound/index.ts'
 import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
@@ -43,7 +43,7 @@ const DEADLINE_WARNING_MS = 5_000
  * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At help level L3
  * only questions play a sound, since the node handles everything else automatically.
  */
-export function useSounds(
+export function useRoundSounds(
   game: StudentSession,
   controls: ActionPanel,
   clockMs: ClockMs,
@@ -160,7 +160,7 @@ function handleShortcut(
   // While a question is open, the simulation is paused and the digits answer the question.
   if (game.student.question.value?.open === true) {
     event.preventDefault()
-    if (game.controller.isShortcutStable(digit)) pressAnswer(digit)
+    if (game.controller.isShortcutStable(digit)) answerQuestionByDigit(digit)
     return
   }
   event.preventDefault()
@@ -250,7 +250,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
   const pausedMs = student.pausedForMs() ?? 0
   const showsPauseOverlay = pausedMs >= PAUSE_OVERLAY_DELAY_MS && question === null && isReadOnly !== true
   const timers = useMemo(createTimerTracker, [])
-  useSounds(game, controls, self.clockMs, seat.level, isReadOnly !== true)
+  useRoundSounds(game, controls, self.clockMs, seat.level, isReadOnly !== true)
   const { glossary } = seat.mission.lesson
   const withGlossary = (text: string) => <GlossaryText text={text} glossary={glossary} />
   const nodes = self.peers.length + 1
@@ -298,7 +298,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
           <span class="wide-only">{texts.cluster(game.seating.value.cluster)}</span>
         )}
         {student.score.value !== null && (
-          <Scores score={student.score.value} hasClients={missionHasClients(seat.mission, nodes)} />
+          <ScoreMeters score={student.score.value} hasClients={missionHasClients(seat.mission, nodes)} />
         )}
         {lobby.paused && !game.isSolo && student.question.value === null && (
           <span class="stopped" role="status">
@@ -363,7 +363,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
               />
             </GlossaryRegion>
           )}
-          <Dock game={game} controls={controls} seat={seat} clockMs={self.clockMs} crashed={crashed} />
+          <ActionDock game={game} controls={controls} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
         {metricsAside ? (
           <MetricsAside game={game} seat={seat}>

@@ -8,7 +8,7 @@ import { texts } from '../../../texts/play.ts'
 import { GlossaryText } from './glossary-text.tsx'
 
 /** Lists a mission's rules in order, as they apply at a help level. */
-export function Rules({ mission, level }: { mission: Mission; level: Level }) {
+export function RuleList({ mission, level }: { mission: Mission; level: Level }) {
   const { glossary } = mission.lesson
   return (
     <ol class="rules-list" key={`${mission.id} ${level}`} translate>
@@ -27,7 +27,7 @@ export function Rules({ mission, level }: { mission: Mission; level: Level }) {
 }
 
 /** Explains the parts of the screen. */
-export function HowTo({ level, hasClients }: { level: Level; hasClients: boolean }) {
+export function ScreenGuide({ level, hasClients }: { level: Level; hasClients: boolean }) {
   const [left, right, below] = texts.howTo
   return (
     <ul class="how-to" key={`${level} ${hasClients}`} translate>
@@ -49,7 +49,7 @@ export function RuleCard({ mission, level, onOpen }: { mission: Mission; level: 
         <b>{mission.lesson.ruleCard.title}</b>
         <kbd>?</kbd>
       </button>
-      <Rules mission={mission} level={level} />
+      <RuleList mission={mission} level={level} />
     </section>
   )
 }
@@ -111,7 +111,7 @@ export function RuleSheet({
         <div class="rule-sheet-pair">
           <section>
             <h3>{texts.thisScreen}</h3>
-            <HowTo level={level} hasClients={hasClients} />
+            <ScreenGuide level={level} hasClients={hasClients} />
             {brief !== '' && (
               <>
                 <h3>{texts.briefing}</h3>
@@ -121,7 +121,7 @@ export function RuleSheet({
           </section>
           <section>
             <h3>{ruleCard.title}</h3>
-            <Rules mission={mission} level={level} />
+            <RuleList mission={mission} level={level} />
           </section>
         </div>
         {brief !== '' && (
@@ -141,7 +141,7 @@ export function RuleSheet({
                   <dt>{term}</dt>
                   <dd>
                     {meaning}
-                    {cards && <cards.TermCards term={term} />}
+                    {cards && <cards.TermCardLinks term={term} />}
                   </dd>
                 </div>
               ))}

@@ -9,7 +9,7 @@ import type { ScoreRange } from '#shared/report/par.ts'
  * Shows the cluster's scores: live if the instructor allows it, otherwise after the round. Omits timeliness and latency
  * unless `hasClients`.
  */
-export function Scores({
+export function ScoreMeters({
   score: { earned, safety, onTimePercent, p99Ms, hasFewSamples },
   hasClients,
   isFinal = false,

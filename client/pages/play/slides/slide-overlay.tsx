@@ -4,7 +4,7 @@ import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ConceptCard } from '../../../components/cards/concept-card.tsx'
 import { Button } from '../../../components/controls.tsx'
-import { Sentences, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
+import { SentencesSlide, SlideBox, titleOfSheet } from '../../../components/slides/slide.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
@@ -70,7 +70,7 @@ function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView):
     case 'sentences':
       return (
         <SlideBox>
-          <Sentences count={slide.count} />
+          <SentencesSlide count={slide.count} />
         </SlideBox>
       )
     case 'terms':

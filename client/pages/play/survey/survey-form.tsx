@@ -17,7 +17,7 @@ import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
 let draftInMemory: string | null = null
 
 /** Stores the chosen options, one digit each, replacing any other draft. An empty list clears the draft. */
-export function saveDraft(occasion: string, choices: readonly number[]): void {
+export function saveSurveyDraft(occasion: string, choices: readonly number[]): void {
   draftInMemory = choices.length === 0 ? null : `${occasion} ${choices.join('')}`
   setTabItem('survey-draft', draftInMemory)
 }
@@ -26,7 +26,7 @@ export function saveDraft(occasion: string, choices: readonly number[]): void {
  * Returns the stored choices, or an empty list if the draft is malformed or was saved for another `occasion` (a key
  * that identifies the student and the survey).
  */
-export function loadDraft(occasion: string): number[] {
+export function loadSurveyDraft(occasion: string): number[] {
   const stored = draftInMemory ?? getTabItem('survey-draft') ?? ''
   const choices = stored.startsWith(`${occasion} `) ? Array.from(stored.slice(occasion.length + 1), Number) : []
   return choices.length <= SURVEY_QUESTIONS.length && choices.every(option => option <= DO_NOT_KNOW) ? choices : []
@@ -48,7 +48,7 @@ interface SurveyFormProps {
  */
 export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random)))
-  const [choices, setChoices] = useState(() => loadDraft(occasion))
+  const [choices, setChoices] = useState(() => loadSurveyDraft(occasion))
   const [index, setIndex] = useState(Math.min(choices.length, QUESTION_COUNT - 1))
   const [isSending, setIsSending] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
@@ -67,14 +67,14 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     if (option === undefined || isSending) return
     const next = [...choices.slice(0, index), option, ...choices.slice(index + 1)]
     setChoices(next)
-    saveDraft(occasion, next)
+    saveSurveyDraft(occasion, next)
   }
   const advance = async (): Promise<void> => {
     if (chosen === undefined || isSending) return
     if (!isLast) return setIndex(index + 1)
     setIsSending(true)
     const response = await game.link.request('survey', { time, choices })
-    if (response.ok) return saveDraft(occasion, [])
+    if (response.ok) return saveSurveyDraft(occasion, [])
     setErrorText(describeRequestFailure(response.reason))
     setIsSending(false)
   }

@@ -1,5 +1,5 @@
-import type { Chart, MessageFilter, PlacedEvent, PlacedLine } from '../../../model/diagram/chart.ts'
-import { EVENTS_MAX, LINES_MAX } from '../../../model/diagram/chart.ts'
+import type { SpaceTimeChart, MessageFilter, PlacedEvent, PlacedLine } from '../../../model/diagram/chart.ts'
+import { DRAWN_EVENTS_MAX, DRAWN_LINES_MAX } from '../../../model/diagram/chart.ts'
 import { isLineInCones, isInCones } from '../../../model/diagram/causal-cones.ts'
 import type { CausalCones } from '../../../model/diagram/causal-cones.ts'
 import type { AxisRange } from '../../../model/diagram/view.ts'
@@ -16,7 +16,7 @@ export interface KnowledgeHorizon {
 /** Everything that the diagram's base layer needs, apart from its size and colours. */
 export interface DiagramScene {
   round: ReplayRound
-  chart: Chart
+  chart: SpaceTimeChart
   view: AxisRange
   filter: MessageFilter
   cones: CausalCones | null
@@ -33,7 +33,7 @@ export interface DiagramScene {
 
 /** Completes a scene with the lines and events that are visible. */
 export function buildDiagramScene(parts: Omit<DiagramScene, 'lines' | 'events'>): DiagramScene {
-  const lines = parts.chart.lines(parts.view, parts.filter, LINES_MAX)
+  const lines = parts.chart.lines(parts.view, parts.filter, DRAWN_LINES_MAX)
   return {
     ...parts,
     lines,
@@ -41,7 +41,7 @@ export function buildDiagramScene(parts: Omit<DiagramScene, 'lines' | 'events'>)
       lines === null
         ? null
         : (parts.chart
-            .events(parts.view, EVENTS_MAX)
+            .events(parts.view, DRAWN_EVENTS_MAX)
             ?.filter(({ fact, seat }) => isEventShown(parts, parts.round.replayed.facts[fact], seat)) ?? null),
   }
 }

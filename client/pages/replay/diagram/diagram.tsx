@@ -27,10 +27,10 @@ import { paintDiagram } from './paint/paint.ts'
 import { paintCursor } from './paint/paint-cursor.ts'
 import { isLineHighlighted, buildDiagramScene } from './diagram-scene.ts'
 import type { KnowledgeHorizon } from './diagram-scene.ts'
-import { usePointer } from './pointer.ts'
-import { cursorPosition, useChart, useStableHorizon, useStudents, useView } from './state.ts'
+import { useDiagramPointer } from './pointer.ts'
+import { cursorPosition, useChart, useStableHorizon, useIsStudentBySeat, useVisibleRange } from './state.ts'
 import { describeDiagram } from './summary.ts'
-import { useSearch } from './use-search.ts'
+import { useFactSearch } from './use-search.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
@@ -98,12 +98,12 @@ export function Diagram({
   const [filter, setFilter] = useState<MessageFilter>(NO_FILTER)
   const [showsCones, setShowsCones] = useState(false)
   const [open, setOpen] = useState(false)
-  const search = useSearch(round)
+  const search = useFactSearch(round)
   const lines = useMemo(() => buildMessageLines(round), [round])
   const chart = useChart(round, axisKind, lines)
   const position = cursorPosition(chart.axis, facts, index, nowMs)
   const node = facts[index]?.node ?? null
-  const [view, setView] = useView(chart, walkthrough, position)
+  const [view, setView] = useVisibleRange(chart, walkthrough, position)
   const cones = useMemo(
     () => (showsCones && index >= 0 ? computeCausalCones(index, facts, nodes, knowledge) : null),
     [showsCones, index, knowledge],
@@ -118,7 +118,7 @@ export function Diagram({
     [walkthrough],
   )
   const horizon = useStableHorizon(currentHorizon)
-  const students = useStudents(round, index)
+  const students = useIsStudentBySeat(round, index)
   const labels = useMemo(() => ({ crashed: texts.crashed, paused: texts.paused }), [])
   const scene = useMemo(
     () =>
@@ -195,7 +195,7 @@ export function Diagram({
     const next = adjacentMatch(search.matches, index, amount)
     if (next !== null) onFact(next)
   }
-  const zoom = (amount: number, round: number): void => setView(zoomRange(chart.axis, view, amount, round))
+  const zoomAround = (amount: number, round: number): void => setView(zoomRange(chart.axis, view, amount, round))
   /** Keyboard zoom is anchored at the cursor if it is visible, otherwise at the centre. */
   const zoomAnchor = (): number => (position >= view.from && position <= view.to ? position : (view.from + view.to) / 2)
   useWheel(plot, event => {
@@ -205,18 +205,21 @@ export function Diagram({
       return
     }
     const box = plot.current?.getBoundingClientRect()
-    zoom(Math.exp(Math.max(-1, Math.min(1, event.deltaY / 300))), geometry.positionAt(event.clientX - (box?.left ?? 0)))
+    zoomAround(
+      Math.exp(Math.max(-1, Math.min(1, event.deltaY / 300))),
+      geometry.positionAt(event.clientX - (box?.left ?? 0)),
+    )
   })
   const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey) return
     switch (latinKey(event)) {
       case '+':
       case '=':
-        zoom(1 / ZOOM_STEP, zoomAnchor())
+        zoomAround(1 / ZOOM_STEP, zoomAnchor())
         break
       case '-':
       case '_':
-        zoom(ZOOM_STEP, zoomAnchor())
+        zoomAround(ZOOM_STEP, zoomAnchor())
         break
       case '0':
         setView(defaultRange(chart.axis, walkthrough, position))
@@ -255,7 +258,7 @@ export function Diagram({
       setShouldFocusSearch(false)
     }
   }, [shouldFocusSearch])
-  const pointer = usePointer({ scene, geometry, setView, onSeek, onFact })
+  const pointer = useDiagramPointer({ scene, geometry, setView, onSeek, onFact })
   const isNarrow =
     width - (hasSwitch ? VIEW_SWITCH_PX : 0) <
     TOOLBAR_PX + nodes.length * NODE_BUTTON_PX + Object.keys(round.mission.protocol.messages).length * KIND_BUTTON_PX

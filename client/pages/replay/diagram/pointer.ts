@@ -58,7 +58,7 @@ interface PointerOptions {
 }
 
 /** Handles pointer input: dragging pans, clicking selects a fact or a time, and hovering previews a fact. */
-export function usePointer({ scene, geometry, setView, onSeek, onFact }: PointerOptions) {
+export function useDiagramPointer({ scene, geometry, setView, onSeek, onFact }: PointerOptions) {
   const [hover, setHover] = useState<HoverTarget | null>(null)
   const dragRef = useRef<{ x: number; view: AxisRange; dragged: boolean } | null>(null)
   const pointOf = (event: PointerEvent): { x: number; y: number } | null => {

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { createChart } from '../../../model/diagram/chart.ts'
-import type { Chart } from '../../../model/diagram/chart.ts'
+import { createSpaceTimeChart } from '../../../model/diagram/chart.ts'
+import type { SpaceTimeChart } from '../../../model/diagram/chart.ts'
 import type { Axis, AxisKind } from '../../../model/diagram/axis.ts'
 import type { MessageLine } from '../../../model/diagram/lines.ts'
 import { defaultRange, pageToPosition } from '../../../model/diagram/view.ts'
@@ -18,9 +18,9 @@ export function cursorPosition(axis: Axis, facts: readonly Fact[], index: FactNo
 }
 
 /** Returns the round's chart for an axis. Each is built on first use. */
-export function useChart(round: ReplayRound, kind: AxisKind, lines: readonly MessageLine[]): Chart {
-  const charts = useMemo(() => new Map<AxisKind, Chart>(), [lines])
-  const chart = charts.get(kind) ?? createChart(round, kind, lines)
+export function useChart(round: ReplayRound, kind: AxisKind, lines: readonly MessageLine[]): SpaceTimeChart {
+  const charts = useMemo(() => new Map<AxisKind, SpaceTimeChart>(), [lines])
+  const chart = charts.get(kind) ?? createSpaceTimeChart(round, kind, lines)
   charts.set(kind, chart)
   return chart
 }
@@ -29,13 +29,13 @@ export function useChart(round: ReplayRound, kind: AxisKind, lines: readonly Mes
  * Holds the visible range of the axis. The range resets for a new violation or axis, and moves by whole pages to follow
  * the cursor.
  */
-export function useView(
-  chart: Chart,
+export function useVisibleRange(
+  chart: SpaceTimeChart,
   walkthrough: ViolationWalkthrough | null,
   position: number,
 ): [AxisRange, (view: AxisRange) => void] {
   const stateRef = useRef<{
-    chart: Chart
+    chart: SpaceTimeChart
     walkthrough: ViolationWalkthrough | null
     position: number
     view: AxisRange
@@ -65,7 +65,7 @@ export function useStableHorizon(horizon: KnowledgeHorizon | null): KnowledgeHor
 }
 
 /** Returns, for each seat, whether a student plays it at the cursor. */
-export function useStudents(round: ReplayRound, index: FactNo): readonly boolean[] {
+export function useIsStudentBySeat(round: ReplayRound, index: FactNo): readonly boolean[] {
   const changes = useMemo(() => round.replayed.facts.filter(fact => fact.kind === 'seat-changed'), [round])
   const { nodes, settings } = round.replayed.recording.header
   const isStudent = nodes.map(

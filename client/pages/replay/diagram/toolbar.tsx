@@ -7,7 +7,7 @@ import type { AxisKind } from '../../../model/diagram/axis.ts'
 import type { MessageSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import type { Search } from './use-search.ts'
+import type { FactSearchState } from './use-search.ts'
 
 const texts = all.spaceTime
 
@@ -16,7 +16,7 @@ export interface DiagramToolbarProps {
   mission: Mission
   filter: MessageFilter
   onFilter: (filter: MessageFilter) => void
-  search: Search
+  search: FactSearchState
   searchInput: RefObject<HTMLInputElement | null>
   onMatch: (direction: 1 | -1) => void
   axis: AxisKind

@@ -4,7 +4,7 @@ import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
-export interface Search {
+export interface FactSearchState {
   query: string
   matches: readonly FactNo[]
   /** Whether the search index is still being built. */
@@ -13,7 +13,7 @@ export interface Search {
 }
 
 /** Searches a round's facts. The index is built in slices, on the first query. */
-export function useSearch(round: ReplayRound): Search {
+export function useFactSearch(round: ReplayRound): FactSearchState {
   const [query, setQuery] = useState('')
   const [index, setIndex] = useState<{ round: ReplayRound; texts: readonly string[] } | null>(null)
   const texts = index?.round === round ? index.texts : null

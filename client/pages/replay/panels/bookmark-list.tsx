@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { Button, Icon, Dialog, Tally } from '../../../components/index.ts'
+import { Button, Icon, Dialog, TallyChart } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { CrashPrediction } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
@@ -9,7 +9,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.moments
 
-export interface MomentsSheetProps {
+export interface MomentsDialogProps {
   bookmarks: readonly Bookmark[]
   questions: readonly RecordedQuestion[]
   /** Returns the students' crash predictions. Called only once, because it has to seek through the round. */
@@ -24,7 +24,7 @@ export interface MomentsSheetProps {
 }
 
 /** Lists the round's bookmarks, the questions put to the class, and students' crash predictions. */
-export function MomentsSheet({
+export function MomentsDialog({
   bookmarks,
   questions,
   getCrashPredictions,
@@ -35,7 +35,7 @@ export function MomentsSheet({
   onDelete,
   onSeek,
   onClose,
-}: MomentsSheetProps) {
+}: MomentsDialogProps) {
   const [predictions] = useState(getCrashPredictions)
   return (
     <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
@@ -89,7 +89,7 @@ export function MomentsSheet({
               </button>{' '}
               <b>{question}</b>
             </p>
-            <Tally
+            <TallyChart
               label={question}
               options={answers.map(({ answer, count, confidencePercent }) => ({
                 label: answer,

@@ -1,6 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals'
 import { useRef } from 'preact/hooks'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
 import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
@@ -21,7 +21,7 @@ export interface ClusterStageProps {
   theme: 'dark' | 'light'
   scene: () => StageScene
   /** The scene's badges; null if there is no room for the table of replicas. */
-  badges: ReadonlySignal<readonly Badge[]> | null
+  badges: ReadonlySignal<readonly NodeBadge[]> | null
   /** The node whose knowledge decides what is greyed out, or null. */
   viewpointNode: NodeId | null
   walkthrough: ViolationWalkthrough | null

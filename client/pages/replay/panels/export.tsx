@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { formats } from '#shared/export/index.ts'
-import type { FormatName } from '#shared/export/index.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import type { ExportFormatName } from '#shared/export/index.ts'
 import { Button } from '../../../components/index.ts'
 import { Dialog } from '../../../components/dialog.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'
@@ -10,7 +10,7 @@ import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 
 const texts = all.save
 /** Each format's file name suffix and media type. */
-const FILE_TYPES: { readonly [F in FormatName]: [suffix: string, type: string] } = {
+const FILE_TYPES: { readonly [F in ExportFormatName]: [suffix: string, type: string] } = {
   csv: ['.csv', 'text/csv'],
   shiviz: ['-shiviz.log', 'text/plain'],
   json: ['-operations.json', 'application/json'],
@@ -20,7 +20,7 @@ const FILE_TYPES: { readonly [F in FormatName]: [suffix: string, type: string] }
 }
 
 /** Downloads the recording, or an export for other tools. `name` is the recording's file name. */
-export function ExportSheet({
+export function ExportRoundDialog({
   round,
   text,
   name,
@@ -34,8 +34,8 @@ export function ExportSheet({
   const [errorText, setErrorText] = useState<string | null>(null)
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const { replayed, mission } = round
-  const save = (format: FormatName): void => {
-    const result = formats[format].write(
+  const save = (format: ExportFormatName): void => {
+    const result = exportFormats[format].write(
       {
         header: replayed.recording.header,
         mission,
@@ -58,7 +58,7 @@ export function ExportSheet({
           </Button>
           <span>{texts.recordingNote}</span>
         </li>
-        {(Object.keys(texts.forms) as FormatName[]).map(format => (
+        {(Object.keys(texts.forms) as ExportFormatName[]).map(format => (
           <li key={format}>
             <Button icon="save" onClick={() => save(format)}>
               {texts.forms[format][0]}

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
-import { Button, CopyLink, Segmented, Dialog } from '../../../components/index.ts'
+import { Button, CopyableLink, SegmentedControl, Dialog } from '../../../components/index.ts'
 import { gzip } from '../../../link/storage/gzip.ts'
 import { startPollingOrigins, getPublicUrl } from '../../../link/api/origins.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
@@ -15,7 +15,7 @@ const EXPIRY_DAYS = [1, 7, 30] as const
 const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
 const describeShare = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateFormat.format(untilMs))
 
-export interface ShareSheetProps {
+export interface ShareRoundDialogProps {
   /** The recording's id; null for a local file, which cannot be linked to. */
   id: string | null
   /** The server's information about the recording, or null. */
@@ -27,7 +27,7 @@ export interface ShareSheetProps {
 }
 
 /** Shares a round as a file or, for instructors, by an expiring link. */
-export function ShareSheet({ id, info, text, name, onClose }: ShareSheetProps) {
+export function ShareRoundDialog({ id, info, text, name, onClose }: ShareRoundDialogProps) {
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
   return (
@@ -91,7 +91,7 @@ function Links({ id }: { id: string }) {
       <div class="share-wish">
         <div>
           <span>{texts.names}</span>
-          <Segmented
+          <SegmentedControl
             label={texts.names}
             value={names}
             onChange={setNames}
@@ -103,7 +103,7 @@ function Links({ id }: { id: string }) {
         </div>
         <div>
           <span>{texts.lasts}</span>
-          <Segmented
+          <SegmentedControl
             label={texts.lasts}
             value={days}
             onChange={setDays}
@@ -126,7 +126,7 @@ function Links({ id }: { id: string }) {
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>
-            <CopyLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}`}>
+            <CopyableLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}`}>
               <Button
                 kind="quiet"
                 label={texts.revokeThis(describeShare(link))}
@@ -136,7 +136,7 @@ function Links({ id }: { id: string }) {
               >
                 {texts.revoke}
               </Button>
-            </CopyLink>
+            </CopyableLink>
           </li>
         ))}
       </ul>

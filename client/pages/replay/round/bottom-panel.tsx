@@ -1,6 +1,6 @@
 import { versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
-import { Segmented } from '../../../components/index.ts'
+import { SegmentedControl } from '../../../components/index.ts'
 import { describeVersions } from '../../../model/replay/replay-text.ts'
 import { texts } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
@@ -35,7 +35,7 @@ export function BottomPanel({ page, states, name }: { page: ReplayPageState; sta
   return (
     <div class="replay-tabs-below">
       <div class="replay-tabs">
-        <Segmented
+        <SegmentedControl
           label={texts.below.label}
           value={bottomTab}
           onChange={page.setBottomTab}

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
-export interface ReplayKeys {
+export interface ReplayKeyHandlers {
   toggle(): void
   speed(direction: 1 | -1): void
   step(direction: 1 | -1): void
@@ -74,7 +74,7 @@ function forwardToDiagram(event: KeyboardEvent): boolean {
  * between moments. V cycles the view, P toggles projector mode, digits select a node (0 for all), and Escape deselects
  * it.
  */
-export function useReplayKeys(keys: ReplayKeys): void {
+export function useReplayKeys(keys: ReplayKeyHandlers): void {
   const latest = useRef(keys)
   latest.current = keys
   // A layout effect, so that the first key press is not lost on a slow laptop.

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { InvariantStatusIcon } from '../../../components/index.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { replayWarnings } from '../../../model/replay/replay-text.ts'
@@ -11,10 +11,10 @@ import { ComparisonPanel } from '../what-if/comparison-panel.tsx'
 import { GlossaryTooltip } from '../../play/round/glossary-text.tsx'
 import { BottomPanel } from './bottom-panel.tsx'
 import { MainView, PageClusterStage } from './main-view.tsx'
-import { Sheets } from './sheets.tsx'
-import type { SheetName } from './sheets.tsx'
+import { ReplayDialogs } from './sheets.tsx'
+import type { ReplayDialogName } from './sheets.tsx'
 import { RoundTopBar } from './top-bar.tsx'
-import { usePage } from './use-page.ts'
+import { useReplayPageState } from './use-page.ts'
 import { useScenes } from './use-scenes.ts'
 import { ProjectorCaption } from './projector.tsx'
 
@@ -33,20 +33,20 @@ export function RoundPage({
   name: string
   onFile: (file: File) => void
 }) {
-  const page = usePage(round)
+  const page = useReplayPageState(round)
   const scenes = useScenes(page)
   const info = useRecordingInfo(id)
-  const [sheet, setSheet] = useState<SheetName | null>(null)
+  const [dialog, setDialog] = useState<ReplayDialogName | null>(null)
   // The panels get their own replay cursor. The stage's cursor runs ahead of the panels' time, so sharing it would
   // force constant rewinds.
-  const panelCursor = useMemo(() => createCursor(round.replayed), [round])
+  const panelCursor = useMemo(() => createReplayCursor(round.replayed), [round])
   const { cursor, branches, selectedNode, view, isProjector } = page
   const { nowMs, index, seek, goTo } = cursor
   const { branch } = branches
   const warningTexts = replayWarnings(round.replayed)
   return (
     <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${isProjector ? 'is-projector' : ''}`}>
-      <RoundTopBar page={page} id={id} onSheet={setSheet} onFile={onFile} />
+      <RoundTopBar page={page} id={id} onSheet={setDialog} onFile={onFile} />
       <Scrubber
         round={round}
         player={cursor.player}
@@ -58,7 +58,7 @@ export function RoundPage({
         onViolation={page.selectViolation}
         moments={page.moments}
         divergenceMs={page.divergence?.atMs ?? null}
-        onMoments={() => setSheet('moments')}
+        onMoments={() => setDialog('moments')}
       />
       {warningTexts.length > 0 && (
         <div class="replay-warnings" role="alert">
@@ -113,7 +113,15 @@ export function RoundPage({
         )}
       </div>
       <GlossaryTooltip />
-      <Sheets page={page} open={sheet} id={id} info={info} text={text} name={name} onClose={() => setSheet(null)} />
+      <ReplayDialogs
+        page={page}
+        open={dialog}
+        id={id}
+        info={info}
+        text={text}
+        name={name}
+        onClose={() => setDialog(null)}
+      />
     </div>
   )
 }

@@ -2,22 +2,22 @@ import { useMemo } from 'preact/hooks'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { crashPredictions } from '../../../model/replay/predictions.ts'
 import { decisionsFrom } from '../../../model/what-if/alternatives.ts'
-import { MomentsSheet } from '../panels/bookmark-list.tsx'
-import { ExportSheet } from '../panels/export.tsx'
-import { ShareSheet } from '../panels/share.tsx'
-import { CompareSheet } from '../what-if/compare-sheet.tsx'
-import { ComposeSheet } from '../what-if/compose.tsx'
+import { MomentsDialog } from '../panels/bookmark-list.tsx'
+import { ExportRoundDialog } from '../panels/export.tsx'
+import { ShareRoundDialog } from '../panels/share.tsx'
+import { CompareRoundsDialog } from '../what-if/compare-sheet.tsx'
+import { ComposeWhatIfDialog } from '../what-if/compose.tsx'
 import type { ReplayPageState } from './use-page.ts'
 
 /** Most decisions offered when composing a what-if. */
 const DECISIONS_MAX = 8
 
 /** The dialogs that the page can open. */
-export type SheetName = 'moments' | 'share' | 'compare' | 'save'
+export type ReplayDialogName = 'moments' | 'share' | 'compare' | 'save'
 
-export interface SheetsProps {
+export interface ReplayDialogsProps {
   page: ReplayPageState
-  open: SheetName | null
+  open: ReplayDialogName | null
   /** The recording's id on the server; null for a local file. */
   id: string | null
   info: RecordingInfo | null
@@ -27,14 +27,14 @@ export interface SheetsProps {
 }
 
 /** Renders the open dialog, and the one for composing a what-if. */
-export function Sheets({ page, open, id, info, text, name, onClose }: SheetsProps) {
+export function ReplayDialogs({ page, open, id, info, text, name, onClose }: ReplayDialogsProps) {
   const { round, moments, branches, selectedNode, cursor } = page
   const { header } = round.replayed.recording
   const file = useMemo(() => (open === 'share' || open === 'save' ? moments.embedIn(text) : text), [open, text])
   return (
     <>
       {branches.composingAtMs !== null && (
-        <ComposeSheet
+        <ComposeWhatIfDialog
           round={round}
           atMs={branches.composingAtMs}
           node={selectedNode}
@@ -50,7 +50,7 @@ export function Sheets({ page, open, id, info, text, name, onClose }: SheetsProp
         />
       )}
       {open === 'moments' && (
-        <MomentsSheet
+        <MomentsDialog
           bookmarks={moments.bookmarks}
           questions={moments.questions}
           getCrashPredictions={() => crashPredictions(round)}
@@ -63,9 +63,9 @@ export function Sheets({ page, open, id, info, text, name, onClose }: SheetsProp
           onClose={onClose}
         />
       )}
-      {open === 'share' && <ShareSheet id={id} info={info} text={file} name={name} onClose={onClose} />}
+      {open === 'share' && <ShareRoundDialog id={id} info={info} text={file} name={name} onClose={onClose} />}
       {open === 'compare' && (
-        <CompareSheet
+        <CompareRoundsDialog
           round={round}
           id={id}
           info={info}
@@ -76,7 +76,7 @@ export function Sheets({ page, open, id, info, text, name, onClose }: SheetsProp
           onClose={onClose}
         />
       )}
-      {open === 'save' && <ExportSheet round={round} text={file} name={name} onClose={onClose} />}
+      {open === 'save' && <ExportRoundDialog round={round} text={file} name={name} onClose={onClose} />}
     </>
   )
 }

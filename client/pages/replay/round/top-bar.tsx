@@ -1,9 +1,9 @@
 import { formatClock } from '#shared/i18n/format.ts'
-import { FilePicker, Icon, Segmented, TopBar } from '../../../components/index.ts'
+import { FilePicker, Icon, SegmentedControl, TopBar } from '../../../components/index.ts'
 import { describeDigest } from '../../../model/replay/replay-text.ts'
 import { texts } from '../../../texts/replay.ts'
 import { GlossaryText } from '../../play/round/glossary-text.tsx'
-import type { SheetName } from './sheets.tsx'
+import type { ReplayDialogName } from './sheets.tsx'
 import type { ReplayPageState } from './use-page.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
@@ -13,7 +13,7 @@ export interface RoundTopBarProps {
   page: ReplayPageState
   /** The recording's id on the server; null for a local file. */
   id: string | null
-  onSheet: (sheet: SheetName) => void
+  onSheet: (sheet: ReplayDialogName) => void
   onFile: (file: File) => void
 }
 
@@ -48,7 +48,7 @@ export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
       right={
         <>
           <span class="quiet replay-look">{texts.viewpoint}</span>
-          <Segmented
+          <SegmentedControl
             label={texts.viewpoint}
             value={page.selectedNode ?? ''}
             onChange={value => page.setSelectedNode(value === '' ? null : value)}

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { PLAYER_SPEEDS, createPlaybackClock } from '../../../model/replay/player.ts'
+import { PLAYBACK_SPEEDS, createPlaybackClock } from '../../../model/replay/player.ts'
 import type { PlaybackClock } from '../../../model/replay/player.ts'
 import { adjacentFact, factIndexAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
@@ -25,7 +25,7 @@ export interface PageCursor {
   changeSpeed(direction: 1 | -1): void
 }
 
-export function useCursor(round: ReplayRound, selectedNode: NodeId | null): PageCursor {
+export function usePageCursor(round: ReplayRound, selectedNode: NodeId | null): PageCursor {
   const { facts } = round.replayed
   const clock = useMemo(() => createPlaybackClock(round.endMs), [round])
   const playing = clock.playing.value
@@ -80,7 +80,7 @@ export function useCursor(round: ReplayRound, selectedNode: NodeId | null): Page
       setPinned(null)
     },
     changeSpeed(direction) {
-      const next = PLAYER_SPEEDS[PLAYER_SPEEDS.indexOf(clock.speed.value) + direction]
+      const next = PLAYBACK_SPEEDS[PLAYBACK_SPEEDS.indexOf(clock.speed.value) + direction]
       if (next !== undefined) clock.setSpeed(next, performance.now())
     },
   }

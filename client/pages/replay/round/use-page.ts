@@ -2,23 +2,23 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { violationIndicesBySeverity, nextViolation, adjacentWitnessStep } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { ALL_GOOD } from '../../../model/what-if/alternatives.ts'
+import { ALL_CORRECT_BOTS_KEY } from '../../../model/what-if/alternatives.ts'
 import { useBranches } from '../what-if/use-branches.ts'
 import { useReplayKeys } from './keys.ts'
-import { useCursor } from './use-cursor.ts'
+import { usePageCursor } from './use-cursor.ts'
 import { useMoments } from './use-moments.ts'
-import { VIEWS } from './view-switch.tsx'
+import { MAIN_VIEW_KINDS } from './view-switch.tsx'
 import type { MainViewKind } from './view-switch.tsx'
 import { useProjectorMode } from './projector.tsx'
 
 /** The state of a round's page, and the commands available by pointer or keyboard. */
-export type ReplayPageState = ReturnType<typeof usePage>
+export type ReplayPageState = ReturnType<typeof useReplayPageState>
 
-export function usePage(round: ReplayRound) {
+export function useReplayPageState(round: ReplayRound) {
   const { replayed, violations } = round
   const { header } = replayed.recording
   const [selectedNode, setSelectedNode] = useState<NodeId | null>(null)
-  const cursor = useCursor(round, selectedNode)
+  const cursor = usePageCursor(round, selectedNode)
   const { nowMs, index, seek, goTo } = cursor
   const [walkthroughIndex, setWalkthroughIndex] = useState<number | null>(
     () => violationIndicesBySeverity(round)[0] ?? null,
@@ -72,7 +72,7 @@ export function usePage(round: ReplayRound) {
     setSelectedNode(null)
     setBranch(null)
     setBottomTab('whatIf')
-    branches.choose(ALL_GOOD)
+    branches.choose(ALL_CORRECT_BOTS_KEY)
     // Fork just before the witness's first fact, when the violation could still be avoided.
     if (first !== null) seek(Math.max(0, first.atMs - 1))
   }
@@ -92,7 +92,8 @@ export function usePage(round: ReplayRound) {
     },
     toggleProjector: toggleProjector,
     selectNode: seat => setSelectedNode(header.nodes[seat] ?? null),
-    cycleView: () => setView(current => VIEWS[(VIEWS.indexOf(current) + 1) % VIEWS.length] ?? current),
+    cycleView: () =>
+      setView(current => MAIN_VIEW_KINDS[(MAIN_VIEW_KINDS.indexOf(current) + 1) % MAIN_VIEW_KINDS.length] ?? current),
     toggleBookmark: () => moments.toggle(Math.round(nowMs)),
     jumpToMoment: direction => {
       const ms = moments.adjacentTime(nowMs, direction)

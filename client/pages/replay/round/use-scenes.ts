@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals'
 import { useMemo, useRef } from 'preact/hooks'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
 import { traceAwareness } from '../../../model/replay/could-know.ts'
@@ -23,7 +23,7 @@ export function useScenes({
   const { header } = recording
   const students = useRef<readonly boolean[]>([])
   /** The badges of the last scene drawn. */
-  const badges = useSignal<readonly Badge[]>([])
+  const badges = useSignal<readonly NodeBadge[]>([])
   const sceneOptions = useMemo(
     (): SceneOptions => ({
       selected: selectedNode,

@@ -1,12 +1,12 @@
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { Segmented } from '../../../components/index.ts'
+import { SegmentedControl } from '../../../components/index.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.views
 
 /** The views that can fill the main area. `eyes` is the screen of one node's student. */
-export const VIEWS = ['diagram', 'stage', 'eyes'] as const
-export type MainViewKind = (typeof VIEWS)[number]
+export const MAIN_VIEW_KINDS = ['diagram', 'stage', 'eyes'] as const
+export type MainViewKind = (typeof MAIN_VIEW_KINDS)[number]
 
 /** Selects the main view. `node` is the node whose screen the student view shows. */
 export function ViewSwitch({
@@ -20,11 +20,11 @@ export function ViewSwitch({
 }) {
   return (
     <div class="replay-views">
-      <Segmented
+      <SegmentedControl
         label={texts.label}
         value={view}
         onChange={onView}
-        options={VIEWS.map(value => ({ value, label: value === 'eyes' ? texts.eyes(node) : texts[value] }))}
+        options={MAIN_VIEW_KINDS.map(value => ({ value, label: value === 'eyes' ? texts.eyes(node) : texts[value] }))}
       />
     </div>
   )

@@ -47,7 +47,7 @@ export function ActivityBars({ round, fromMs, toMs }: { round: ReplayRound; from
  * A clickable strip for the whole of a long round, which outlines the part shown above. Keyboard users seek with the
  * slider above.
  */
-export function Overview({
+export function TimelineOverview({
   round,
   part,
   nowMs,

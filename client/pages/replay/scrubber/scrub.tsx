@@ -1,13 +1,13 @@
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import { Icon, Timeline } from '../../../components/index.ts'
 import type { IconName } from '../../../components/index.ts'
-import { PLAYER_SPEEDS } from '../../../model/replay/player.ts'
+import { PLAYBACK_SPEEDS } from '../../../model/replay/player.ts'
 import type { PlaybackClock } from '../../../model/replay/player.ts'
-import { LONG_ROUND_MS, partAt } from '../../../model/replay/activity.ts'
+import { LONG_ROUND_MS, timelinePartAt } from '../../../model/replay/activity.ts'
 import { BAND_ROWS_MAX } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { ActivityBars, Overview } from './overview.tsx'
+import { ActivityBars, TimelineOverview } from './overview.tsx'
 import type { MomentsState } from '../round/use-moments.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -51,9 +51,12 @@ export function Scrubber({
   const playing = player.playing.value
   const speed = player.speed.value
   const cycleSpeed = (): void =>
-    player.setSpeed(PLAYER_SPEEDS[(PLAYER_SPEEDS.indexOf(speed) + 1) % PLAYER_SPEEDS.length] ?? 1, performance.now())
+    player.setSpeed(
+      PLAYBACK_SPEEDS[(PLAYBACK_SPEEDS.indexOf(speed) + 1) % PLAYBACK_SPEEDS.length] ?? 1,
+      performance.now(),
+    )
   const isLong = round.endMs > LONG_ROUND_MS
-  const part = isLong ? partAt(nowMs, round.endMs) : { fromMs: 0, toMs: round.endMs }
+  const part = isLong ? timelinePartAt(nowMs, round.endMs) : { fromMs: 0, toMs: round.endMs }
   const markers = [
     ...moments.bookmarks.map(bookmark => ({
       key: `mark ${bookmark.isLocal} ${bookmark.atMs}`,
@@ -124,7 +127,7 @@ export function Scrubber({
         )}
       </Timeline>
       {isLong && (
-        <Overview
+        <TimelineOverview
           round={round}
           part={part}
           nowMs={nowMs}

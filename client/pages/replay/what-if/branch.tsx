@@ -3,7 +3,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
-import type { Comparison } from '../../../model/what-if/fork-view.ts'
+import type { RoundComparison } from '../../../model/what-if/fork-view.ts'
 import { factIndexAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { firstViolations, distinctClusterNames } from '../../../model/replay/side-by-side.ts'
@@ -17,7 +17,7 @@ export interface BranchPanelProps {
   round: ReplayRound
   /** The recording's file name. */
   name: string
-  branch: Comparison
+  branch: RoundComparison
   nowMs: SimMs
   index: FactNo
   node: NodeId | null

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { Button, FilePicker, Dialog } from '../../../components/index.ts'
 import { compareRounds } from '../../../model/what-if/fork-view.ts'
-import type { Comparison } from '../../../model/what-if/fork-view.ts'
+import type { RoundComparison } from '../../../model/what-if/fork-view.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { loadRecordingFile, loadRecordingById } from '../load.ts'
@@ -10,16 +10,16 @@ import type { LoadState } from '../load.ts'
 
 const texts = all.compare
 
-export interface CompareSheetProps {
+export interface CompareRoundsDialogProps {
   round: ReplayRound
   id: string | null
   info: RecordingInfo | null
-  onCompare: (comparison: Comparison) => void
+  onCompare: (comparison: RoundComparison) => void
   onClose: () => void
 }
 
 /** Chooses a round to compare with: another cluster of the same class, or a local file. */
-export function CompareSheet({ round, id, info, onCompare, onClose }: CompareSheetProps) {
+export function CompareRoundsDialog({ round, id, info, onCompare, onClose }: CompareRoundsDialogProps) {
   const [statusText, setStatusText] = useState('')
   const running = useRef(new AbortController())
   useEffect(() => () => running.current.abort(), [])

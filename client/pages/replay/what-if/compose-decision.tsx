@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { Button, Segmented, Slider } from '../../../components/index.ts'
-import { replaceDecision } from '../../../model/what-if/alternatives.ts'
+import { Button, SegmentedControl, Slider } from '../../../components/index.ts'
+import { replaceDecisionAlternative } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, RecordedDecision } from '../../../model/what-if/alternatives.ts'
-import type { OpenField } from '../../../model/student/action-panel.ts'
+import type { StudentFilledField } from '../../../model/student/action-panel.ts'
 import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { createActionValidator } from '../../../model/what-if/open-action.ts'
 import type { OpenAction, FieldValues } from '../../../model/what-if/open-action.ts'
@@ -15,7 +15,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 
-export interface DecisionPartProps {
+export interface DecisionEditorProps {
   round: ReplayRound
   /** The node whose decisions are listed; null for all nodes. */
   node: NodeId | null
@@ -24,7 +24,7 @@ export interface DecisionPartProps {
 }
 
 /** Lists upcoming decisions. Each can be omitted, replaced by another action, or given other values. */
-export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProps) {
+export function DecisionEditor({ round, node, decisions, onAdd }: DecisionEditorProps) {
   const [expandedKey, setExpandedKey] = useState('')
   if (decisions.length === 0) return <p class="quiet">{node === null ? texts.noDecision : texts.noDecisionOf(node)}</p>
   return (
@@ -92,7 +92,7 @@ function ValuesForm({
   const validate = useMemo(() => createActionValidator(round, decision.input), [round, decision.input])
   const refusal = validate({ ...open.action, ...values })
   const peers = round.replayed.recording.header.nodes.filter(item => item !== decision.node)
-  const input = ({ name, field }: OpenField) => {
+  const input = ({ name, field }: StudentFilledField) => {
     const set = (value: FieldValues[string]): void => setValues({ ...values, [name]: value })
     switch (field.type) {
       case 'integer':
@@ -122,7 +122,7 @@ function ValuesForm({
         return (
           <div key={name} class="compose-value">
             <span>{label}</span>
-            <Segmented label={label} value={String(values[name])} onChange={set} options={options} />
+            <SegmentedControl label={label} value={String(values[name])} onChange={set} options={options} />
           </div>
         )
       }
@@ -134,7 +134,7 @@ function ValuesForm({
       aria-label={open.label}
       onSubmit={event => {
         event.preventDefault()
-        if (refusal === null) onAdd(replaceDecision(decision, open, values))
+        if (refusal === null) onAdd(replaceDecisionAlternative(decision, open, values))
       }}
     >
       {open.openFields.map(input)}

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'preact/hooks'
 import type { InputIndex } from '#shared/fork/change.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { Button, Icon, Segmented, Dialog } from '../../../components/index.ts'
-import { FormField } from '../../../components/fault-fields.tsx'
+import { Button, Icon, SegmentedControl, Dialog } from '../../../components/index.ts'
+import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { faults } from '../../../localized/faults.ts'
 import { removableFaults } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, RecordedDecision } from '../../../model/what-if/alternatives.ts'
@@ -12,8 +12,8 @@ import {
   combineAlternatives,
   botAlternative,
   validateAlternative,
-  withPart,
-  withoutFaults,
+  addAlternativePart,
+  withRemovedFaults,
 } from '../../../model/what-if/compose.ts'
 import {
   createTargetContext,
@@ -30,14 +30,14 @@ import { leaderAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as instructorView } from '../../../texts/instructor-view.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { DecisionPart } from './compose-decision.tsx'
+import { DecisionEditor } from './compose-decision.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 /** Initial duration of an added fault. */
 const DEFAULT_DURATION_MS = 30_000
 
-export interface ComposeSheetProps {
+export interface ComposeWhatIfDialogProps {
   round: ReplayRound
   atMs: SimMs
   /** The selected node, whose decisions are listed; null for all nodes. */
@@ -48,13 +48,13 @@ export interface ComposeSheetProps {
 }
 
 /** Composes a what-if from changes to faults, players and decisions from the cursor on. */
-export function ComposeSheet({ round, atMs, node, decisions, onDone, onClose }: ComposeSheetProps) {
+export function ComposeWhatIfDialog({ round, atMs, node, decisions, onDone, onClose }: ComposeWhatIfDialogProps) {
   const [parts, setParts] = useState<readonly Alternative[]>([])
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
-  const add = (part: Alternative): void => setParts(current => withPart(current, part))
+  const add = (part: Alternative): void => setParts(current => addAlternativePart(current, part))
   return (
     <Dialog title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
-      <Segmented
+      <SegmentedControl
         label={texts.what}
         value={kind}
         onChange={setKind}
@@ -72,7 +72,7 @@ export function ComposeSheet({ round, atMs, node, decisions, onDone, onClose }: 
       ) : kind === 'player' ? (
         <PlayerPart round={round} onAdd={add} />
       ) : (
-        <DecisionPart round={round} node={node} decisions={decisions} onAdd={add} />
+        <DecisionEditor round={round} node={node} decisions={decisions} onAdd={add} />
       )}
       <section class="compose-parts" aria-label={texts.parts}>
         <h3>{texts.parts}</h3>
@@ -114,7 +114,7 @@ function FaultPart({
   round,
   atMs,
   onAdd,
-}: Pick<ComposeSheetProps, 'round' | 'atMs'> & { onAdd: (part: Alternative) => void }) {
+}: Pick<ComposeWhatIfDialogProps, 'round' | 'atMs'> & { onAdd: (part: Alternative) => void }) {
   const { nodes } = round.replayed.recording.header
   const leader = useMemo(() => leaderAt(round, atMs), [round, atMs])
   const offered = groupByFaultGroup(
@@ -158,7 +158,7 @@ function FaultPart({
         </select>
       </label>
       {Object.entries(fault.fields).map(([name, field]) => (
-        <FormField
+        <FaultParameterField
           key={`${type} ${name}`}
           field={field}
           value={values[name] ?? ''}
@@ -203,7 +203,7 @@ function RemoveFaultsPart({
   atMs,
   parts,
   onParts,
-}: Pick<ComposeSheetProps, 'round' | 'atMs'> & {
+}: Pick<ComposeWhatIfDialogProps, 'round' | 'atMs'> & {
   parts: readonly Alternative[]
   onParts: (parts: readonly Alternative[]) => void
 }) {
@@ -212,7 +212,11 @@ function RemoveFaultsPart({
   if (recorded.length === 0) return <p class="quiet">{texts.noFault}</p>
   const updateRemoved = (isRemoved: (inputNo: InputIndex) => boolean): void =>
     onParts(
-      withoutFaults(parts, recorded, new Set(recorded.flatMap(({ inputNo }) => (isRemoved(inputNo) ? [inputNo] : [])))),
+      withRemovedFaults(
+        parts,
+        recorded,
+        new Set(recorded.flatMap(({ inputNo }) => (isRemoved(inputNo) ? [inputNo] : []))),
+      ),
     )
   return (
     <fieldset class="compose-ideas compose-faults">
@@ -260,7 +264,7 @@ function PlayerPart({ round, onAdd }: { round: ReplayRound; onAdd: (part: Altern
         onAdd(botAlternative(round, node, misconception === '' ? null : misconception))
       }}
     >
-      <Segmented
+      <SegmentedControl
         label={texts.seat}
         value={node}
         onChange={setNode}

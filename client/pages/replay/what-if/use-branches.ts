@@ -1,10 +1,10 @@
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { AS_PLAYED, alternativesAt, forkPlanAt } from '../../../model/what-if/alternatives.ts'
-import type { Alternative, SelfAt } from '../../../model/what-if/alternatives.ts'
+import { AS_PLAYED_KEY, alternativesAt, forkPlanAt } from '../../../model/what-if/alternatives.ts'
+import type { Alternative, NodeStateLookup } from '../../../model/what-if/alternatives.ts'
 import { buildForkComparison } from '../../../model/what-if/fork-view.ts'
-import type { Comparison } from '../../../model/what-if/fork-view.ts'
+import type { RoundComparison } from '../../../model/what-if/fork-view.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import type { PageCursor } from '../round/use-cursor.ts'
@@ -14,8 +14,8 @@ const CUSTOM_ALTERNATIVES_MAX = 4
 
 /** The alternatives at the cursor, and the history that is open beside the round. */
 export interface Branches {
-  branch: Comparison | null
-  setBranch(comparison: Comparison | null): void
+  branch: RoundComparison | null
+  setBranch(comparison: RoundComparison | null): void
   /** Whether a fork is being simulated. */
   isBuilding: boolean
   offered: readonly Alternative[]
@@ -32,7 +32,7 @@ export interface Branches {
   /** A request for the panel to select an alternative. Each request is a new object. */
   selectRequest: { key: string } | null
   choose(key: string): void
-  selfAt: SelfAt
+  selfAt: NodeStateLookup
 }
 
 /**
@@ -45,14 +45,14 @@ export function useBranches(
   selectedNode: NodeId | null,
   isEnabled: boolean,
 ): Branches {
-  const [branch, setBranch] = useState<Comparison | null>(null)
+  const [branch, setBranch] = useState<RoundComparison | null>(null)
   const [buildAbort, setBuildAbort] = useState<AbortController | null>(null)
   const [custom, setCustom] = useState<readonly Alternative[]>([])
   const [composingAtMs, setComposingAtMs] = useState<SimMs | null>(null)
   const [selectRequest, setSelectRequest] = useState<{ key: string } | null>(null)
   // A separate replay cursor, so that inspecting a decision does not move the cursors of the stage and the panels.
-  const decisionCursor = useMemo(() => createCursor(round.replayed), [round])
-  const selfAt: SelfAt = (ms, seat) => decisionCursor.at(ms).selves[seat] ?? null
+  const decisionCursor = useMemo(() => createReplayCursor(round.replayed), [round])
+  const selfAt: NodeStateLookup = (ms, seat) => decisionCursor.at(ms).selves[seat] ?? null
   // The alternatives are frozen during playback.
   const lastAlternatives = useRef<readonly Alternative[]>([])
   const alternatives = useMemo(() => {
@@ -88,7 +88,7 @@ export function useBranches(
     open,
     openChosen() {
       const { current } = chosen
-      if (buildAbort === null && current !== null && current.key !== AS_PLAYED) open(current)
+      if (buildAbort === null && current !== null && current.key !== AS_PLAYED_KEY) open(current)
     },
     compose() {
       if (playing) toggle()

@@ -1,12 +1,17 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
-import { AS_PLAYED } from '../../../model/what-if/alternatives.ts'
+import { AS_PLAYED_KEY } from '../../../model/what-if/alternatives.ts'
 import type { Alternative } from '../../../model/what-if/alternatives.ts'
 import { WorkerPool, createWorkers } from '../../../model/what-if/worker-pool.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { invariantDifferences, findDivergenceMs } from '../../../model/what-if/differences.ts'
-import { FIRST_FUTURES, WhatIfRunner, violatedInvariants, violationPercent } from '../../../model/what-if/what-if.ts'
+import {
+  QUICK_ESTIMATE_FUTURE_COUNT,
+  WhatIfRunner,
+  violatedInvariants,
+  violationPercent,
+} from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FutureCurve, FutureGrid } from './futures.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -52,7 +57,7 @@ export function WhatIfPanel({
   chosenRef,
   onCompose,
 }: WhatIfProps) {
-  const [key, setKey] = useState(selectRequest?.key ?? AS_PLAYED)
+  const [key, setKey] = useState(selectRequest?.key ?? AS_PLAYED_KEY)
   useEffect(() => {
     if (selectRequest !== null) setKey(selectRequest.key)
   }, [selectRequest])
@@ -78,15 +83,15 @@ export function WhatIfPanel({
   const progress = runner.progress.value
   const stopped = runner.stopped.value
   const curve = runner.curve.value
-  const asPlayed = alternatives.find(item => item.key === AS_PLAYED)
-  const asPlayedShares = shares.get(AS_PLAYED)
+  const asPlayed = alternatives.find(item => item.key === AS_PLAYED_KEY)
+  const asPlayedShares = shares.get(AS_PLAYED_KEY)
   const isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed
   // With too few futures, differences are noise.
   const [largestDifference] =
     isOther &&
     chosenShares !== undefined &&
     asPlayedShares !== undefined &&
-    Math.min(chosenShares.total, asPlayedShares.total) >= FIRST_FUTURES
+    Math.min(chosenShares.total, asPlayedShares.total) >= QUICK_ESTIMATE_FUTURE_COUNT
       ? invariantDifferences(asPlayedShares, chosenShares)
       : []
   const [divergenceMs, setDivergenceMs] = useState<SimMs | null>(null)
@@ -140,7 +145,7 @@ export function WhatIfPanel({
           <Button
             icon="fork"
             disabledReason={
-              chosen === undefined || chosen.key === AS_PLAYED ? texts.same : onOpen === null ? texts.making : null
+              chosen === undefined || chosen.key === AS_PLAYED_KEY ? texts.same : onOpen === null ? texts.making : null
             }
             onClick={() => {
               if (chosen !== undefined) onOpen?.(chosen)

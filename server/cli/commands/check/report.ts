@@ -1,10 +1,10 @@
 import { isInitialState } from '#shared/consistency/diagram/index.ts'
 import { withFailedOperations } from '#shared/consistency/failed.ts'
-import type { History, Operation, Status } from '#shared/consistency/history.ts'
+import type { History, Operation, OperationStatus } from '#shared/consistency/history.ts'
 import { formatValue } from '#shared/consistency/linearizable/explain/format.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { selectForDisplay } from '#shared/consistency/verdict.ts'
-import type { Check, Witness } from '#shared/consistency/verdict.ts'
+import type { ConsistencyCheck, Witness } from '#shared/consistency/verdict.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { formatCount, indented, formatTable } from '../../print.ts'
@@ -21,7 +21,7 @@ interface WitnessOperation {
   result: Json
   description: string
   /** The operation's status within the witness. It is `info` (indeterminate) if `relaxed` is true. */
-  status: Status
+  status: OperationStatus
   call: number
   ret: number | null
   /** The file's original `call` and `ret`, if they were timestamps and not positions. */
@@ -71,7 +71,7 @@ export function checkFile(
   file: string,
   source: HistorySource,
   name: string,
-  check: Check,
+  check: ConsistencyCheck,
   budgetMs: number,
   nowMs: () => number,
 ): CheckedFile {

@@ -1,7 +1,7 @@
 import type { History } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { readHistory } from '#shared/consistency/parse/index.ts'
-import type { ReadOptions } from '#shared/consistency/parse/index.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
+import type { HistoryParseOptions } from '#shared/consistency/parse/index.ts'
 import { parseInit } from '#shared/consistency/parse/init.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
@@ -20,16 +20,16 @@ export type HistorySource =
 const RECORDING_START = /^\["[0-9a-f]+",\{/
 
 /** Reads a history from a file, or from stdin for `-`. A recording is replayed to obtain its clients' operations. */
-export async function readHistorySource(file: string, options: ReadOptions): Promise<HistorySource> {
+export async function readHistorySource(file: string, options: HistoryParseOptions): Promise<HistorySource> {
   const input = await readInput(file)
   if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
-  if (!RECORDING_START.test(input.text)) return readHistory(input.text, options)
+  if (!RECORDING_START.test(input.text)) return parseHistory(input.text, options)
   // Imported lazily, because it loads all missions.
   const { missionOf, parseRecording, replay } = await import('#shared/recording/replay.ts')
   const read = parseRecording(input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
   const mission = missionOf(read.recording.header)
-  const missionError = validateMission(mission, options)
+  const missionError = validateMissionHistory(mission, options)
   return missionError === null
     ? buildClientHistory(replay(read.recording, read.damage), mission, options)
     : { ok: false, line: null, error: missionError }
@@ -39,7 +39,10 @@ export async function readHistorySource(file: string, options: ReadOptions): Pro
  * Returns an error message if the mission produces no history, or one of a different model than requested. Otherwise
  * returns null.
  */
-export function validateMission({ workload: { history: spec }, id }: Mission, options: ReadOptions): string | null {
+export function validateMissionHistory(
+  { workload: { history: spec }, id }: Mission,
+  options: HistoryParseOptions,
+): string | null {
   if (spec === undefined)
     return `the clients of the mission ${id} use no object that can be checked; netsplit replay lists the violated invariants.`
   return options.model === null || options.model === spec.model
@@ -51,7 +54,7 @@ export function validateMission({ workload: { history: spec }, id }: Mission, op
 export function buildClientHistory(
   round: Pick<ReplayResult, 'facts' | 'divergedAtFact' | 'damage'>,
   { workload: { history: spec }, id }: Mission,
-  options: ReadOptions,
+  options: HistoryParseOptions,
 ): HistorySource {
   assert(spec !== undefined, `the mission ${id} does not define a history of client operations`)
   if (round.divergedAtFact !== null)

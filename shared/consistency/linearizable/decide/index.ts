@@ -6,15 +6,15 @@ import type { StepMeter } from '../../verdict.ts'
 import { findSetConflict } from './set.ts'
 import { findQueueConflict } from './unordered-queue.ts'
 import { toIndeterminate } from '../relax.ts'
-import { isLinearizable } from '../search.ts'
-import type { Outcome } from '../search.ts'
+import { checkLinearizability } from '../search.ts'
+import type { SearchOutcome } from '../search.ts'
 import { decideByZones } from '../zones.ts'
 
 /**
  * On a violation, `violating` holds operations that show it, already narrowed down if a specialised algorithm found it.
  */
 interface Decision {
-  outcome: Outcome
+  outcome: SearchOutcome
   violating: readonly Operation[]
 }
 
@@ -46,5 +46,5 @@ export function decidePartition(
     const conflict = findQueueConflict(operations, init as readonly Json[])
     if (conflict !== 'unknown') return conflict === null ? FINE : { outcome: 'violated', violating: conflict }
   }
-  return { outcome: isLinearizable(model, operations, meter, [init]), violating: operations }
+  return { outcome: checkLinearizability(model, operations, meter, [init]), violating: operations }
 }

@@ -2,7 +2,7 @@ import { formatList, capitalize } from '../../../i18n/format.ts'
 import { groupBy } from '../../group-by.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
-import type { Subhistory, AnomalyDetector, Explanation } from './detector.ts'
+import type { Subhistory, AnomalyDetector, AnomalyExplanation } from './detector.ts'
 import {
   countJump,
   countTooHigh,
@@ -10,14 +10,14 @@ import {
   doubleAcquire,
   doubleDequeue,
   doubleRelease,
-  heldFromStart,
+  lockStateFromStart,
   itemBeforeEnqueue,
   itemFromThinAir,
   lostItem,
   outOfOrder,
   createExcessDetector,
 } from './mutex-counter-queue.ts'
-import { noLongerHeld, notHeld, stillHeld } from './owned-mutex.ts'
+import { lockNoLongerHeld, lockNotHeld, lockStillHeld } from './owned-mutex.ts'
 import {
   valueReappeared,
   casRejected,
@@ -27,31 +27,31 @@ import {
   readsDisagree,
   rejectedThenObserved,
   staleRead,
-  thinAir,
+  thinAirRead,
 } from './register.ts'
 import {
-  addOrder,
+  addsSeenOutOfOrder,
   elementBeforeAdd,
   elementFromThinAir,
   lostElement,
-  lostFromStart,
+  lostInitialElement,
   setsDisagree,
   setShrank,
 } from './set.ts'
 import {
-  appendOrder,
+  conflictingAppendOrders,
   lostAppend,
   textBeforeWrite,
   textFromThinAir,
   textShrank,
   textsDisagree,
-  withoutAppends,
+  skipIfAppends,
 } from './text.ts'
 import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './format.ts'
 import type { ClientNaming } from './format.ts'
 
 const registerDetectors = {
-  'thin-air': thinAir,
+  'thin-air': thinAirRead,
   'read-before-write': readBeforeWrite,
   'stale-read': staleRead,
   'new-old-inversion': newOldInversion,
@@ -81,25 +81,25 @@ export const anomalyDetectors: { readonly [type: string]: { readonly [name: stri
   kv: {
     'read-before-write': textBeforeWrite,
     'thin-air': textFromThinAir,
-    'stale-read': withoutAppends(staleRead),
+    'stale-read': skipIfAppends(staleRead),
     'lost-append': lostAppend,
     'text-shrank': textShrank,
-    'append-order': appendOrder,
+    'append-order': conflictingAppendOrders,
     'texts-disagree': textsDisagree,
-    'new-old-inversion': withoutAppends(newOldInversion),
-    'came-back': withoutAppends(valueReappeared),
-    'reads-disagree': withoutAppends(readsDisagree),
+    'new-old-inversion': skipIfAppends(newOldInversion),
+    'came-back': skipIfAppends(valueReappeared),
+    'reads-disagree': skipIfAppends(readsDisagree),
   },
   mutex: {
     'double-acquire': doubleAcquire,
     'double-release': doubleRelease,
-    'held-from-start': heldFromStart,
+    'held-from-start': lockStateFromStart,
     'too-often': createExcessDetector('acquire', 'release'),
   },
   'owned-mutex': {
-    'still-held': stillHeld,
-    'held-no-more': noLongerHeld,
-    'not-held': notHeld,
+    'still-held': lockStillHeld,
+    'held-no-more': lockNoLongerHeld,
+    'not-held': lockNotHeld,
     'double-acquire': doubleAcquire,
     'too-often': createExcessDetector('acquire'),
   },
@@ -110,10 +110,10 @@ export const anomalyDetectors: { readonly [type: string]: { readonly [name: stri
     'thin-air': elementFromThinAir,
     'read-before-write': elementBeforeAdd,
     'lost-element': lostElement,
-    'lost-from-start': lostFromStart,
+    'lost-from-start': lostInitialElement,
     'set-shrank': setShrank,
     'sets-disagree': setsDisagree,
-    'add-order': addOrder,
+    'add-order': addsSeenOutOfOrder,
   },
 }
 
@@ -127,7 +127,7 @@ const detectorsFor = (type: string): { readonly [name: string]: AnomalyDetector 
   Object.hasOwn(anomalyDetectors, type) ? anomalyDetectors[type]! : {}
 
 /** Returns the explanation of the named anomaly, or null if the subhistory does not show it. */
-export function findAnomaly(anomaly: string, type: string, history: Subhistory): Explanation | null {
+export function findAnomaly(anomaly: string, type: string, history: Subhistory): AnomalyExplanation | null {
   const detectors = detectorsFor(type)
   return Object.hasOwn(detectors, anomaly)
     ? firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
@@ -161,7 +161,7 @@ const LISTED_MAX = 8
 const STATES_LISTED_MAX = 5
 
 /** The name of an anomaly, its explanation, and the operations that the explanation mentions. */
-export interface Classification {
+export interface AnomalyClassification {
   anomaly: string
   sentence: string
   mentioned: readonly Operation[]
@@ -182,7 +182,7 @@ export function explainViolation(
   type: string,
   history: Subhistory,
   naming: ClientNaming = defaultNaming,
-): Classification {
+): AnomalyClassification {
   for (const anomaly of anomaliesToTry(type, history)) {
     const explanation = findAnomaly(anomaly, type, history)
     if (explanation !== null)

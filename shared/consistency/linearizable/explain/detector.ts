@@ -12,7 +12,7 @@ export interface Subhistory {
 }
 
 /** The explanation of an anomaly. `mentioned` lists the operations that the sentence mentions. */
-export interface Explanation {
+export interface AnomalyExplanation {
   mentioned: readonly Operation[]
   sentence(naming: ClientNaming): string
 }
@@ -22,7 +22,7 @@ export interface Explanation {
  * and must imply that no order explains the subhistory.
  */
 export interface AnomalyDetector {
-  find(history: Subhistory): Explanation | null
+  find(history: Subhistory): AnomalyExplanation | null
 }
 
 export const completedOperations = ({ operations }: Subhistory): readonly Operation[] =>

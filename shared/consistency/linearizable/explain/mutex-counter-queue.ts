@@ -56,7 +56,7 @@ export const doubleRelease = createDoubleDetector('release', 'released', 'acquir
  * Detects an acquire of an initially held lock that no release can precede, or a release of an initially free lock that
  * no acquire can precede.
  */
-export const heldFromStart: AnomalyDetector = {
+export const lockStateFromStart: AnomalyDetector = {
   find(history) {
     return firstNonNull(completedOperations(history), op => {
       const locked = op.f === 'acquire'

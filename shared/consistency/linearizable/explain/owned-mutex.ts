@@ -46,19 +46,19 @@ function createUnreversedDetector(
   }
 }
 
-export const stillHeld = createUnreversedDetector(
+export const lockStillHeld = createUnreversedDetector(
   'acquire',
   'still held it',
   (first, last) => last.f === 'acquire' || last.arg !== first.arg,
 )
 
-export const noLongerHeld = createUnreversedDetector(
+export const lockNoLongerHeld = createUnreversedDetector(
   'release',
   'no longer held it',
   (first, last) => last.f === 'release' && last.arg === first.arg,
 )
 
-export const notHeld: AnomalyDetector = {
+export const lockNotHeld: AnomalyDetector = {
   find: history =>
     firstNonNull(completedOperations(history), release =>
       release.f !== 'release' ||

@@ -5,7 +5,7 @@ import { capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../json.ts'
-import { Numbering } from '../numbering.ts'
+import { ValueNumbering } from '../numbering.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector } from './detector.ts'
 import { observedValue, writtenValue } from '../relaxation-rules.ts'
@@ -29,17 +29,17 @@ const observations = (history: Subhistory): { op: Operation; value: Json }[] =>
 
 /** Returns the distinct values observed. */
 function observedValues(history: Subhistory): Json[] {
-  const values = new Numbering()
+  const values = new ValueNumbering()
   return observations(history).flatMap(({ value }) => (values.add(value) ? [value] : []))
 }
 
 /** Cache of the writers of each value, per operation list. Detectors query it for every pair of operations. */
-const writersCache = new WeakMap<readonly Operation[], { values: Numbering; writers: Operation[][] }>()
+const writersCache = new WeakMap<readonly Operation[], { values: ValueNumbering; writers: Operation[][] }>()
 
 function writersOf({ operations }: Subhistory, value: Json): readonly Operation[] {
   let cached = writersCache.get(operations)
   if (cached === undefined) {
-    const values = new Numbering()
+    const values = new ValueNumbering()
     const writers: Operation[][] = []
     for (const op of operations) {
       const written = writtenValue(op)
@@ -94,7 +94,7 @@ function canHoldValue(
 const certainWrites = (history: Subhistory): readonly Operation[] =>
   completedOperations(history).filter(op => writtenValue(op) !== undefined && (op.f !== 'cas' || op.result === true))
 
-export const thinAir: AnomalyDetector = {
+export const thinAirRead: AnomalyDetector = {
   find(history) {
     return firstNonNull(observations(history), ({ op, value }) =>
       isInitialValue(history, value) || writersOf(history, value).length > 0

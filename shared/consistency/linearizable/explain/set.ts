@@ -7,7 +7,7 @@ import type { Operation } from '../../history.ts'
 import { jsonKey } from '../../json.ts'
 import { elementsOf, hasElement } from '../../models/set.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
-import type { Subhistory, AnomalyDetector, Explanation } from './detector.ts'
+import type { Subhistory, AnomalyDetector, AnomalyExplanation } from './detector.ts'
 import { formatCallTime, describeAsNoun, formatReturnTime, formatKey, formatValue } from './format.ts'
 import type { ClientNaming } from './format.ts'
 
@@ -36,8 +36,8 @@ function describeRead(read: Operation, naming: ClientNaming, ...elements: readon
  */
 function findPerElement(
   history: Subhistory,
-  detectorFor: (read: Operation) => (element: Json, adds: readonly Operation[]) => Explanation | null,
-): Explanation | null {
+  detectorFor: (read: Operation) => (element: Json, adds: readonly Operation[]) => AnomalyExplanation | null,
+): AnomalyExplanation | null {
   const addsOf = groupBy(
     history.operations.filter(({ f }) => f === 'add'),
     ({ arg }) => jsonKey(arg),
@@ -97,7 +97,7 @@ export const lostElement: AnomalyDetector = {
     }),
 }
 
-export const lostFromStart: AnomalyDetector = {
+export const lostInitialElement: AnomalyDetector = {
   find: history =>
     firstNonNull(reads(history), read => {
       const lost = elementsOf(history.from[0]).find(
@@ -152,7 +152,7 @@ export const setsDisagree: AnomalyDetector = {
 }
 
 /** A read contains an element but lacks one that was added before it. */
-export const addOrder: AnomalyDetector = {
+export const addsSeenOutOfOrder: AnomalyDetector = {
   find: history =>
     findPerElement(history, read => {
       const missed = missedBy(history, read)

@@ -124,7 +124,7 @@ export const textShrank: AnomalyDetector = {
 }
 
 /** Neither of two results is a prefix of the other, and no put between the gets explains it. */
-export const appendOrder: AnomalyDetector = {
+export const conflictingAppendOrders: AnomalyDetector = {
   find(history) {
     const all = gets(history)
     return firstNonNull(all, ({ get: op, text }) =>
@@ -173,6 +173,6 @@ const appendsBetween = ({ operations, before }: Subhistory, first: Operation, la
   operations.filter(op => op.f === 'append' && !before(op, first) && !before(last, op))
 
 /** Wraps a detector of register anomalies so that it finds nothing in a history that contains an append. */
-export const withoutAppends = (detector: AnomalyDetector): AnomalyDetector => ({
+export const skipIfAppends = (detector: AnomalyDetector): AnomalyDetector => ({
   find: history => (history.operations.some(({ f }) => f === 'append') ? null : detector.find(history)),
 })

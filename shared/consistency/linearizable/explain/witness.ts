@@ -10,7 +10,7 @@ import { firstViolatingPrefix, relax, relaxSelected, toIndeterminate } from '../
 import type { RelaxationRules } from '../relax.ts'
 import type { Subhistory } from './detector.ts'
 import { explainViolation, findAnomaly } from './anomalies.ts'
-import type { Classification } from './anomalies.ts'
+import type { AnomalyClassification } from './anomalies.ts'
 import { relaxationRulesFor } from '../relaxation-rules.ts'
 import { defaultNaming } from './format.ts'
 import type { ClientNaming } from './format.ts'
@@ -68,7 +68,7 @@ export function findWitness(request: WitnessRequest): Witness {
     from: states,
     before,
   })
-  const toWitnessAs = (history: Subhistory, classification: Classification): Witness => {
+  const toWitnessAs = (history: Subhistory, classification: AnomalyClassification): Witness => {
     const extended = classification.anomaly === 'thin-air' ? withLaterWrite(request, history) : null
     return extended === null
       ? buildExplainedWitness(request, history, classification)
@@ -168,7 +168,7 @@ function withLaterWrite({ type, model, operations, violates }: WitnessRequest, h
 export function buildExplainedWitness(
   { type, model, partition, naming = defaultNaming }: Pick<WitnessRequest, 'type' | 'model' | 'partition' | 'naming'>,
   history: Subhistory,
-  classification: Classification = explainViolation(type, history, naming),
+  classification: AnomalyClassification = explainViolation(type, history, naming),
 ): Witness {
   const { anomaly, sentence, mentioned } = classification
   const { isReadOnly, dropUseless } = relaxationRulesFor(type, model, history.before)

@@ -7,7 +7,7 @@ import { isRead } from '../../registers.ts'
 import type { Edn } from '../edn-json.ts'
 import { ednToJson, formatEdn, keywordOf } from '../edn-json.ts'
 import { validateHistory, defaultInitNote } from '../validate.ts'
-import type { ParseNote, ParsedHistory, LocatedOperation, ReadOptions } from '../validate.ts'
+import type { ParseNote, ParsedHistory, LocatedOperation, HistoryParseOptions } from '../validate.ts'
 import { parseInit } from '../init.ts'
 import type { Notation } from '../init.ts'
 import { tryParse, quoteInput, HistoryParseError } from '../scanner.ts'
@@ -120,7 +120,7 @@ function parseWithDialect(
   dialect: Dialect,
   pairs: readonly EventPair[],
   notation: Notation,
-  options: ReadOptions,
+  options: HistoryParseOptions,
 ): ParsedHistory {
   const { model, assumption } = dialect
   const keyed = extractKeys(pairs, dialect, options.keyed)
@@ -162,7 +162,10 @@ function parseWithDialect(
  * belongs to a counter if reads return numbers, and to a set if they return collections. If no model matches, throws
  * the `HistoryParseError` that occurred furthest into the file.
  */
-export function parseJepsenHistory({ entries, notation, notes }: RawEvents, options: ReadOptions): ParsedHistory {
+export function parseJepsenHistory(
+  { entries, notation, notes }: RawEvents,
+  options: HistoryParseOptions,
+): ParsedHistory {
   const pairs = pairEvents(entries.flatMap(entry => parseEvent(entry) ?? []))
   const invocations = pairs.map(({ invoke }) => invoke)
   const errors: HistoryParseError[] = []

@@ -1,7 +1,7 @@
 import type { Operation } from '../../history.ts'
 import type { Edn } from '../edn-json.ts'
 import { ednToCollection, ednToJson, formatEdn } from '../edn-json.ts'
-import type { ParseNote, ReadOptions } from '../validate.ts'
+import type { ParseNote, HistoryParseOptions } from '../validate.ts'
 import { quoteInput, HistoryParseError } from '../scanner.ts'
 import { interpretUpdate } from './responses.ts'
 import { mappingFor } from './dialects.ts'
@@ -18,7 +18,7 @@ type Call = Pick<Operation, 'f' | 'key' | 'arg' | 'result' | 'status'>
 export function translatePairs(
   pairs: readonly EventPair[],
   dialect: Dialect,
-  nil: ReadOptions['nil'],
+  nil: HistoryParseOptions['nil'],
 ): { calls: Call[]; notes: ParseNote[] } {
   const names = new Map<string, string>()
   const notes: ParseNote[] = []

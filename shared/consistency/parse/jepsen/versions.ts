@@ -53,11 +53,12 @@ function withoutVersion(event: JepsenEvent): JepsenEvent {
 export function normalizeVersions(pairs: readonly EventPair[], dialect: Dialect): RewriteResult {
   const kindOf = ({ invoke }: EventPair): string => mappingFor(dialect, invoke.f).kind
   const updates = pairs.filter(pair => kindOf(pair) === 'sets')
-  const swaps = updates.filter(({ invoke }) => invoke.f === 'cas')
+  const casUpdates = updates.filter(({ invoke }) => invoke.f === 'cas')
   const isRegister = dialect.model === 'register' || dialect.model === 'cas-register'
-  if (!isRegister || updates.length === swaps.length || !updates.every(isVersionedUpdate)) return { pairs, notes: [] }
+  if (!isRegister || updates.length === casUpdates.length || !updates.every(isVersionedUpdate))
+    return { pairs, notes: [] }
   const notePrefix = 'Its values were taken as [version value].'
-  if (swaps.length > 0)
+  if (casUpdates.length > 0)
     return {
       pairs: pairs.map(pair => ({
         ...pair,

@@ -5,7 +5,7 @@
 import type { Bit } from './bits.ts'
 
 /** Omits U, and also I, L and O, which are read as 1, 1 and 0. */
-export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+export const BASE32_ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const BITS_PER_CHAR = 5
 /** Both markers contain letters outside the alphabet, and are unlikely to occur in the surrounding text. */
 const START_MARKER = 'NSPLIT'
@@ -29,7 +29,7 @@ export type UnwrapResult = { ok: true; bits: readonly Bit[] } | { ok: false; ref
 function decodeBase32(chars: string): Bit[] {
   const bits: Bit[] = []
   for (const char of chars) {
-    const value = ALPHABET.indexOf(char)
+    const value = BASE32_ALPHABET.indexOf(char)
     for (let bitIndex = BITS_PER_CHAR - 1; bitIndex >= 0; bitIndex--) bits.push(((value >> bitIndex) & 1) === 0 ? 0 : 1)
   }
   return bits
@@ -41,7 +41,7 @@ function encodeBase32(bits: readonly Bit[]): string {
   for (let from = 0; from < bits.length; from += BITS_PER_CHAR) {
     let value = 0
     for (let bitIndex = 0; bitIndex < BITS_PER_CHAR; bitIndex++) value = 2 * value + (bits[from + bitIndex] ?? 0)
-    chars += ALPHABET.charAt(value)
+    chars += BASE32_ALPHABET.charAt(value)
   }
   return chars
 }

@@ -3,7 +3,7 @@
 
 import { NAME_UNITS_MAX } from '../../../classroom/names.ts'
 import { nodeIds } from '../../../sim/create.ts'
-import { hashOnce } from '../../../sim/engine/hash.ts'
+import { hashOneOffText } from '../../../sim/engine/hash.ts'
 import type { Mission } from '../../../sim/model/mission.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
@@ -58,12 +58,12 @@ export const reportedResultOf = ({
   digest,
 }: Pick<AttemptOutcome, 'earned' | 'digest'>): Solution['reported'] => ({
   earned,
-  fingerprint: hashOnce(digest),
+  fingerprint: hashOneOffText(digest),
 })
 
 /** Hashes the fields that identify an exercise. The due date is excluded because it may change. */
 const exerciseFingerprint = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
-  hashOnce(JSON.stringify([id, mission, level, nodes, minutes, seed, role ?? null, sheets]))
+  hashOneOffText(JSON.stringify([id, mission, level, nodes, minutes, seed, role ?? null, sheets]))
 
 /** Encodes a solution. Throws `AssertionFailed` if the moves do not fit the mission. */
 export function encodeSolution(

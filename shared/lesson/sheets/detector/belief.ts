@@ -1,7 +1,7 @@
 import { blocksLink } from '../../../faults/effects.ts'
-import type { Heartbeat } from '../../../missions/heartbeat/state.ts'
+import type { HeartbeatTypes } from '../../../missions/heartbeat/state.ts'
 import {
-  createDetectors,
+  createDetectorStates,
   isSuspected,
   trackAction,
   trackCrash,
@@ -11,8 +11,8 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { LinkEffect } from '../../../sim/model/fault.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
-import type { OwnRound } from '../worksheet.ts'
-import { HEARTBEATS_MAX, CHANGES_MAX } from './schema.ts'
+import type { StudentRound } from '../worksheet.ts'
+import { HEARTBEATS_MAX, TIMELINE_CHANGES_MAX } from './schema.ts'
 import type { Prefill, StateTimeline, LinkState, PeerState } from './schema.ts'
 
 /** Length of the excerpt. In a longer one, heartbeats would be drawn too close together. */
@@ -34,8 +34,8 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
 }
 
 /** Builds the timelines of the whole round for one peer. */
-function buildTimelines({ facts, node, header }: OwnRound, peer: NodeId): Prefill {
-  const detectors = createDetectors()
+function buildTimelines({ facts, node, header }: StudentRound, peer: NodeId): Prefill {
+  const detectors = createDetectorStates()
   const links = watchLinks(header.nodes)
   const states = new Map<NodeId, PeerState>()
   const whole: Prefill = { node, peer, fromMs: 0, toMs: 0, heartbeatTimesMs: [], belief: [], truth: [], link: [] }
@@ -43,7 +43,7 @@ function buildTimelines({ facts, node, header }: OwnRound, peer: NodeId): Prefil
   recordState(whole.truth, 0, 'runs')
   recordState(whole.link, 0, 'open')
   // This worksheet is filled in only from rounds of `heartbeat`.
-  for (const fact of facts as readonly Fact<Heartbeat>[]) {
+  for (const fact of facts as readonly Fact<HeartbeatTypes>[]) {
     whole.toMs = fact.atMs
     if (links.onFact(fact)) recordState(whole.link, fact.atMs, linkStateOf(links.effects(peer, node)))
     if (fact.node !== node && fact.node !== peer) continue
@@ -69,7 +69,7 @@ function sliceWindow(whole: Prefill, fromMs: SimMs): Prefill {
     whole.toMs,
     fromMs + WINDOW_MS,
     after(whole.heartbeatTimesMs, HEARTBEATS_MAX),
-    ...changeTimes.map(times => after(times, CHANGES_MAX - 1)),
+    ...changeTimes.map(times => after(times, TIMELINE_CHANGES_MAX - 1)),
   )
   const clip = <State>(timeline: StateTimeline<State>): StateTimeline<State> =>
     timeline
@@ -100,7 +100,7 @@ function interestOf({ belief, truth, link }: Prefill): number {
  * Selects the most instructive peer and window in a round of `heartbeat`. Returns null if no peer was ever suspected or
  * silent.
  */
-export function selectBeliefWindow(round: OwnRound): Prefill | null {
+export function selectBeliefWindow(round: StudentRound): Prefill | null {
   const windows = round.header.nodes
     .filter(peer => peer !== round.node)
     .map(peer => buildTimelines(round, peer))

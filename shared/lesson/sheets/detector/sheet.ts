@@ -1,5 +1,5 @@
 import { hasContent } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { selectBeliefWindow } from './belief.ts'
 import type { DetectorText } from './en.ts'
@@ -11,7 +11,7 @@ import {
   findTrustAndSuspicion,
   completeArrows,
 } from './state-machine.ts'
-import { EMPTY_ARROW, STATE_COUNT, answersSchema, prefillSchema } from './schema.ts'
+import { EMPTY_ARROW, STATE_COUNT_RANGE, answersSchema, prefillSchema } from './schema.ts'
 import type { Answers, Prefill } from './schema.ts'
 
 /** Returns 0 if there is no path from trust to suspicion, 1 if there is one, and 2 if there is also a path back. */
@@ -22,7 +22,7 @@ function countSuspicionPaths(machine: Answers): number {
 }
 
 /** Worksheet: draw the state machine of a failure detector. */
-export const detector: Worksheet<Prefill, Answers, DetectorText> = {
+export const detectorWorksheet: Worksheet<Prefill, Answers, DetectorText> = {
   id: 'detector',
   prefillSchema,
   answersSchema,
@@ -52,19 +52,19 @@ export const detector: Worksheet<Prefill, Answers, DetectorText> = {
   },
   prefill: selectBeliefWindow,
   blank: () => ({
-    states: Array.from({ length: STATE_COUNT.max }, () => ''),
-    arrows: Array.from({ length: STATE_COUNT.min }, () => ({ ...EMPTY_ARROW })),
+    states: Array.from({ length: STATE_COUNT_RANGE.max }, () => ''),
+    arrows: Array.from({ length: STATE_COUNT_RANGE.min }, () => ({ ...EMPTY_ARROW })),
   }),
   evaluate(_prefill, machine) {
     const arrows = completeArrows(machine)
     const states = namedStates(machine).length
     const reasons = arrows.filter(({ when }) => hasContent(when)).length
     return [
-      atLeast('ways', countSuspicionPaths(machine), 2, 'minimum'),
-      atLeast('states', states, STATE_COUNT.min, 'target'),
-      atLeast('loose', states - disconnectedStates(machine).length, Math.max(1, states), 'target'),
-      atLeast('reasons', reasons, Math.max(1, arrows.length), 'target'),
-      atLeast('time', Number(arrows.some(({ when }) => mentionsDuration(when))), 1, 'target'),
+      atLeastCriterion('ways', countSuspicionPaths(machine), 2, 'minimum'),
+      atLeastCriterion('states', states, STATE_COUNT_RANGE.min, 'target'),
+      atLeastCriterion('loose', states - disconnectedStates(machine).length, Math.max(1, states), 'target'),
+      atLeastCriterion('reasons', reasons, Math.max(1, arrows.length), 'target'),
+      atLeastCriterion('time', Number(arrows.some(({ when }) => mentionsDuration(when))), 1, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import { timeMs, boundedText, boundedInt } from '../field-schemas.ts'
+import { timeMsSchema, boundedText, boundedInt } from '../field-schemas.ts'
 
 export const PRODUCT_CHARS_MAX = 60
 export const WORD_COUNT_MAX = 200
@@ -14,17 +14,17 @@ export const prefillSchema = z.discriminatedUnion('kind', [
     kind: z.literal('copies'),
     nodes: nodeCount,
     /** Median latencies of the served requests. Null if there were none. */
-    readMs: timeMs.nullable(),
-    writeMs: timeMs.nullable(),
+    readMs: timeMsSchema.nullable(),
+    writeMs: timeMsSchema.nullable(),
     /** The partition that made the most replicas unreachable from the student's node, if any. */
-    partition: z.strictObject({ atMs: timeMs, outOfReach: nodeCount }).nullable(),
+    partition: z.strictObject({ atMs: timeMsSchema, outOfReach: nodeCount }).nullable(),
   }),
   z.strictObject({
     kind: z.literal('shards'),
     nodes: nodeCount,
     ranges: boundedInt(100),
     /** The key ranges with an unserved request, and the time of the first. */
-    unserved: z.array(z.strictObject({ range: boundedInt(100), atMs: timeMs })).max(100),
+    unserved: z.array(z.strictObject({ range: boundedInt(100), atMs: timeMsSchema })).max(100),
   }),
 ])
 export type Prefill = z.infer<typeof prefillSchema>

@@ -1,6 +1,6 @@
 import { hasContent, wordCount } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
-import type { OwnRound, Worksheet } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
+import type { StudentRound, Worksheet } from '../worksheet.ts'
 import type { ExplainText } from './en.ts'
 import { recordDuration, createHistogram, percentileMs } from '../../../missions/kit/histogram.ts'
 import { SHARD_IDS } from '../../../missions/sharding/state.ts'
@@ -11,13 +11,13 @@ import type { Answers, Prefill } from './schema.ts'
 import { answersSchema, prefillSchema, WORD_COUNT_MAX } from './schema.ts'
 
 /** Returns the median latency of replies of this kind, or null if there are none. */
-function medianLatencyMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
+function medianLatencyMs({ facts }: StudentRound, kind: 'value' | 'stored'): number | null {
   const times = createHistogram()
   for (const fact of facts) if (fact.kind === 'replied' && fact.reply.kind === kind) recordDuration(times, fact.tookMs)
   return percentileMs(times, 50)
 }
 
-function replicationPrefill(round: OwnRound): Prefill | null {
+function replicationPrefill(round: StudentRound): Prefill | null {
   const [readMs, writeMs] = [medianLatencyMs(round, 'value'), medianLatencyMs(round, 'stored')]
   const [worst] = partitionsOf(round).toSorted((a, b) => b.unreachable.length - a.unreachable.length)
   if (readMs === null && writeMs === null) return null
@@ -25,7 +25,7 @@ function replicationPrefill(round: OwnRound): Prefill | null {
   return { kind: 'copies', nodes: round.header.nodes.length, readMs, writeMs, partition }
 }
 
-function shardingPrefill({ header, facts }: OwnRound): Prefill | null {
+function shardingPrefill({ header, facts }: StudentRound): Prefill | null {
   const shardByRequest = new Map<RequestId, number>()
   const firstFailureMs = new Map<number, number>()
   for (const fact of facts) {
@@ -40,14 +40,14 @@ function shardingPrefill({ header, facts }: OwnRound): Prefill | null {
 }
 
 /** Summarises the benefits and costs of replication or sharding in a round. Returns null if there were no clients. */
-export const prefillFromRound = (round: OwnRound): Prefill | null =>
+export const prefillFromRound = (round: StudentRound): Prefill | null =>
   round.header.missionId === 'sharding' ? shardingPrefill(round) : replicationPrefill(round)
 
 /** Stems of the two terms in both languages, because a student may not write in the page's language. */
 const TERMS = [/r[eé]plic/i, /shard|partition|partici[oó]n|fragment/i]
 
 /** Worksheet: explain replication versus sharding in 200 words. */
-export const explain: Worksheet<Prefill, Answers, ExplainText> = {
+export const explainWorksheet: Worksheet<Prefill, Answers, ExplainText> = {
   id: 'explain',
   prefillSchema,
   answersSchema,
@@ -63,7 +63,7 @@ export const explain: Worksheet<Prefill, Answers, ExplainText> = {
   evaluate(_prefill, { product, text }) {
     const wordTotal = wordCount(text)
     return [
-      atLeast('terms', TERMS.filter(term => term.test(text)).length, TERMS.length, 'minimum'),
+      atLeastCriterion('terms', TERMS.filter(term => term.test(text)).length, TERMS.length, 'minimum'),
       {
         code: 'words',
         actual: wordTotal,
@@ -71,7 +71,7 @@ export const explain: Worksheet<Prefill, Answers, ExplainText> = {
         isMet: wordTotal > 0 && wordTotal <= WORD_COUNT_MAX,
         level: 'minimum',
       },
-      atLeast('product', Number(hasContent(product)), 1, 'target'),
+      atLeastCriterion('product', Number(hasContent(product)), 1, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

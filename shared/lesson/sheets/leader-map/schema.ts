@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { nodeId, timeMs, boundedText, boundedInt } from '../field-schemas.ts'
+import { nodeIdSchema, timeMsSchema, boundedText, boundedInt } from '../field-schemas.ts'
 
-export const ROWS = 5
+export const ROW_COUNT = 5
 export const OTHER_CHARS_MAX = 40
 export const SYMPTOM_CHARS_MAX = 120
 export const FAILURE_MODES = ['two-leaders', 'slow-leader', 'lost-write', 'old-copies', 'wrong-clock', 'other'] as const
@@ -9,7 +9,7 @@ export const OBSERVERS = ['peer', 'leader', 'client', 'operator'] as const
 const COUNT_MAX = 1_000_000
 
 /** A node and the term that it leads. */
-const leadershipSchema = z.strictObject({ node: nodeId, term: boundedInt(COUNT_MAX) })
+const leadershipSchema = z.strictObject({ node: nodeIdSchema, term: boundedInt(COUNT_MAX) })
 export type Leadership = z.infer<typeof leadershipSchema>
 
 const momentSchema = z.discriminatedUnion('kind', [
@@ -19,21 +19,21 @@ const momentSchema = z.discriminatedUnion('kind', [
    */
   z.strictObject({
     kind: z.literal('two-leaders'),
-    atMs: timeMs,
+    atMs: timeMsSchema,
     old: leadershipSchema,
     next: leadershipSchema,
     isPartitioned: z.boolean(),
   }),
-  z.strictObject({ kind: z.enum(['paused', 'crashed']), atMs: timeMs, leader: leadershipSchema }),
+  z.strictObject({ kind: z.enum(['paused', 'crashed']), atMs: timeMsSchema, leader: leadershipSchema }),
   /** The first client timeout after a leader was elected. `times` counts all timeouts from then on. */
-  z.strictObject({ kind: z.literal('expired'), atMs: timeMs, times: boundedInt(COUNT_MAX) }),
-  z.strictObject({ kind: z.literal('violated'), atMs: timeMs, invariant: boundedText(64) }),
+  z.strictObject({ kind: z.literal('expired'), atMs: timeMsSchema, times: boundedInt(COUNT_MAX) }),
+  z.strictObject({ kind: z.literal('violated'), atMs: timeMsSchema, invariant: boundedText(64) }),
 ])
 /** A moment at which leadership failed in some way. */
 export type LeaderMoment = z.infer<typeof momentSchema>
 
 /** One moment for each of the first rows. */
-export const prefillSchema = z.strictObject({ moments: z.array(momentSchema).max(ROWS) })
+export const prefillSchema = z.strictObject({ moments: z.array(momentSchema).max(ROW_COUNT) })
 export type Prefill = z.infer<typeof prefillSchema>
 
 const rowSchema = z.strictObject({
@@ -45,7 +45,7 @@ const rowSchema = z.strictObject({
 })
 export type Row = z.infer<typeof rowSchema>
 
-export const answersSchema = z.strictObject({ rows: z.array(rowSchema).length(ROWS) })
+export const answersSchema = z.strictObject({ rows: z.array(rowSchema).length(ROW_COUNT) })
 export type Answers = z.infer<typeof answersSchema>
 
 export type CriterionCode = 'ways' | 'signs' | 'watchers'

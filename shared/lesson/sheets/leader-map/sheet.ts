@@ -1,15 +1,15 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import { hasContent } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
-import type { OwnRound, Worksheet } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
+import type { StudentRound, Worksheet } from '../worksheet.ts'
 import type { LeaderMapText } from './en.ts'
 import { blocksLink } from '../../../faults/effects.ts'
 import { foldLeadership } from '../../../missions/election/tracking.ts'
 import type { Leadership as LeadershipState } from '../../../missions/election/tracking.ts'
-import type { Election } from '../../../missions/election/state.ts'
+import type { ElectionTypes } from '../../../missions/election/state.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { watchLinks } from '../link-watch.ts'
-import { answersSchema, prefillSchema, ROWS } from './schema.ts'
+import { answersSchema, prefillSchema, ROW_COUNT } from './schema.ts'
 import type { Answers, LeaderMoment, Leadership, Prefill, Row } from './schema.ts'
 
 /**
@@ -17,7 +17,7 @@ import type { Answers, LeaderMoment, Leadership, Prefill, Row } from './schema.t
  * invariants. Returns at most five, in chronological order. A node counts as leader from its first heartbeat until it
  * steps down or crashes.
  */
-export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
+export function findLeaderMoments({ facts, header }: StudentRound): LeaderMoment[] {
   const ids = header.nodes
   const links = watchLinks(ids)
   const roles: LeadershipState = {}
@@ -45,7 +45,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
       if (earlier?.kind === 'expired') earlier.times++
       else recordFirst({ kind: 'expired', atMs, times: 1 })
     }
-    const change = foldLeadership(roles, fact as Fact<Election>)
+    const change = foldLeadership(roles, fact as Fact<ElectionTypes>)
     if (change?.kind !== 'became-leader') continue
     hasLed = true
     const newLeader = { node: change.node, term: change.term }
@@ -63,7 +63,7 @@ export function findLeaderMoments({ facts, header }: OwnRound): LeaderMoment[] {
   const moments = [...first.values()]
   const extraViolations = moments.filter(({ kind }) => kind === 'violated').slice(1)
   return [...moments.filter(moment => !extraViolations.includes(moment)), ...extraViolations]
-    .slice(0, ROWS)
+    .slice(0, ROW_COUNT)
     .toSorted((a, b) => a.atMs - b.atMs)
 }
 
@@ -74,7 +74,7 @@ function failureModeKey({ failureMode, other }: Row): string[] {
 }
 
 /** Worksheet: name five failure modes of a leader-based cluster, each with a measurable symptom. */
-export const leaderMap: Worksheet<Prefill, Answers, LeaderMapText> = {
+export const leaderMapWorksheet: Worksheet<Prefill, Answers, LeaderMapText> = {
   id: 'leader-map',
   prefillSchema,
   answersSchema,
@@ -97,12 +97,12 @@ export const leaderMap: Worksheet<Prefill, Answers, LeaderMapText> = {
     return moments.length === 0 ? null : { moments }
   },
   blank: () => ({
-    rows: Array.from({ length: ROWS }, () => ({ failureMode: null, other: '', symptom: '', observer: null })),
+    rows: Array.from({ length: ROW_COUNT }, () => ({ failureMode: null, other: '', symptom: '', observer: null })),
   }),
   evaluate: (_prefill, { rows }) => [
-    atLeast('ways', new Set(rows.flatMap(failureModeKey)).size, ROWS, 'minimum'),
-    atLeast('signs', rows.filter(({ symptom }) => hasContent(symptom)).length, ROWS, 'minimum'),
-    atLeast('watchers', rows.filter(({ observer }) => observer !== null).length, ROWS, 'target'),
+    atLeastCriterion('ways', new Set(rows.flatMap(failureModeKey)).size, ROW_COUNT, 'minimum'),
+    atLeastCriterion('signs', rows.filter(({ symptom }) => hasContent(symptom)).length, ROW_COUNT, 'minimum'),
+    atLeastCriterion('watchers', rows.filter(({ observer }) => observer !== null).length, ROW_COUNT, 'target'),
   ],
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

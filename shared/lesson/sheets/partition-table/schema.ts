@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import { nodeId, timeMs, boundedText, boundedInt } from '../field-schemas.ts'
+import { nodeIdSchema, timeMsSchema, boundedText, boundedInt } from '../field-schemas.ts'
 
 export const PREFILLED_ROWS = 4
 /** Maximum number of rows that a student can add. */
@@ -31,12 +31,12 @@ export type StateKind = (typeof STATE_KINDS)[number]
 
 /** Null if the key was never written. */
 const value = boundedText(12).nullable()
-const side = z.array(z.strictObject({ node: nodeId, value })).max(NODE_IDS.length)
-const operation = z.strictObject({ coordinator: nodeId, value })
+const side = z.array(z.strictObject({ node: nodeIdSchema, value })).max(NODE_IDS.length)
+const operation = z.strictObject({ coordinator: nodeIdSchema, value })
 
 const stateSchema = z.strictObject({
   kind: z.enum(STATE_KINDS),
-  atMs: timeMs,
+  atMs: timeMsSchema,
   key: boundedText(12),
   /** R and W at that time. */
   readQuorum: boundedInt(NODE_IDS.length),

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { hasContent } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
-import type { OwnRound, Worksheet } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
+import type { StudentRound, Worksheet } from '../worksheet.ts'
 import type { PartitionText } from './en.ts'
 import { EXAMPLE_STATES, PRACTICE_STATES } from './example.ts'
 import { answersSchema, EMPTY_ROW, prefillSchema, STATE_KINDS, PREFILLED_ROWS } from './schema.ts'
@@ -22,7 +22,7 @@ const replicasKey = ({ key, far, near }: ReplicaState): string => JSON.stringify
  * Picks one state of each kind that occurred, then a second of each, and so on. No two have the same replica values,
  * and they concern different writes where possible. Pads with examples of other kinds.
  */
-function prefillFromRound(round: OwnRound): Prefill | null {
+function prefillFromRound(round: StudentRound): Prefill | null {
   const all = collectStates(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
   const own: ReplicaState[] = []
   for (const kind of Array.from({ length: PREFILLED_ROWS }, () => STATE_KINDS).flat()) {
@@ -41,7 +41,7 @@ function prefillFromRound(round: OwnRound): Prefill | null {
  * Worksheet: classify replica states during a partition as safe or in need of repair. A good reason can justify either
  * verdict.
  */
-export const partitionTable: Worksheet<Prefill, Answers, PartitionText> = {
+export const partitionTableWorksheet: Worksheet<Prefill, Answers, PartitionText> = {
   id: 'partition-table',
   prefillSchema,
   answersSchema,
@@ -60,8 +60,8 @@ export const partitionTable: Worksheet<Prefill, Answers, PartitionText> = {
       rows.flatMap(({ verdict, state, explanation }) => (verdict !== null && hasContent(explanation) ? [state] : [])),
     )
     return [
-      atLeast('marked', classified.size, PREFILLED_ROWS, 'minimum'),
-      atLeast('explained', explained.size, PREFILLED_ROWS, 'target'),
+      atLeastCriterion('marked', classified.size, PREFILLED_ROWS, 'minimum'),
+      atLeastCriterion('explained', explained.size, PREFILLED_ROWS, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

@@ -1,10 +1,16 @@
-import { isNewer, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
-import type { Operation, QuorumStore, Reply, Version, VersionedValue } from '../../../missions/quorum-store/state.ts'
+import { isNewerVersion, UNWRITTEN } from '../../../missions/quorum-store/state.ts'
+import type {
+  Operation,
+  QuorumStoreTypes,
+  Reply,
+  Version,
+  VersionedValue,
+} from '../../../missions/quorum-store/state.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import { partitionsOf } from '../partitions.ts'
 import type { PartitionPeriod } from '../partitions.ts'
-import type { OwnRound } from '../worksheet.ts'
+import type { StudentRound } from '../worksheet.ts'
 import type { StateKind, ReplicaState } from './schema.ts'
 
 /** A client's write. Values are unique within a round. */
@@ -27,7 +33,7 @@ class StateCollector {
   readonly states: ReplicaState[] = []
   private readonly nodes: readonly NodeId[]
   private readonly partitions: readonly PartitionPeriod[]
-  private readonly disks = new Map<NodeId, QuorumStore['disk']>()
+  private readonly disks = new Map<NodeId, QuorumStoreTypes['disk']>()
   private readonly writes = new Map<RequestId, TrackedWrite>()
   private readonly byValue = new Map<string | null, TrackedWrite>()
   /** The latest acknowledged write for each key, and for each read the write that it must reflect. */
@@ -35,7 +41,7 @@ class StateCollector {
   private readonly readFloors = new Map<RequestId, AcknowledgedWrite | undefined>()
   private nowMs: SimMs = 0
 
-  constructor(round: OwnRound) {
+  constructor(round: StudentRound) {
     this.nodes = round.header.nodes
     this.partitions = partitionsOf(round)
   }
@@ -89,7 +95,7 @@ class StateCollector {
       subject: { coordinator, value },
     }
     const newest = this.replicas(key).reduce(
-      (best, replica) => (isNewer(replica.version, best.version) ? replica : best),
+      (best, replica) => (isNewerVersion(replica.version, best.version) ? replica : best),
       UNWRITTEN,
     )
     this.states.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...overrides })
@@ -107,7 +113,7 @@ class StateCollector {
   }
 
   private onStored({ node, disk: written }: FactOf<'stored'>): void {
-    const disk = written as QuorumStore['disk']
+    const disk = written as QuorumStoreTypes['disk']
     this.disks.set(node, disk)
     for (const { value, version } of Object.values(disk.registers)) {
       const write = this.byValue.get(value)
@@ -139,16 +145,16 @@ class StateCollector {
     const [write, readFloor] = [this.writes.get(request), this.readFloors.get(request)]
     if (reply.kind === 'failed') this.onUnserved(request, true)
     else if (reply.kind === 'stored' && write?.isWaiting === true) this.onAcknowledged(write, reply.version)
-    else if (reply.kind === 'value' && readFloor !== undefined && isNewer(readFloor.version, reply.version))
+    else if (reply.kind === 'value' && readFloor !== undefined && isNewerVersion(readFloor.version, reply.version))
       this.recordState('old-read', readFloor.write, { other: { coordinator: node, value: reply.value } })
   }
 
   private onAcknowledged(write: TrackedWrite, version: Version): void {
     write.isWaiting = false
-    if (isNewer(version, this.acknowledged.get(write.key)?.version ?? UNWRITTEN.version))
+    if (isNewerVersion(version, this.acknowledged.get(write.key)?.version ?? UNWRITTEN.version))
       this.acknowledged.set(write.key, { write, version })
     const holderCount = this.holderCount(write)
-    const older = this.replicas(write.key).filter(replica => isNewer(version, replica.version)).length
+    const older = this.replicas(write.key).filter(replica => isNewerVersion(version, replica.version)).length
     const upToDate = this.nodes.length - older
     if (holderCount === 0 || older === 0) return
     if (upToDate < write.writeQuorum || older >= write.readQuorum) this.recordState('too-few', write)
@@ -175,7 +181,7 @@ class StateCollector {
       if (
         holderCount > 0 &&
         holderCount < this.nodes.length &&
-        !this.replicas(write.key).some(replica => isNewer(replica.version, version))
+        !this.replicas(write.key).some(replica => isNewerVersion(replica.version, version))
       )
         this.recordState('healed', write, {}, partition)
     }
@@ -186,7 +192,7 @@ class StateCollector {
  * Returns all states of the known kinds that occurred during partitions in a round of `quorum-store`, in chronological
  * order.
  */
-export function collectStates(round: OwnRound): ReplicaState[] {
+export function collectStates(round: StudentRound): ReplicaState[] {
   const collector = new StateCollector(round)
   for (const fact of round.facts) collector.onFact(fact)
   return collector.states

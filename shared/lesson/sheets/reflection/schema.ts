@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import { nodeId, timeMs, boundedText } from '../field-schemas.ts'
+import { nodeIdSchema, timeMsSchema, boundedText } from '../field-schemas.ts'
 
 export const REFLECTION_QUESTIONS = ['weaken', 'notice', 'old-value', 'order', 'measure'] as const
 export type ReflectionQuestion = (typeof REFLECTION_QUESTIONS)[number]
@@ -11,17 +11,17 @@ export const WORD_COUNT_MAX = 150
 export const TEXT_CHARS_MAX = 1_800
 
 export const prefillSchema = z.strictObject({
-  atMs: timeMs,
+  atMs: timeMsSchema,
   incident: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('violation'), mission: boundedText(64), invariant: boundedText(64) }),
     /** A client timed out at node `at`. */
-    z.strictObject({ kind: z.literal('left'), at: nodeId }),
+    z.strictObject({ kind: z.literal('left'), at: nodeIdSchema }),
   ]),
   /** The student's node and its state. */
-  node: nodeId,
+  node: nodeIdSchema,
   nodeState: z.enum(['running', 'paused', 'crashed']),
   /** The time since the last message from each peer, or null if there was none. */
-  lastHeard: z.array(z.strictObject({ peer: nodeId, agoMs: timeMs.nullable() })).max(NODE_IDS.length),
+  lastHeard: z.array(z.strictObject({ peer: nodeIdSchema, agoMs: timeMsSchema.nullable() })).max(NODE_IDS.length),
 })
 export type Prefill = z.infer<typeof prefillSchema>
 

@@ -1,6 +1,6 @@
 import { wordCount } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
-import type { OwnRound, Worksheet } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
+import type { StudentRound, Worksheet } from '../worksheet.ts'
 import type { ReflectionText } from './en.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
@@ -11,7 +11,7 @@ import { answersSchema, prefillSchema, REFLECTION_QUESTIONS, WORD_COUNT_MAX, WOR
  * Ranks how bad a fact is, with 0 for harmless. A severe violation outranks a client timeout, which outranks other
  * violations. Anything that involves the student's node outranks everything that does not.
  */
-function severityRank(fact: Fact, { facts, node }: OwnRound): number {
+function severityRank(fact: Fact, { facts, node }: StudentRound): number {
   const ownBonus = 10
   if (fact.kind === 'expired') return fact.node === null ? 0 : 2 + (fact.node === node ? ownBonus : 0)
   if (fact.kind !== 'violated') return 0
@@ -20,7 +20,10 @@ function severityRank(fact: Fact, { facts, node }: OwnRound): number {
 }
 
 /** Returns the node's state just before a fact, and how long ago it last heard from each peer. */
-function nodeKnowledgeAt({ header, facts, node }: OwnRound, moment: Fact): Pick<Prefill, 'nodeState' | 'lastHeard'> {
+function nodeKnowledgeAt(
+  { header, facts, node }: StudentRound,
+  moment: Fact,
+): Pick<Prefill, 'nodeState' | 'lastHeard'> {
   const lastHeardAtMs = new Map<NodeId, SimMs>()
   let nodeState: Prefill['nodeState'] = 'running'
   for (const fact of facts.slice(0, moment.n)) {
@@ -41,7 +44,7 @@ function nodeKnowledgeAt({ header, facts, node }: OwnRound, moment: Fact): Pick<
 /**
  * Selects the student's worst moment, the earliest in a tie. Returns null if there was no violation or client timeout.
  */
-export function prefillFromRound(round: OwnRound): Prefill | null {
+export function prefillFromRound(round: StudentRound): Prefill | null {
   let worst: { fact: Fact; cost: number } | null = null
   for (const fact of round.facts) {
     const cost = severityRank(fact, round)
@@ -58,7 +61,7 @@ export function prefillFromRound(round: OwnRound): Prefill | null {
 }
 
 /** Worksheet: answer one of five questions with an example. */
-export const reflection: Worksheet<Prefill, Answers, ReflectionText> = {
+export const reflectionWorksheet: Worksheet<Prefill, Answers, ReflectionText> = {
   id: 'reflection',
   prefillSchema,
   answersSchema,
@@ -80,7 +83,7 @@ export const reflection: Worksheet<Prefill, Answers, ReflectionText> = {
     const actual = wordCount(text)
     const isMet = actual >= WORD_COUNT_MIN && actual <= WORD_COUNT_MAX
     return [
-      atLeast('question', Number(question !== null), 1, 'minimum'),
+      atLeastCriterion('question', Number(question !== null), 1, 'minimum'),
       {
         code: 'words',
         actual,

@@ -1,6 +1,6 @@
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { MessageId } from '../../../sim/model/types.ts'
-import type { OwnRound } from '../worksheet.ts'
+import type { StudentRound } from '../worksheet.ts'
 import { EXCHANGES_MAX } from './schema.ts'
 import type { Prefill, RequestPhase } from './schema.ts'
 
@@ -16,9 +16,9 @@ interface Exchange extends PeerRequest {
 }
 
 /** Returns a message's subject, which a request shares with its reply. */
-const subjectOf = ({ mission }: OwnRound, { body }: FactOf<'sent'>): string =>
+const subjectOf = ({ mission }: StudentRound, { body }: FactOf<'sent'>): string =>
   mission.protocol.messages[body.kind]?.subject(body) ?? ''
-const isReply = ({ mission }: OwnRound, { body }: FactOf<'sent'>): boolean =>
+const isReply = ({ mission }: StudentRound, { body }: FactOf<'sent'>): boolean =>
   mission.protocol.messages[body.kind]?.family === 'answer'
 
 /** Returns the local fact that released a message or reply: an action, or the completion of a disk write. */
@@ -31,7 +31,7 @@ function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
 
 /** Returns the peer requests that the given decisions caused, including retransmissions. */
 function peerRequestsOf(
-  round: OwnRound,
+  round: StudentRound,
   span: readonly Fact[],
   decisions: readonly Fact[],
 ): Map<MessageId, FactOf<'sent'>> {
@@ -55,7 +55,7 @@ function peerRequestsOf(
  * Returns the exchanges for a client request whose replies arrived before the node's last decision on it, in arrival
  * order.
  */
-function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): Exchange[] {
+function exchangesOf(round: StudentRound, span: readonly Fact[], request: string): Exchange[] {
   const { node } = round
   const decisions = span.filter(fact => fact.kind === 'acted' && fact.node === node && fact.request === request)
   const lastNo = decisions.at(-1)?.n ?? -1
@@ -83,7 +83,7 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
 
 /** Splits the time between an arrival and a departure at one node into waiting and any disk write. */
 function phasesAtNode(
-  { facts, header }: OwnRound,
+  { facts, header }: StudentRound,
   arrived: Fact,
   outgoing: FactOf<'sent' | 'replied'>,
 ): RequestPhase[] {
@@ -95,7 +95,7 @@ function phasesAtNode(
   ]
 }
 
-function flightPhase(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): RequestPhase {
+function flightPhase(round: StudentRound, sent: FactOf<'sent'>, delivered: Fact): RequestPhase {
   const { family = 'ask', glyph = '' } = round.mission.protocol.messages[sent.body.kind] ?? {}
   const direction = isReply(round, sent)
     ? ({ kind: 'answer', node: sent.node } as const)
@@ -107,7 +107,7 @@ function flightPhase(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Re
  * Traces the critical path backwards from a reply: the last peer reply before the node decided, the request that it
  * answers, the last reply before that request was sent, and so on. Other traffic is ignored.
  */
-function criticalPathOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): RequestPhase[] {
+function criticalPathOf(round: StudentRound, replied: FactOf<'replied'>, requested: Fact): RequestPhase[] {
   const exchanges = exchangesOf(round, round.facts.slice(requested.n, replied.n), replied.request)
   const steps: RequestPhase[] = []
   let outgoing: FactOf<'sent' | 'replied'> = replied
@@ -136,7 +136,7 @@ function criticalPathOf(round: OwnRound, replied: FactOf<'replied'>, requested: 
  * Returns the phases of the slowest reply of the student's node. Returns null if there is no reply, or it has only one
  * phase.
  */
-export function slowestRequest(round: OwnRound): Prefill | null {
+export function slowestRequest(round: StudentRound): Prefill | null {
   const { facts, node } = round
   let replied: FactOf<'replied'> | null = null
   for (const fact of facts)

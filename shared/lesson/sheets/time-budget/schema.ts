@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { nodeId, timeMs, boundedText, boundedInt } from '../field-schemas.ts'
+import { nodeIdSchema, timeMsSchema, boundedText, boundedInt } from '../field-schemas.ts'
 
 /** Maximum number of peer exchanges traced back from a reply. Earlier time counts as waiting. */
 export const EXCHANGES_MAX = 3
-export const STEP_COUNT = { min: 3, max: 8 } as const
+export const STEP_COUNT_RANGE = { min: 3, max: 8 } as const
 export const NAME_CHARS_MAX = 40
 export const CHANGE_CHARS_MAX = 200
 export const NUMBER_MAX = 999_999
@@ -15,8 +15,8 @@ export const CALLS_MAX = 999
  */
 const stepSchema = z.strictObject({
   kind: z.enum(['way', 'wait', 'disk', 'question', 'answer']),
-  ms: timeMs,
-  node: nodeId,
+  ms: timeMsSchema,
+  node: nodeIdSchema,
   /** How the message of a `question` or `answer` is drawn. */
   packet: z.strictObject({ family: z.enum(['beat', 'ask', 'answer', 'order']), glyph: boundedText(1) }).optional(),
 })
@@ -24,8 +24,8 @@ export type RequestPhase = z.infer<typeof stepSchema>
 
 /** One request, from when the client sent it (`atMs`) to the reply of `node`. The steps add up to its latency. */
 export const prefillSchema = z.strictObject({
-  node: nodeId,
-  atMs: timeMs,
+  node: nodeIdSchema,
+  atMs: timeMsSchema,
   // Three phases at the node, and for each exchange two flights plus wait and disk at both ends.
   steps: z.array(stepSchema).max(3 + 6 * EXCHANGES_MAX),
 })
@@ -45,9 +45,9 @@ export const EMPTY_STEP: BudgetStep = { name: '', limitMs: null, lateOneIn: null
 
 export const answersSchema = z.strictObject({
   objectiveMs: boundedInt(NUMBER_MAX).min(1).nullable(),
-  steps: z.array(budgetStepSchema).min(STEP_COUNT.min).max(STEP_COUNT.max),
+  steps: z.array(budgetStepSchema).min(STEP_COUNT_RANGE.min).max(STEP_COUNT_RANGE.max),
   /** The index of the step that is late most often. */
-  worst: boundedInt(STEP_COUNT.max - 1).nullable(),
+  worst: boundedInt(STEP_COUNT_RANGE.max - 1).nullable(),
   change: boundedText(CHANGE_CHARS_MAX),
 })
 export type Answers = z.infer<typeof answersSchema>

@@ -1,14 +1,14 @@
 import { hasContent } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { LATE_ONE_IN, toPerMille, isRareEnough, budgetTotalsOf } from './budget.ts'
 import type { TimeBudgetText } from './en.ts'
-import { EMPTY_STEP, STEP_COUNT, answersSchema, prefillSchema } from './schema.ts'
+import { EMPTY_STEP, STEP_COUNT_RANGE, answersSchema, prefillSchema } from './schema.ts'
 import type { Answers, Prefill } from './schema.ts'
 import { slowestRequest } from './critical-path.ts'
 
 /** Worksheet: set a latency budget for the steps of one request, and improve the worst step. */
-export const timeBudget: Worksheet<Prefill, Answers, TimeBudgetText> = {
+export const timeBudgetWorksheet: Worksheet<Prefill, Answers, TimeBudgetText> = {
   id: 'time-budget',
   prefillSchema,
   answersSchema,
@@ -26,7 +26,7 @@ export const timeBudget: Worksheet<Prefill, Answers, TimeBudgetText> = {
   prefill: slowestRequest,
   blank: () => ({
     objectiveMs: null,
-    steps: Array.from({ length: STEP_COUNT.min }, () => ({ ...EMPTY_STEP })),
+    steps: Array.from({ length: STEP_COUNT_RANGE.min }, () => ({ ...EMPTY_STEP })),
     worst: null,
     change: '',
   }),
@@ -34,8 +34,8 @@ export const timeBudget: Worksheet<Prefill, Answers, TimeBudgetText> = {
     const totals = budgetTotalsOf(steps)
     const limited = steps.filter(({ name, limitMs }) => hasContent(name) && limitMs !== null)
     return [
-      atLeast('steps', limited.length, STEP_COUNT.min, 'minimum'),
-      atLeast('change', Number(hasContent(change)), 1, 'minimum'),
+      atLeastCriterion('steps', limited.length, STEP_COUNT_RANGE.min, 'minimum'),
+      atLeastCriterion('change', Number(hasContent(change)), 1, 'minimum'),
       {
         code: 'limits',
         actual: totals.limitMs ?? 0,
@@ -50,7 +50,7 @@ export const timeBudget: Worksheet<Prefill, Answers, TimeBudgetText> = {
         isMet: totals.lateShare !== null && isRareEnough(totals.lateShare),
         level: 'target',
       },
-      atLeast('worst', Number(worst !== null && totals.worst.includes(worst)), 1, 'target'),
+      atLeastCriterion('worst', Number(worst !== null && totals.worst.includes(worst)), 1, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

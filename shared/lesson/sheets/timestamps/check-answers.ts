@@ -1,5 +1,5 @@
 import { PAIRS, concurrentPairs, computeTimestamps, withZeros } from './history.ts'
-import type { History, EnteredTimestamp } from './history.ts'
+import type { RequestHistory, EnteredTimestamp } from './history.ts'
 
 /** Which answers are correct: each request's clock and vector, and each of `PAIRS`. Each is worth one point. */
 export interface TimestampCheck {
@@ -22,7 +22,7 @@ const overrideCombinations = (entered: readonly EnteredTimestamp[], count: numbe
  * worksheet would get most of them right. `selected` has an entry for each of `PAIRS`.
  */
 export function checkTimestamps(
-  history: History,
+  history: RequestHistory,
   typed: readonly EnteredTimestamp[],
   selected: readonly boolean[],
 ): TimestampCheck {

@@ -1,11 +1,11 @@
 import { CausalHistory } from '../../../analysis/causality/causal-past.ts'
-import { ORDERS } from '../../../missions/logical-clocks/state.ts'
+import { PURCHASE_ORDERS } from '../../../missions/logical-clocks/state.ts'
 import type { Action, Message, Operation, Verb } from '../../../missions/logical-clocks/state.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { OwnRound } from '../worksheet.ts'
+import type { StudentRound } from '../worksheet.ts'
 import { LANE_COUNT, PAIRS, REQUEST_COUNT, concurrentPairs, computeTimestamps } from './history.ts'
-import type { History } from './history.ts'
+import type { RequestHistory } from './history.ts'
 import type { Prefill } from './schema.ts'
 
 /** The four requests are chosen from this many consecutive requests about one order. */
@@ -58,7 +58,7 @@ const combinations = <T>(list: readonly T[], count: number): T[][] =>
  * Builds the history of just these operations, at the nodes that created them. Omits whatever a node applies after its
  * last creation.
  */
-function historyOf(four: readonly TimestampedOperation[]): History {
+function historyOf(four: readonly TimestampedOperation[]): RequestHistory {
   const nodes = [...new Set(four.map(({ created }) => created.node))].toSorted()
   const precedesLastCreation = ({ n, node }: Fact): boolean =>
     four.some(({ created }) => created.node === node && created.n > n)
@@ -78,7 +78,7 @@ function historyOf(four: readonly TimestampedOperation[]): History {
  * Rates a history as an exercise. In order of importance: it includes the student's node, timestamps depend on each
  * other, `create` does not come late (clients pick verbs at random), verbs differ, and there are few events.
  */
-function qualityOf(history: History, own: NodeId): number {
+function qualityOf(history: RequestHistory, own: NodeId): number {
   const { nodes, verbs, events } = history
   const dependentCount = computeTimestamps(history).filter(({ clock }) => clock > 1).length
   const isCreatedLate = verbs.includes('create', 1)
@@ -96,10 +96,10 @@ function qualityOf(history: History, own: NodeId): number {
  * null if there are none. The diagram omits the rest of the round, so a pair must be concurrent in it exactly if it is
  * concurrent among all facts, including acknowledgements and clients.
  */
-export function selectFourRequests({ facts, node, header }: OwnRound): Prefill | null {
+export function selectFourRequests({ facts, node, header }: StudentRound): Prefill | null {
   const operations = collectOperations(facts)
   const knowledge = new CausalHistory(facts, header.nodes)
-  const candidates = ORDERS.flatMap(order => {
+  const candidates = PURCHASE_ORDERS.flatMap(order => {
     const ofOrder = operations.filter(item => item.order === order)
     return ofOrder.flatMap((first, index) =>
       combinations(ofOrder.slice(index + 1, index + WINDOW_SIZE), REQUEST_COUNT - 1).map(rest => [first].concat(rest)),

@@ -25,7 +25,7 @@ interface HistoryEvent {
 /**
  * Four requests at three nodes, in the order in which they were timestamped, and their events in chronological order.
  */
-export interface History {
+export interface RequestHistory {
   nodes: NodeId[]
   verbs: Verb[]
   events: HistoryEvent[]
@@ -51,7 +51,7 @@ export const withZeros = (timestamp: EnteredTimestamp): EnteredTimestamp =>
   hasVector(timestamp) ? { ...timestamp, vector: timestamp.vector.map(count => count ?? 0) } : timestamp
 
 /** Returns the index of the event that timestamps a request. */
-export const creationIndexOf = ({ events }: History, request: number): number =>
+export const creationIndexOf = ({ events }: RequestHistory, request: number): number =>
   events.findIndex(event => event.request === request)
 
 /**
@@ -60,7 +60,7 @@ export const creationIndexOf = ({ events }: History, request: number): number =>
  * them.
  */
 export function computeTimestamps(
-  { nodes, events }: History,
+  { nodes, events }: RequestHistory,
   overrides: readonly (EnteredTimestamp | null)[] = [],
 ): LogicalTimestamp[] {
   const zero: LogicalTimestamp = { clock: 0, vector: nodes.map(() => 0) }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { ORDERS, VERBS } from '../../../missions/logical-clocks/state.ts'
-import { nodeId, timeMs, boundedText, boundedInt } from '../field-schemas.ts'
+import { PURCHASE_ORDERS, VERBS } from '../../../missions/logical-clocks/state.ts'
+import { nodeIdSchema, timeMsSchema, boundedText, boundedInt } from '../field-schemas.ts'
 import { LANE_COUNT, PAIRS, REQUEST_COUNT } from './history.ts'
 
 export const COUNTER_MAX = 99
@@ -9,13 +9,13 @@ export const NOTE_CHARS_MAX = 160
 /** A `RequestHistory`, with the number of the shop order and the time at which each request was timestamped. */
 export const prefillSchema = z
   .strictObject({
-    nodes: z.array(nodeId).length(LANE_COUNT),
+    nodes: z.array(nodeIdSchema).length(LANE_COUNT),
     verbs: z.array(z.enum(VERBS)).length(REQUEST_COUNT),
     events: z
       .array(z.strictObject({ lane: boundedInt(LANE_COUNT - 1), request: boundedInt(REQUEST_COUNT - 1) }))
       .max(LANE_COUNT * REQUEST_COUNT),
-    order: boundedInt(ORDERS.length),
-    createdAtMs: z.array(timeMs).length(REQUEST_COUNT),
+    order: boundedInt(PURCHASE_ORDERS.length),
+    createdAtMs: z.array(timeMsSchema).length(REQUEST_COUNT),
   })
   .refine(({ events }) => {
     const requestOrder = [...new Set(events.map(({ request }) => request))]

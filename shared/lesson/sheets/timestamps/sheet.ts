@@ -1,5 +1,5 @@
 import { hasContent } from '../prose.ts'
-import { atLeast } from '../worksheet.ts'
+import { atLeastCriterion } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import type { TimestampsText } from './en.ts'
 import { selectFourRequests } from './four-requests.ts'
@@ -15,7 +15,7 @@ const events = (...all: (readonly [lane: number, request: number])[]): Prefill['
  * Worksheet: compute Lamport and vector clocks for four requests. Students see the correct answers only with their
  * grade.
  */
-export const timestamps: Worksheet<Prefill, Answers, TimestampsText> = {
+export const timestampsWorksheet: Worksheet<Prefill, Answers, TimestampsText> = {
   id: 'stamps',
   prefillSchema,
   answersSchema,
@@ -40,15 +40,18 @@ export const timestamps: Worksheet<Prefill, Answers, TimestampsText> = {
     note: '',
   }),
   evaluate: (_prefill, { timestamps: entered, concurrent, note }) => [
-    atLeast('clocks', entered.filter(({ clock }) => clock !== null).length, REQUEST_COUNT, 'minimum'),
-    atLeast('vectors', entered.filter(hasVector).length, REQUEST_COUNT, 'target'),
-    atLeast('pairs', concurrent.filter(isSelected => isSelected).length, 1, 'target'),
-    atLeast('note', Number(hasContent(note)), 1, 'excellent'),
+    atLeastCriterion('clocks', entered.filter(({ clock }) => clock !== null).length, REQUEST_COUNT, 'minimum'),
+    atLeastCriterion('vectors', entered.filter(hasVector).length, REQUEST_COUNT, 'target'),
+    atLeastCriterion('pairs', concurrent.filter(isSelected => isSelected).length, 1, 'target'),
+    atLeastCriterion('note', Number(hasContent(note)), 1, 'excellent'),
   ],
   check(prefill, { timestamps: entered, concurrent }) {
     const result = checkTimestamps(prefill, entered, concurrent)
     const { earned, of } = pointsOf(result)
-    return [atLeast('grow', Number(result.meetsClockCondition), 1, 'minimum'), atLeast('points', earned, of, 'target')]
+    return [
+      atLeastCriterion('grow', Number(result.meetsClockCondition), 1, 'minimum'),
+      atLeastCriterion('points', earned, of, 'target'),
+    ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

@@ -1,5 +1,5 @@
 import { findColumns, nameColumns } from './platform.ts'
-import type { Platform } from './platform.ts'
+import type { LearningPlatform } from './platform.ts'
 
 const END_OF_LINE_HEADING = 'End-of-Line Indicator'
 
@@ -8,7 +8,7 @@ const END_OF_LINE_HEADING = 'End-of-Line Indicator'
  * `Username` and no name, a column `ITEM Points Grade` for each item, and `#` at the end of each row. The `#` before
  * an exported id goes back with it.
  */
-export const brightspace: Platform = {
+export const brightspace: LearningPlatform = {
   detectLayout(headings) {
     const keys = findColumns(headings, /^Org ?Defined ?Id$/i, /^Username$/i)
     if (

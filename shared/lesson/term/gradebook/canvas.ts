@@ -1,11 +1,11 @@
-import type { Platform } from './platform.ts'
+import type { LearningPlatform } from './platform.ts'
 
 /**
  * Canvas's gradebook CSV, as its importer reads it (`lib/gradebook_importer.rb` of instructure/canvas-lms): the
  * export's columns from `Student` to `Section` in their order, a row `Points Possible`, and an empty cell for no grade.
  * A heading that no assignment has becomes a new one.
  */
-export const canvas: Platform = {
+export const canvas: LearningPlatform = {
   detectLayout(headings) {
     const name = headings[0] === 'LastName' && headings[1] === 'FirstName' ? [1, 0] : [0]
     const section = headings.indexOf('Section')

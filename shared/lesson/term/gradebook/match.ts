@@ -1,7 +1,7 @@
 // Matches the students of a class to the people on a learning platform's roster. A wrong match would give someone
 // another student's grades, so guesses need confirmation.
 
-import type { Person } from './roster.ts'
+import type { RosterPerson } from './roster.ts'
 
 /**
  * `same`: the only person with this full name. `chosen`: picked by the instructor, where a null `person` deliberately
@@ -9,9 +9,9 @@ import type { Person } from './roster.ts'
  * several.
  */
 export type RosterMatch =
-  | { is: 'same' | 'guess'; person: Person }
-  | { is: 'chosen'; person: Person | null }
-  | { is: 'open'; candidates: readonly Person[] }
+  | { is: 'same' | 'guess'; person: RosterPerson }
+  | { is: 'chosen'; person: RosterPerson | null }
+  | { is: 'open'; candidates: readonly RosterPerson[] }
 
 /** The instructor's choices: a person's key by student id, or '' for nobody. */
 export type ManualMatches = { readonly [student: string]: string }
@@ -52,7 +52,7 @@ function isAbbreviationOf(typed: readonly string[], name: readonly string[]): bo
 /** Returns a match for each student id. Two students may match one person who joined twice. */
 export function matchStudents(
   students: readonly { id: string; name: string }[],
-  people: readonly Person[],
+  people: readonly RosterPerson[],
   choices: ManualMatches,
 ): Map<string, RosterMatch> {
   const tokenized = people.map(person => ({ person, tokens: tokenizeName(person.name) }))
@@ -75,5 +75,5 @@ export function matchStudents(
 }
 
 /** Returns the person who receives a student's grades, or null if there is no confirmed match. */
-export const personOf = (match: RosterMatch | undefined): Person | null =>
+export const personOf = (match: RosterMatch | undefined): RosterPerson | null =>
   match?.is === 'same' || match?.is === 'chosen' ? match.person : null

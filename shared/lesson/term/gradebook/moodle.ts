@@ -1,5 +1,5 @@
 import { findColumns, nameColumns } from './platform.ts'
-import type { Platform } from './platform.ts'
+import type { LearningPlatform } from './platform.ts'
 
 /** Moodle's marker for "no grade". In a new grade item, an empty cell would be read as a value. */
 const NO_GRADE = { verbatim: '-' }
@@ -10,7 +10,7 @@ const NO_GRADE = { verbatim: '-' }
  * are localised and begin with the name, so address columns are detected by their content. Any other list of names and
  * addresses is parsed the same way.
  */
-export const moodle: Platform = {
+export const moodle: LearningPlatform = {
   detectLayout(headings, rows) {
     const isEmailColumn = (index: number): boolean =>
       2 * rows.filter(row => /^[^\s@]+@[^\s@]+$/.test(row[index] ?? '')).length > rows.length

@@ -1,4 +1,4 @@
-import type { Cell } from '../../../export/csv-dialect.ts'
+import type { CsvCell } from '../../../export/csv-dialect.ts'
 
 /** Indices of the columns that identify a person in a platform's export. */
 interface Layout {
@@ -22,11 +22,11 @@ export interface GradeColumn {
 }
 
 /** A learning platform. Each has its own file and is registered in `roster.ts`. */
-export interface Platform {
+export interface LearningPlatform {
   /** Returns null if the table is not this platform's export. */
   detectLayout(headings: readonly string[], rows: readonly (readonly string[])[]): Layout | null
   /** Returns the rows of the import file. `headings` belongs to the identity columns. */
-  rows(headings: readonly string[], columns: readonly GradeColumn[], people: readonly GradedPerson[]): Cell[][]
+  rows(headings: readonly string[], columns: readonly GradeColumn[], people: readonly GradedPerson[]): CsvCell[][]
 }
 
 /** Returns the index of the first matching heading for each pattern that has one. */

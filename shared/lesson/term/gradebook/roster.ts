@@ -1,19 +1,19 @@
-import { hashOnce } from '../../../sim/engine/hash.ts'
+import { hashOneOffText } from '../../../sim/engine/hash.ts'
 import { brightspace } from './brightspace.ts'
 import { canvas } from './canvas.ts'
 import { moodle } from './moodle.ts'
-import type { Platform } from './platform.ts'
+import type { LearningPlatform } from './platform.ts'
 import { parseCsv } from './parse-csv.ts'
 
 /** Platforms in detection order. Moodle is last because it accepts almost any table. */
-export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, Platform>
+export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, LearningPlatform>
 export type PlatformId = keyof typeof platforms
 
 /** Larger than the full gradebook of a course with a thousand students. */
 export const ROSTER_BYTES_MAX = 5_000_000
 export const PEOPLE_MAX = 2_000
 
-export interface Person {
+export interface RosterPerson {
   /** A hash of the platform's identifier, so that a match can be stored without a name or an address. */
   key: string
   name: string
@@ -27,7 +27,7 @@ export interface Person {
 export interface Roster {
   platform: PlatformId
   headings: readonly string[]
-  people: readonly Person[]
+  people: readonly RosterPerson[]
 }
 
 /** `not-text`: e.g. an Excel workbook. `unknown`: no column identifies people. */
@@ -50,12 +50,12 @@ export function parseRoster(bytes: Uint8Array): { ok: true; roster: Roster } | {
   for (const platform of Object.keys(platforms) as PlatformId[]) {
     const layout = platforms[platform].detectLayout(headings, rows)
     if (layout === null) continue
-    const people = new Map<string, Person>()
+    const people = new Map<string, RosterPerson>()
     for (const row of rows) {
       const id = cellsAt(row, layout.keys).find(cell => cell !== '')
       if (id === undefined) continue
       // With a single hash, one in 8,000 courses of a thousand people would have a collision.
-      const key = [id, `${platform} ${id}`].map(text => hashOnce(text).toString(36)).join('-')
+      const key = [id, `${platform} ${id}`].map(text => hashOneOffText(text).toString(36)).join('-')
       const name = cellsAt(row, layout.name).join(' ').trim()
       people.set(key, { key, name, id, identity: cellsAt(row, layout.identity) })
     }

@@ -7,9 +7,9 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { ClosingQuestion } from '../../../sim/model/view/position.ts'
 import type { PaxosText } from '../en.ts'
 import { acceptorState } from '../protocol.ts'
-import type { AcceptorState, Gate, Message, Paxos } from '../state.ts'
+import type { AcceptorState, Gate, Message, PaxosTypes } from '../state.ts'
 
-export const FLIGHT = 1
+export const START_POSITION_FLIGHT = 1
 
 export type PositionText = PaxosText['positions']
 export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'flight'> }
@@ -21,7 +21,7 @@ const ACCEPTED_COLUMN = 1
  * Builds a closing question whose picture shows the states in `acceptors`. `isDecision` selects the message that shows
  * what A decided.
  */
-export function createClosing(
+export function createClosingQuestion(
   acceptors: AcceptorStates,
   isDecision: (message: Message) => boolean,
   t: PositionText['outcome'],
@@ -38,10 +38,16 @@ export function createClosing(
       return decision === null ? t.verdicts.undecided : t.verdicts.safe
     }
     return {
-      onFact(fact: Fact<Paxos>) {
-        if (fact.kind === 'violated' && fact.values['flight'] === FLIGHT) violated.add(fact.invariant)
-        if (fact.kind === 'stored') latestValues.set(fact.node, acceptorState(fact.disk, FLIGHT).accepted?.value)
-        if (fact.kind === 'sent' && fact.node === 'A' && fact.body.flight === FLIGHT && isDecision(fact.body))
+      onFact(fact: Fact<PaxosTypes>) {
+        if (fact.kind === 'violated' && fact.values['flight'] === START_POSITION_FLIGHT) violated.add(fact.invariant)
+        if (fact.kind === 'stored')
+          latestValues.set(fact.node, acceptorState(fact.disk, START_POSITION_FLIGHT).accepted?.value)
+        if (
+          fact.kind === 'sent' &&
+          fact.node === 'A' &&
+          fact.body.flight === START_POSITION_FLIGHT &&
+          isDecision(fact.body)
+        )
           decision ??= t.decision(fact.body, formatClock(fact.atMs, 'm:ss'))
       },
       outcome() {

@@ -7,8 +7,8 @@
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { StartPosition } from '../../../sim/model/view/position.ts'
 import { acceptorState } from '../protocol.ts'
-import type { Disk, Paxos } from '../state.ts'
-import { createClosing, FLIGHT } from './closing.ts'
+import type { Disk, PaxosTypes } from '../state.ts'
+import { createClosingQuestion, START_POSITION_FLIGHT } from './closing.ts'
 import type { AcceptorStates, PositionText } from './closing.ts'
 
 const NORTH = { promisedBallot: 14, accepted: { ballot: 14, value: 'north' } } as const
@@ -57,22 +57,35 @@ const faultPlan: readonly PlanStep[] = [
   { do: 'halt', atMs: 0, when: { kind: 'after', fault: 'a-crashes', ms: 2_000 } },
 ]
 
-const acceptorAtSeat = (disks: readonly Disk[], seat: number) => disks[seat] && acceptorState(disks[seat], FLIGHT)
+const acceptorAtSeat = (disks: readonly Disk[], seat: number) =>
+  disks[seat] && acceptorState(disks[seat], START_POSITION_FLIGHT)
 
-export const createLateMessage = ({ lateMessage: t, outcome }: PositionText): StartPosition<Paxos> => ({
+export const createLateMessagePosition = ({ lateMessage: t, outcome }: PositionText): StartPosition<PaxosTypes> => ({
   ...t.intro,
   nodes: 5,
   minutes: 2,
   seats: ['A'],
   initialState: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, backoffMs: D_BACKOFF_MS } : disk, memory }),
   firstRequests: [
-    { atMs: 1_000, node: 'D', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'north' } },
-    { atMs: 10_000, node: 'E', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'west' } },
-    { atMs: SCRIPT_END_MS, node: 'A', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'south' } },
+    {
+      atMs: 1_000,
+      node: 'D',
+      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'north' },
+    },
+    {
+      atMs: 10_000,
+      node: 'E',
+      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'west' },
+    },
+    {
+      atMs: SCRIPT_END_MS,
+      node: 'A',
+      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'south' },
+    },
     {
       atMs: SCRIPT_END_MS + 15_000,
       node: 'B',
-      operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'north' },
+      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'north' },
     },
   ],
   faultPlan,
@@ -80,7 +93,7 @@ export const createLateMessage = ({ lateMessage: t, outcome }: PositionText): St
     'a-has-promised': { isReached: disks => (acceptorAtSeat(disks, 0)?.promisedBallot ?? 0) > 0 },
     'e-has-proposed': { isReached: disks => (acceptorAtSeat(disks, 4)?.accepted ?? null) !== null },
   },
-  closing: createClosing(
+  closing: createClosingQuestion(
     ACCEPTORS_AT_RESTART,
     message =>
       message.ballot === NORTH.promisedBallot &&

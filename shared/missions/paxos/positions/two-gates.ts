@@ -4,8 +4,8 @@
 // knows it. A can reach only B and C: two promises report south, the highest reports west, and A's client wants north.
 
 import type { StartPosition } from '../../../sim/model/view/position.ts'
-import type { Paxos } from '../state.ts'
-import { createClosing, FLIGHT } from './closing.ts'
+import type { PaxosTypes } from '../state.ts'
+import { createClosingQuestion, START_POSITION_FLIGHT } from './closing.ts'
 import type { AcceptorStates, PositionText } from './closing.ts'
 
 const SOUTH = { promisedBallot: 12, accepted: { ballot: 12, value: 'south' } } as const
@@ -14,7 +14,7 @@ const ACCEPTORS: AcceptorStates = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WES
 /** How long D and E are partitioned from the rest. Only A's client sends requests during that time. */
 const PARTITION_MS = 45_000
 
-export const createTwoGates = ({ twoGates: t, outcome }: PositionText): StartPosition<Paxos> => ({
+export const createTwoGatesPosition = ({ twoGates: t, outcome }: PositionText): StartPosition<PaxosTypes> => ({
   ...t.intro,
   nodes: 5,
   minutes: 2,
@@ -22,18 +22,22 @@ export const createTwoGates = ({ twoGates: t, outcome }: PositionText): StartPos
   initialState(id, { disk, memory }) {
     const acceptor = ACCEPTORS[id]
     return {
-      disk: { ...disk, acceptorStates: acceptor === undefined ? [] : [{ flight: FLIGHT, ...acceptor }] },
+      disk: { ...disk, acceptorStates: acceptor === undefined ? [] : [{ flight: START_POSITION_FLIGHT, ...acceptor }] },
       memory,
     }
   },
   firstRequests: [
-    { atMs: 2_000, node: 'A', operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'north' } },
+    {
+      atMs: 2_000,
+      node: 'A',
+      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'north' },
+    },
     ...['D', 'B', 'E'].map((node, index) => ({
       atMs: PARTITION_MS + 12_000 * (index + 1),
       node,
-      operation: { kind: 'assign-gate', flight: FLIGHT, requestedValue: 'south' } as const,
+      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'south' } as const,
     })),
   ],
   faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: PARTITION_MS }],
-  closing: createClosing(ACCEPTORS, ({ kind }) => kind === 'accept', outcome, t.closing),
+  closing: createClosingQuestion(ACCEPTORS, ({ kind }) => kind === 'accept', outcome, t.closing),
 })

@@ -5,7 +5,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
 import { lastEntryId } from '../protocol.ts'
-import type { FactTypes, ReplicatedLog } from '../state.ts'
+import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import type { PositionText } from './en.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
 import type { LogTerms } from './logs.ts'
@@ -28,7 +28,7 @@ const COMMON_PREFIX = LOGS['B'] ?? []
 /** A head start on the election timer for two nodes that cannot win, so that every voter has to compare logs. */
 const HEAD_START_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
 
-const initialState: StartPosition<ReplicatedLog>['initialState'] = (id, { memory, clockMs }) => {
+const initialState: StartPosition<ReplicatedLogTypes>['initialState'] = (id, { memory, clockMs }) => {
   const disk = createDisk(LOGS[id] ?? [], INITIAL_TERM, null)
   const headStartMs = HEAD_START_MS[id]
   if (headStartMs === undefined) return { disk, memory }
@@ -44,7 +44,7 @@ function watchOutcome(t: PositionText['figure7']): ReturnType<ClosingQuestion['w
   /** The nodes that started an election before the first leader was elected. */
   const candidates = new Set<NodeId>()
   return {
-    onFact(fact: Fact<FactTypes>) {
+    onFact(fact: Fact<ReplicatedLogFactTypes>) {
       tracker.onFact(fact)
       if (fact.kind === 'acted' && fact.action.kind === 'start-election' && tracker.leaders.length === 0)
         candidates.add(fact.node)
@@ -72,7 +72,7 @@ function watchOutcome(t: PositionText['figure7']): ReturnType<ClosingQuestion['w
   }
 }
 
-export const createFigure7 = ({ figure7: t, picture }: PositionText): StartPosition<ReplicatedLog> => ({
+export const createFigure7Position = ({ figure7: t, picture }: PositionText): StartPosition<ReplicatedLogTypes> => ({
   ...t.intro,
   nodes: 7,
   minutes: 3,

@@ -12,12 +12,12 @@ import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/position.ts'
 import { lastEntryId } from '../protocol.ts'
-import type { Disk, EntryId, FactTypes, ReplicatedLog } from '../state.ts'
+import type { Disk, EntryId, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import type { PositionText } from './en.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
 import type { LogTerms } from './logs.ts'
 
-type Position = StartPosition<ReplicatedLog>
+type Position = StartPosition<ReplicatedLogTypes>
 
 const LOGS: LogTerms = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
 const INITIAL_TERM = 4
@@ -33,7 +33,7 @@ const E_TIMEOUT_MS = 30_000
  * The faults for Figure 8 (d). B, C and D can reach only E, which votes for none of them. So only E can win, however
  * long the students take.
  */
-const planD: readonly PlanStep[] = [
+const faultPlanD: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
   { do: 'fault', id: 'e-is-away', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: SHORT_PARTITION_MS },
   {
@@ -49,7 +49,7 @@ const planD: readonly PlanStep[] = [
 ]
 
 /** The faults for Figure 8 (e). A returns first. E returns only once a majority has entry 3, and so cannot win. */
-const planE: readonly PlanStep[] = [
+const faultPlanE: readonly PlanStep[] = [
   { do: 'fault', id: 'a-is-away', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: SHORT_PARTITION_MS },
   { do: 'fault', id: 'e-is-gone', atMs: 0, type: 'partition', params: { side: ['E'] }, durationMs: null },
   { do: 'halt', atMs: 5 * SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'current-term-on-majority' } },
@@ -132,7 +132,7 @@ function watchOutcome(t: PositionText['figure8']): ReturnType<ClosingQuestion['w
   }
 
   return {
-    onFact(fact: Fact<FactTypes>) {
+    onFact(fact: Fact<ReplicatedLogFactTypes>) {
       tracker.onFact(fact)
       // The initial disks are reported one by one at time 0, so the count is incomplete then.
       if (fact.kind === 'stored' && fact.atMs > 0 && replicas().length < MAJORITY) lostMajorityAtMs ??= fact.atMs
@@ -148,14 +148,14 @@ function watchOutcome(t: PositionText['figure8']): ReturnType<ClosingQuestion['w
   }
 }
 
-export const createFigure8 = ({ figure8: t, picture }: PositionText): Position => ({
+export const createFigure8Position = ({ figure8: t, picture }: PositionText): Position => ({
   ...t.intro,
   nodes: 5,
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
   initialState,
   firstRequests: firstRequestsTo('E'),
-  faultPlan: planD,
+  faultPlan: faultPlanD,
   milestones: {
     'new-term-on-majority': {
       isReached: disks => disks.filter(({ log }) => lastEntryId(log).term > INITIAL_TERM).length >= MAJORITY,
@@ -164,8 +164,8 @@ export const createFigure8 = ({ figure8: t, picture }: PositionText): Position =
   closing: { ...t.closing, picture: { ...picture, rows: LOGS }, watch: () => watchOutcome(t) },
 })
 
-export function createFigure8e(t: PositionText): Position {
-  const figure8 = createFigure8(t)
+export function createFigure8ePosition(t: PositionText): Position {
+  const figure8 = createFigure8Position(t)
   const { answer, ...intro } = t.figure8e
   return {
     ...figure8,
@@ -173,7 +173,7 @@ export function createFigure8e(t: PositionText): Position {
     minutes: 3,
     seats: ['A', 'B', 'C', 'D'],
     firstRequests: firstRequestsTo('A'),
-    faultPlan: planE,
+    faultPlan: faultPlanE,
     milestones: {
       'current-term-on-majority': {
         isReached: disks => disks.filter(({ log }) => lastEntryId(log).term >= INITIAL_TERM).length >= MAJORITY,

@@ -4,7 +4,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { hasEntry } from '../protocol.ts'
 import { JITTER_COUNT } from '../state.ts'
-import type { Disk, Entry, EntryId, FactTypes, Log, Memory } from '../state.ts'
+import type { Disk, Entry, EntryId, ReplicatedLogFactTypes, Log, Memory } from '../state.ts'
 
 /** Each node's log as the paper draws it: the term of each entry. */
 export type LogTerms = { readonly [node: NodeId]: readonly number[] }
@@ -42,7 +42,7 @@ export class LogTracker {
     this.#initialLogs = initialLogs
   }
 
-  onFact(fact: Fact<FactTypes>): void {
+  onFact(fact: Fact<ReplicatedLogFactTypes>): void {
     if (fact.kind === 'acted' && fact.action.kind === 'become-leader')
       this.leaders.push({ node: fact.node, term: fact.action.term, atMs: fact.atMs })
     if (fact.kind !== 'stored') return

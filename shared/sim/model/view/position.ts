@@ -7,7 +7,7 @@ import type { PlanStep } from '../plan.ts'
 import type { NodeId, Self, MissionTypes, SimMs } from '../types.ts'
 
 /** How one round ended, with respect to its start position's closing question. */
-export interface PositionOutcome {
+export interface StartPositionOutcome {
   /** One short sentence, identical for all rounds with the same outcome, because clusters are grouped by it. */
   verdict: string
   /** An account of which node did what, and when. */
@@ -33,7 +33,7 @@ export interface ClosingQuestion {
    * Returns a watcher that takes all facts of one round in order. It must handle any round, including one that ended
    * early or had other faults.
    */
-  watch(): { onFact(fact: Fact): void; outcome(): PositionOutcome }
+  watch(): { onFact(fact: Fact): void; outcome(): StartPositionOutcome }
 }
 
 /** A prepared state from which a round begins, such as the logs in Figure 8 of the Raft paper. */
@@ -64,25 +64,25 @@ export interface StartPosition<S extends MissionTypes = MissionTypes> {
 }
 
 /** The part of a mission that holds its start positions. */
-export interface HasPositions {
+export interface HasStartPositions {
   setup: { positions?: { readonly [id: string]: StartPosition } }
 }
 
 /** Returns the start position with this id, or undefined if the id is missing or unknown. */
-export const findPosition = (
-  mission: HasPositions | null | undefined,
+export const findStartPosition = (
+  mission: HasStartPositions | null | undefined,
   id: string | undefined,
 ): StartPosition | undefined =>
   id !== undefined && Object.hasOwn(mission?.setup.positions ?? {}, id) ? mission?.setup.positions?.[id] : undefined
 
 /** Returns an error message if the position is unknown or needs another cluster size. Null if valid or not given. */
-export function validatePosition(
-  mission: HasPositions & { id: string },
+export function validateStartPosition(
+  mission: HasStartPositions & { id: string },
   id: string | undefined,
   nodes: number,
 ): string | null {
   if (id === undefined) return null
-  const position = findPosition(mission, id)
+  const position = findStartPosition(mission, id)
   const known = Object.keys(mission.setup.positions ?? {})
   if (known.length === 0) return `${mission.id} has no start position ${id}, nor any other.`
   if (position === undefined) return `${mission.id} has no start position ${id}. It has ${known.join(', ')}.`

@@ -113,7 +113,7 @@ export interface RequestCardText {
 }
 
 /** A node's summary in the instructor view. It is localised and meant for display only. */
-export interface Badge {
+export interface NodeBadge {
   fill: 'empty' | 'third' | 'full'
   isLeader: boolean
   tab: string

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { formatSafety, formatInvariantStatus } from '#client/model/cluster/format-status.ts'
-import { AHEAD_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
+import { EXTRAPOLATION_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
 import {
   dependsOnLeader,
   createTargetContext,
@@ -18,23 +18,25 @@ import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
 import { faults, faultRegistry } from '#shared/faults/index.ts'
 import { spanishFaults } from '#shared/faults/spanish.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badge: Badge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
-const leaderBadge: Badge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
+const badge: NodeBadge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
+const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
 
 function simulate(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []
-  playRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }, fact => facts.push(fact))
+  playHeadlessRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }, fact =>
+    facts.push(fact),
+  )
   return facts
 }
 const snapshot = (facts: Fact[], clusters = 1) => ({
@@ -242,7 +244,7 @@ describe('ClusterClock', () => {
   test('stops when the server is silent', () => {
     const clock = createClusterClock(0, 0)
     clock.setSpeed(1, 0)
-    expect(clock.at(60_000)).toBe(AHEAD_MS_MAX)
+    expect(clock.at(60_000)).toBe(EXTRAPOLATION_MS_MAX)
   })
   test("shows exactly the server's time while paused", () => {
     const clock = createClusterClock(0, 0)

@@ -2,20 +2,20 @@ import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import type { SceneOptions } from '#client/model/cluster/observer.ts'
 import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { missions } from '#shared/missions/index.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badges: Badge[] = ids.map(() => ({ fill: 'empty', isLeader: false, tab: 'T1', summary: 'follows' }))
+const badges: NodeBadge[] = ids.map(() => ({ fill: 'empty', isLeader: false, tab: 'T1', summary: 'follows' }))
 const options: SceneOptions = {}
 
 function simulate(seed: number, chaos: 'default' | 'random', rules = 'good'): Fact[] {
   const facts: Fact[] = []
-  playRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => facts.push(fact))
+  playHeadlessRound(election, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => facts.push(fact))
   return facts
 }
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { findAttentionItems } from '#client/model/cluster/attention.ts'
 import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
-import { heldColumns } from '#client/model/cluster/held-columns.ts'
+import { recentItemColumns } from '#client/model/cluster/held-columns.ts'
 import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#client/texts/instructor-view.ts'
 import { findFirstCause } from '#shared/analysis/worst-first.ts'
@@ -13,7 +13,7 @@ import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import type { StartPosition } from '#shared/sim/model/view/position.ts'
-import type { Badge } from '#shared/sim/model/view/screen.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 
 const figure8 = mission.setup.positions?.['figure-8'] as StartPosition
@@ -47,9 +47,10 @@ test('has a text for every milestone', () => {
 })
 
 test('aligns logs at the end of the longest, so that no entry appears to be missing', () => {
-  const badge = (...indices: number[]) => ({ recentItems: indices.map(index => [index, 1, false]) }) as unknown as Badge
-  expect(heldColumns([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
-  expect(heldColumns([badge(), badge()])).toEqual([])
+  const badge = (...indices: number[]) =>
+    ({ recentItems: indices.map(index => [index, 1, false]) }) as unknown as NodeBadge
+  expect(recentItemColumns([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
+  expect(recentItemColumns([badge(), badge()])).toEqual([])
 })
 
 test('the debrief of Figure 8 points at the early commit, not at its symptoms', () => {

@@ -7,7 +7,7 @@ import { createInstructorModel } from '#client/model/cluster/instructor-model.ts
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { targetsAllClusters } from '#client/pages/instructor/faults/fault-commands.ts'
 import { SkewedClocksNotice } from '#client/pages/instructor/faults/active-faults.tsx'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -35,7 +35,7 @@ afterEach(() => {
 
 function createSkewedCluster(): InstructorModel['clusters'][number] {
   const facts: Fact[] = []
-  const { settings } = playRound(
+  const { settings } = playHeadlessRound(
     skewableMission,
     {
       seed: 3,

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import {
-  createChart,
+  createSpaceTimeChart,
   findDowntimes,
-  LINES_MAX,
+  DRAWN_LINES_MAX,
   matchesFilter,
   NO_FILTER,
   placePartitions,
 } from '#client/model/diagram/chart.ts'
-import type { Chart, MessageFilter } from '#client/model/diagram/chart.ts'
+import type { SpaceTimeChart, MessageFilter } from '#client/model/diagram/chart.ts'
 import { lamportClocks } from '#client/model/diagram/axis.ts'
 import { createIntervalTree } from '#client/model/diagram/interval-tree.ts'
 import { buildMessageLines, healthyLatencyMsMax } from '#client/model/diagram/lines.ts'
@@ -26,7 +26,7 @@ import {
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { describeFact } from '#client/localized/fact-text.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -40,7 +40,7 @@ function createRound(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRou
   return runToCompletion(
     buildReplayRound(
       replay(
-        recordRound(mission, {
+        recordHeadlessRound(mission, {
           seed: 1,
           nodes: 5,
           durationMs: 300_000,
@@ -75,9 +75,9 @@ const rounds = [
   createRound('logical-clocks', { seed: 3, durationMs: 120_000 }),
   createRound('heartbeat'),
 ]
-const charts: { round: ReplayRound; chart: Chart }[] = rounds.flatMap(round => [
-  { round, chart: createChart(round, 'true') },
-  { round, chart: createChart(round, 'logical') },
+const charts: { round: ReplayRound; chart: SpaceTimeChart }[] = rounds.flatMap(round => [
+  { round, chart: createSpaceTimeChart(round, 'true') },
+  { round, chart: createSpaceTimeChart(round, 'logical') },
 ])
 
 describe('range queries', () => {
@@ -163,7 +163,7 @@ describe('range queries', () => {
         expect(counts.flat().reduce((sum, item) => sum + item, 0)).toBe(chart.events(view, Infinity)?.length)
       }
     }
-    expect(LINES_MAX).toBeLessThanOrEqual(2_000)
+    expect(DRAWN_LINES_MAX).toBeLessThanOrEqual(2_000)
   })
 
   test('finds the nearest fact on a lane', () => {
@@ -400,7 +400,7 @@ describe('visible range', () => {
     expect(walkthroughs.length).toBeGreaterThan(0)
     for (const { round, walkthrough } of walkthroughs) {
       for (const kind of ['true', 'logical'] as const) {
-        const { axis } = createChart(round, kind)
+        const { axis } = createSpaceTimeChart(round, kind)
         const view = defaultRange(axis, walkthrough, 0)
         const last = walkthrough.steps.at(-1)?.fact.n ?? walkthrough.n
         expect(view.from).toBeLessThanOrEqual(axis.positionOf(last))
@@ -411,7 +411,7 @@ describe('visible range', () => {
   })
 
   test('stays within the round, zooms around a fixed point and pages after the cursor', () => {
-    const { axis } = createChart(rounds[0] as ReplayRound, 'true')
+    const { axis } = createSpaceTimeChart(rounds[0] as ReplayRound, 'true')
     const random = seededRandom(9)
     let anchoredCount = 0
     for (let run = 0; run < 300; run++) {

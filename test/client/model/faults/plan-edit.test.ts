@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import {
   pendingSteps,
   withStepMoved,
-  dropStarted,
+  dropStartedSteps,
   pendingStepsToPlan,
-  dropStartedOrPast,
+  dropStartedOrPastSteps,
   addStep,
   withoutStep,
 } from '#client/model/faults/plan-edit.ts'
@@ -172,15 +172,17 @@ describe('editing pending steps', () => {
 
   test('retains a conditional step past its time until it starts, and drops other past steps', () => {
     expect(times(conditionalSteps)).toEqual([30_000, 70_000, 90_000])
-    expect(times(dropStartedOrPast(conditionalSteps, [], 80_000, 40_000))).toEqual([30_000, 90_000])
-    expect(times(dropStartedOrPast(conditionalSteps, [startedFault('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
+    expect(times(dropStartedOrPastSteps(conditionalSteps, [], 80_000, 40_000))).toEqual([30_000, 90_000])
+    expect(times(dropStartedOrPastSteps(conditionalSteps, [startedFault('w', 45_000)], 80_000, 40_000))).toEqual([
+      90_000,
+    ])
     // A start in a replacement plan also counts. An earlier start belongs to an earlier step with that id.
-    expect(times(dropStartedOrPast(conditionalSteps, [startedFault('p12.w', 45_000)], 50_000, 40_000))).toEqual([
+    expect(times(dropStartedOrPastSteps(conditionalSteps, [startedFault('p12.w', 45_000)], 50_000, 40_000))).toEqual([
       70_000, 90_000,
     ])
     expect(
       times(
-        dropStartedOrPast(
+        dropStartedOrPastSteps(
           conditionalSteps,
           [startedFault('p12.w', 35_000), startedFault('p12.cow', 45_000)],
           50_000,
@@ -191,8 +193,8 @@ describe('editing pending steps', () => {
   })
   test('drops steps that started during an edit, but not overdue ones that have not started', () => {
     const plain = conditionalSteps[1]!
-    expect(times(dropStarted(conditionalSteps, [startedFault('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
-    expect(times(dropStarted([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
+    expect(times(dropStartedSteps(conditionalSteps, [startedFault('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
+    expect(times(dropStartedSteps([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
   })
   test('preserves ids across plans and avoids the positional ids of halts', () => {
     const replacement = pendingStepsToPlan('Rest', conditionalSteps, [], 40_000)

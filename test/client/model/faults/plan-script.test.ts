@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
-import { planFileName, planDurationMs, exportPlan, upcomingSteps } from '#client/model/faults/plan-script.ts'
+import { planFileName, planDurationMs, buildPlanFromRound, upcomingSteps } from '#client/model/faults/plan-script.ts'
 import { faultGroupOf } from '#client/model/faults/groups.ts'
 import { faults } from '#shared/faults/index.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -22,7 +22,7 @@ function simulate(
   seed = 4,
 ): { facts: Fact[]; observer: ReturnType<typeof createClusterObserver> } {
   const facts: Fact[] = []
-  playRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
+  playHeadlessRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
   const observer = createClusterObserver(ids, election)
   observer.add(facts)
   return { facts, observer }
@@ -35,7 +35,7 @@ const faultStarts = (facts: readonly Fact[]) =>
 describe('exportPlan', () => {
   test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
     const { facts, observer } = simulate('random', seed)
-    const saved = exportPlan('Monday', 'election', observer.faults, [], endMs, endMs)
+    const saved = buildPlanFromRound('Monday', 'election', observer.faults, [], endMs, endMs)
     const parsed = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
     expect(parsed).toEqual({ ok: true, plan: saved })
     expect(faultStarts(facts).length).toBeGreaterThan(5)
@@ -62,7 +62,7 @@ describe('exportPlan', () => {
       start(2, 'h5'),
       { ...base, n: 3, atMs: 7_000, kind: 'fault-ended', node: null, fault: 'h4', type: 'ring', healed: true },
     ])
-    expect(exportPlan('x', 'election', observer.faults, [], 9_000, endMs).steps).toEqual([
+    expect(buildPlanFromRound('x', 'election', observer.faults, [], 9_000, endMs).steps).toEqual([
       { do: 'fault', id: 's1', atMs: 1_000, type: 'ring', params: {}, durationMs: 6_000 },
       { do: 'fault', id: 's2', atMs: 2_000, type: 'ring', params: {}, durationMs: null },
     ])
@@ -112,7 +112,7 @@ describe('exportPlan', () => {
       ['c', 30_000],
       ['plan4', 70_000],
     ])
-    const saved = exportPlan('x', 'election', observer.faults, [started], 12_500, endMs)
+    const saved = buildPlanFromRound('x', 'election', observer.faults, [started], 12_500, endMs)
     expect(saved.seed).toBe(9)
     expect(saved.steps).toEqual([
       { do: 'fault', id: 's1', atMs: 11_000, type: 'crash', params: { nodes: ['C'] }, durationMs: 5_000 },

@@ -7,7 +7,7 @@ import {
   dropUncausedEntries,
 } from '#client/model/faults/runbook.ts'
 import type { ScheduledEntry, RunbookEntry } from '#client/model/faults/runbook.ts'
-import { familiesOf } from '#client/components/stage/packet-legend.tsx'
+import { messageFamiliesOf } from '#client/components/stage/packet-legend.tsx'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -232,7 +232,7 @@ describe('runbook with jittered times and repeated fault types', () => {
 })
 
 test("a legend lists only its mission's message families", () => {
-  const families = Object.fromEntries(Object.entries(missions).map(([id, mission]) => [id, familiesOf(mission)]))
+  const families = Object.fromEntries(Object.entries(missions).map(([id, mission]) => [id, messageFamiliesOf(mission)]))
   expect(families).toMatchObject({
     heartbeat: ['beat'],
     election: ['beat', 'ask', 'answer'],

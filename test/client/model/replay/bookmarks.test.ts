@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { LONG_ROUND_MS, PART_MS, activityHistogram, partAt } from '#client/model/replay/activity.ts'
+import { LONG_ROUND_MS, TIMELINE_PART_MS, activityHistogram, timelinePartAt } from '#client/model/replay/activity.ts'
 import {
   BOOKMARKS_MAX,
   BOOKMARK_CHARS_MAX,
@@ -186,10 +186,12 @@ describe('bookmarks and questions', () => {
     expect(activityHistogram([], 0, 0, 3)).toEqual([0, 0, 0])
     const hour = 3_600_000
     for (let ms = 0; ms <= hour; ms += 61_000) {
-      const { fromMs, toMs } = partAt(ms, hour)
-      expect(ms >= fromMs && ms <= toMs && fromMs % PART_MS === 0 && toMs - fromMs <= PART_MS).toBe(true)
+      const { fromMs, toMs } = timelinePartAt(ms, hour)
+      expect(ms >= fromMs && ms <= toMs && fromMs % TIMELINE_PART_MS === 0 && toMs - fromMs <= TIMELINE_PART_MS).toBe(
+        true,
+      )
     }
-    expect(partAt(hour, hour)).toEqual({ fromMs: hour - PART_MS, toMs: hour })
-    expect(partAt(0, LONG_ROUND_MS + 1).toMs).toBe(PART_MS)
+    expect(timelinePartAt(hour, hour)).toEqual({ fromMs: hour - TIMELINE_PART_MS, toMs: hour })
+    expect(timelinePartAt(0, LONG_ROUND_MS + 1).toMs).toBe(TIMELINE_PART_MS)
   })
 })

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { traceAwareness } from '#client/model/replay/could-know.ts'
-import { createChart } from '#client/model/diagram/chart.ts'
+import { createSpaceTimeChart } from '#client/model/diagram/chart.ts'
 import { pathToHops } from '#client/model/diagram/causal-path.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -17,7 +17,7 @@ describe.each([
 ] as const)('traceAwareness in a round of %s', (mission, rules, seed) => {
   const round = runToCompletion(
     buildReplayRound(
-      replay(recordRound(missions[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
+      replay(recordHeadlessRound(missions[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
     ),
   )
   const {
@@ -81,7 +81,7 @@ describe.each([
   test('draws the causal path as contiguous left-to-right hops on both axes', () => {
     let changes = 0
     for (const axis of ['true', 'logical'] as const) {
-      const chart = createChart(round, axis)
+      const chart = createSpaceTimeChart(round, axis)
       for (const fact of facts.filter(({ n, node }) => n % 31 === 0 && node !== null))
         for (const node of nodes) {
           const { path } = awarenessOf(node, fact.n)

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { createInstructorModel } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -22,7 +22,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
       round: 1,
       clusters: rules.map((rule, cluster) => {
         const facts: Fact[] = []
-        playRound(
+        playHeadlessRound(
           rule === 'asleep' ? withStrategy(election, 'idle') : election,
           { seed: 2, nodes: 5, durationMs: 300_000, rules: rule, chaos: 'default' },
           fact => facts.push(fact),

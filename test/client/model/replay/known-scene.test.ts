@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { KnownScene } from '#client/model/replay/known-scene.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
@@ -18,7 +18,7 @@ const createRound = (id: string, seed: number): ReplayRound =>
   runToCompletion(
     buildReplayRound(
       replay(
-        recordRound(missions[id]!, {
+        recordHeadlessRound(missions[id]!, {
           seed,
           nodes: 5,
           durationMs: 180_000,
@@ -49,7 +49,7 @@ test.each(Object.keys(engineMissions))(
       },
     } = round.replayed
     const knownScene = new KnownScene(round, new CausalHistory(facts, nodes))
-    const cursor = createCursor(round.replayed, round.mission)
+    const cursor = createReplayCursor(round.replayed, round.mission)
     const appearanceAt = (atMs: number, node: string): string => {
       const { fill, isLeader, badge, state } = round.observer
         .nodesAt(atMs, cursor.at(atMs).badges, {})

@@ -3,9 +3,9 @@ import { createLocalConnection } from '#client/link/room/local-connection.ts'
 import { crashPredictions } from '#client/model/replay/predictions.ts'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
+import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -25,7 +25,7 @@ const prediction = (atMs: number, answer: string, confidence: number): Input => 
   kind: 'prediction',
   atMs,
   seat: 0,
-  n: CRASH_QUESTIONS_FROM,
+  n: FIRST_CRASH_QUESTION_NUMBER,
   question: 'A has crashed. Which of these will be gone?',
   answer,
   confidence,
@@ -36,7 +36,7 @@ function replayWith(inputs: readonly Input[], mission: Mission = election) {
     play(election, { seed: 2, level: 'L2', strategy: 'idle', minutes: 1, chaos: false, extraInputs: inputs }).recording,
   )
   return {
-    predictions: crashPredictions({ replayed, mission, cursor: createCursor(replayed) }),
+    predictions: crashPredictions({ replayed, mission, cursor: createReplayCursor(replayed) }),
     questions: recordedQuestions(replayed.recording),
   }
 }
@@ -84,7 +84,7 @@ describe('crashPredictions', () => {
     expect([await answer(2), await answer(3)]).toMatchObject([{ ok: true }, { ok: false }])
     link.close()
     expect(link.inputs.filter(({ kind }) => kind === 'prediction')).toMatchObject([
-      { seat: 0, n: CRASH_QUESTIONS_FROM, answer: 'Timeout', confidence: 95 },
+      { seat: 0, n: FIRST_CRASH_QUESTION_NUMBER, answer: 'Timeout', confidence: 95 },
     ])
   })
 })

@@ -13,7 +13,7 @@ import {
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { assignBandRows } from '#client/model/timeline.ts'
 import { describeDigest, replayWarnings } from '#client/model/replay/replay-text.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -28,7 +28,7 @@ function createRound(plan: Partial<HeadlessOptions> = {}): ReplayRound {
   return runToCompletion(
     buildReplayRound(
       replay(
-        recordRound(election as NonNullable<typeof election>, {
+        recordHeadlessRound(election as NonNullable<typeof election>, {
           seed: 1,
           nodes: 5,
           durationMs: 300_000,

@@ -3,7 +3,7 @@ import { compareRounds } from '#client/model/what-if/fork-view.ts'
 import { compareMetrics, firstViolations, distinctClusterNames } from '#client/model/replay/side-by-side.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -60,9 +60,11 @@ describe('comparing two clusters', () => {
     ).toBe('Otter, with another seed')
     const plan = { seed: 5, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
     expect(
-      compareRounds(heron, createRound(recordRound(missions['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
+      compareRounds(heron, createRound(recordHeadlessRound(missions['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
     ).toMatchObject({ ok: false, error: expect.stringMatching(/another mission/) })
-    expect(compareRounds(heron, createRound(recordRound(election, { ...plan, nodes: 3 }), 'Otter'))).toMatchObject({
+    expect(
+      compareRounds(heron, createRound(recordHeadlessRound(election, { ...plan, nodes: 3 }), 'Otter')),
+    ).toMatchObject({
       ok: false,
       error: expect.stringMatching(/3 nodes/),
     })

@@ -6,9 +6,9 @@ import { locateFact } from '#client/model/replay/fact-location.ts'
 import { nodeClockMs, receiveNodeState, nodeStateOf, buildNodeScene } from '#client/pages/instructor/state/node-view.ts'
 import { createInstructorModel } from '#client/model/cluster/instructor-model.ts'
 import { faults } from '#shared/faults/index.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -19,7 +19,7 @@ const registry: FaultRegistry = faults
 const ids = ['A', 'B', 'C', 'D', 'E']
 
 const replayed = replay(
-  recordRound(election, { seed: 3, nodes: 5, durationMs: 180_000, rules: 'good', chaos: 'random' }),
+  recordHeadlessRound(election, { seed: 3, nodes: 5, durationMs: 180_000, rules: 'good', chaos: 'random' }),
 )
 const { facts } = replayed
 
@@ -99,7 +99,7 @@ describe("stage from a node's viewpoint", () => {
     round: 1,
     mission: 'election',
     level: 'L2' as const,
-    self: { ...structuredClone(createCursor(replayed).at(60_000).selves[0]!), clockMs: 55_000 },
+    self: { ...structuredClone(createReplayCursor(replayed).at(60_000).selves[0]!), clockMs: 55_000 },
     visibleFacts: [],
     frozen: false,
     crashed: null,

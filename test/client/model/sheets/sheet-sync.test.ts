@@ -3,7 +3,7 @@ import { createPieceWriter } from '#client/link/api/work.ts'
 import type { DraftSlot } from '#client/link/storage/drafts.ts'
 import { RETRY_INTERVAL_MS, SAVE_INTERVAL_MS, SheetSync } from '#client/model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '#client/model/sheets/occasion.ts'
-import { withDraft, withSubmission, ownHead, ownPiece, pieceOf, classifyWrite } from '#server/work/piece.ts'
+import { withDraft, withSubmission, toOwnPieceSummary, toOwnPiece, pieceOf, classifyWrite } from '#server/work/piece.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'
@@ -27,8 +27,8 @@ function fakeFetch(_path: string, { body }: { body: string }): Promise<Response>
   return Promise.resolve(
     Response.json(
       writeStatus === 'behind'
-        ? { outcome: 'newer', piece: ownPiece(server.piece) }
-        : { outcome: 'kept', piece: ownHead(server.piece) },
+        ? { outcome: 'newer', piece: toOwnPiece(server.piece) }
+        : { outcome: 'kept', piece: toOwnPieceSummary(server.piece) },
     ),
   )
 }
@@ -48,13 +48,13 @@ function fakeDraftSlot(canStore = true): DraftSlot {
 
 const open = (slot = fakeDraftSlot(), initialWork = createSheetWork('explain')): SheetSync =>
   new SheetSync(initialWork, slot, {
-    piece: ownPiece(server.piece),
+    piece: toOwnPiece(server.piece),
     remote: {
-      fetch: () => Promise.resolve({ ok: true, value: ownPiece(server.piece) }),
+      fetch: () => Promise.resolve({ ok: true, value: toOwnPiece(server.piece) }),
       writerFrom: base => createPieceWriter({ code: 'ABC234', key: 'token' }, item, base),
     },
   })
-const onServer = (): unknown => ownPiece(server.piece).content
+const onServer = (): unknown => toOwnPiece(server.piece).content
 
 async function type(sync: SheetSync, text: string): Promise<void> {
   sync.change(workWith(text))
@@ -184,7 +184,7 @@ describe('SheetSync', () => {
 })
 
 test("defaults to the started sheet's round until it is submitted and a newer round applies", () => {
-  const started = ownHead(pieceOf('ana', item, null))
+  const started = toOwnPieceSummary(pieceOf('ana', item, null))
   const submitted = {
     ...started,
     handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildStudentScene } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
-import { botSettings } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -11,7 +11,11 @@ const mission = missions['election'] as Mission
 
 test("a partitioned leader's peers fade and its lease ring runs down", () => {
   const plan = { seed: 5, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' } as const
-  const sim = startSimulation({ mission, faults, sink: () => undefined }, plan.seed, botSettings(mission, plan))
+  const sim = startSimulation(
+    { mission, faults, sink: () => undefined },
+    plan.seed,
+    headlessRoundSettings(mission, plan),
+  )
   const sceneNodes = (seat: number): StageNode[] => {
     const self = sim.self(seat)
     return buildStudentScene(self.id, self.peers, mission.view.student(self), {

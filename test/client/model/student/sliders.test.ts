@@ -3,7 +3,7 @@ import type { RequestResult } from '#client/link/room/requests.ts'
 import { buildActionPanel, buttonForShortcut } from '#client/model/student/actions.ts'
 import type { ActionPanel, PanelSelection } from '#client/model/student/action-panel.ts'
 import {
-  DEBOUNCE_MS,
+  SLIDER_DEBOUNCE_MS,
   createSliderController,
   tunableScope,
   formatValueWithUnit,
@@ -160,16 +160,16 @@ describe('SliderController', () => {
     controller.handleOutcome({ waiting: [{ ...read.action, [read.name]: 5 }] })
     expect(sliders.valueOf(read)).toBe(5)
     sliders.move(write, 1)
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     expect(acts).toMatchObject([{ [read.name]: 5, [write.name]: 1 }])
   })
 
   test('debounces a value, tracks it until the node applies it, then follows the node', async () => {
     const { acts, resolvers, controller, sliders, read } = setup()
     sliders.move(read, 4)
-    vi.advanceTimersByTime(DEBOUNCE_MS - 1)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS - 1)
     sliders.move(read, 5)
-    vi.advanceTimersByTime(DEBOUNCE_MS - 1)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS - 1)
     expect([acts, sliders.valueOf(read), sliders.state(read)]).toEqual([[], 5, 'moving'])
     expect(sliders.metricsBeforeChange.value).toBeNull()
     vi.advanceTimersByTime(1)
@@ -190,33 +190,33 @@ describe('SliderController', () => {
     const { acts, resolvers, controller, sliders, read, write } = setup()
     sliders.move(read, 1)
     sliders.move(write, 5)
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     expect(acts).toEqual([{ kind: 'set-quorum-sizes', readQuorum: 1, writeQuorum: 5 }])
     resolvers[0]?.({ ok: true })
     await settle()
     controller.handleOutcome(acts[0] as ActionOutcome)
     sliders.move({ ...write, action: { ...write.action, readQuorum: 2, writeQuorum: 5 } }, 4)
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     expect(acts[1]).toEqual({ kind: 'set-quorum-sizes', readQuorum: 2, writeQuorum: 4 })
   })
 
   test('holds a newer position while an earlier value is in progress', async () => {
     const { acts, resolvers, controller, sliders, read } = setup()
     sliders.move(read, 4)
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     sliders.move(read, 5)
     resolvers[0]?.({ ok: true })
     await settle()
     controller.handleOutcome(acts[0] as ActionOutcome)
     expect([sliders.valueOf({ ...read, value: 4 }), sliders.state(read)]).toEqual([5, 'moving'])
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     expect(acts).toHaveLength(2)
   })
 
   test("shows the server's refusal and resets the slider", async () => {
     const { warnings, resolvers, sliders, read } = setup()
     sliders.move(read, 1)
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     resolvers[0]?.({ ok: false, reason: 'The round is over.' })
     await settle()
     expect([warnings, sliders.valueOf(read), sliders.state(read)]).toEqual([['The round is over.'], 3, 'still'])
@@ -245,7 +245,7 @@ describe('SliderController', () => {
     const { acts, warnings, sliders, read, state } = setup()
     sliders.move(read, 1)
     state.live = false
-    vi.advanceTimersByTime(DEBOUNCE_MS)
+    vi.advanceTimersByTime(SLIDER_DEBOUNCE_MS)
     sliders.move(read, 2)
     expect([acts, sliders.valueOf(read), warnings]).toEqual([[], 3, ['Your network is gone.', 'Your network is gone.']])
   })

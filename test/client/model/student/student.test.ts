@@ -1,7 +1,7 @@
 import { compare } from 'fast-json-patch'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { ANIMATED_PACKETS_MAX } from '#client/model/student/packet-animations.ts'
-import { OUTCOMES_MAX, createStudentModel } from '#client/model/student/student.ts'
+import { REQUEST_OUTCOMES_MAX, createStudentModel } from '#client/model/student/student.ts'
 import type { ActionOutcome, StudentModel } from '#client/model/student/student-types.ts'
 import { loadMission } from '#client/localized/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
@@ -198,7 +198,7 @@ describe('StudentModel', () => {
         { kind: 'acted', atMs: 20_000 + n, action: { kind: 'deny-vote', message: n }, rule: null },
       ])
     }
-    expect(student.outcomes.value.length).toBe(OUTCOMES_MAX)
+    expect(student.outcomes.value.length).toBe(REQUEST_OUTCOMES_MAX)
     expect(student.packets().length).toBe(ANIMATED_PACKETS_MAX)
     expect(student.answerLabels.size).toBeLessThanOrEqual(64)
     expect(student.answerLabels.get(200)).toBe('Deny')

@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { replaceDecision, decisionsFrom, removableFaults, forkPlanAt } from '#client/model/what-if/alternatives.ts'
+import {
+  replaceDecisionAlternative,
+  decisionsFrom,
+  removableFaults,
+  forkPlanAt,
+} from '#client/model/what-if/alternatives.ts'
 import {
   addFaultAlternative,
   removedFaults,
   combineAlternatives,
   botAlternative,
   validateAlternative,
-  withPart,
-  withoutFaults,
+  addAlternativePart,
+  withRemovedFaults,
 } from '#client/model/what-if/compose.ts'
 import { buildForkComparison } from '#client/model/what-if/fork-view.ts'
 import { createActionValidator } from '#client/model/what-if/open-action.ts'
@@ -16,7 +21,7 @@ import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { faults } from '#client/localized/faults.ts'
 import { simulationBeforeInput, forkOriginOf, toSavedFork } from '#shared/fork/run.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -27,7 +32,7 @@ import { play } from '../../../shared/analysis/scripted-students.ts'
 const election = missions['election']!
 const replayed = replay(play(election, { seed: 5, level: 'L1', strategy: 'good' }).recording)
 const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
-const cursor = createCursor(replayed)
+const cursor = createReplayCursor(replayed)
 const FROM_MS = 100_000
 const selfAt = (ms: number, seat: number) => cursor.at(ms).selves[seat] ?? null
 const pause = (node: string, durationMs: number) =>
@@ -50,7 +55,7 @@ describe('composed what-if', () => {
 
   test('combines changes, and a later change replaces an earlier one for the same seat', () => {
     const parts = [pause('C', 10_000), botAlternative(round, 'D', null), botAlternative(round, 'D', 'eager')].reduce(
-      withPart,
+      addAlternativePart,
       [],
     )
     expect(parts.map(({ label }) => label)).toEqual([
@@ -69,7 +74,7 @@ describe('composed what-if', () => {
       ),
     ).toBe(true)
     // Two added faults with the same id conflict.
-    expect(withPart([pause('C', 10_000)], { ...pause('C', 30_000) })).toHaveLength(1)
+    expect(addAlternativePart([pause('C', 10_000)], { ...pause('C', 30_000) })).toHaveLength(1)
   })
 
   test('rejects invalid changes with an explanation', () => {
@@ -143,9 +148,9 @@ describe('composed what-if', () => {
     expect(recorded.map(({ inputNo }) => inputNo)).toEqual(
       inputs.flatMap((input, inputNo) => (input.kind === 'fault' && !endedIds.has(input.id) ? [inputNo] : [])),
     )
-    const two = withoutFaults([seat], recorded, new Set([first!.inputNo, second!.inputNo]))
-    const item = withoutFaults(two, recorded, new Set([second!.inputNo]))
-    const all = withoutFaults(item, recorded, new Set(recorded.map(({ inputNo }) => inputNo)))
+    const two = withRemovedFaults([seat], recorded, new Set([first!.inputNo, second!.inputNo]))
+    const item = withRemovedFaults(two, recorded, new Set([second!.inputNo]))
+    const all = withRemovedFaults(item, recorded, new Set(recorded.map(({ inputNo }) => inputNo)))
     expect([two, item, all].map(parts => [...removedFaults(parts)])).toEqual([
       [first!.inputNo, second!.inputNo],
       [second!.inputNo],
@@ -153,7 +158,7 @@ describe('composed what-if', () => {
     ])
     for (const parts of [two, item, all]) expect(parts[0]).toBe(seat)
     expect(all[1]?.label).toBe('No recorded fault from then on')
-    expect(withoutFaults(all, recorded, new Set())).toEqual([seat])
+    expect(withRemovedFaults(all, recorded, new Set())).toEqual([seat])
     const countStarted = (branch: ReplayRound): number =>
       branch.replayed.facts.filter(fact => fact.kind === 'fault-started' && fact.atMs >= FROM_MS).length
     expect(countStarted(round)).toBeGreaterThan(1)
@@ -175,7 +180,7 @@ function roundWithDecision(mission: string, action: RecordedAction, level: Level
     }).recording,
   )
   const ownRound: ReplayRound = runToCompletion(buildReplayRound(played))
-  const stateCursor = createCursor(played)
+  const stateCursor = createReplayCursor(played)
   const [decision] = decisionsFrom(ownRound, atMs - 1_000, 0, (ms, seat) => stateCursor.at(ms).selves[seat] ?? null, 1)
   return { ownRound, decision: decision!, open: decision!.openActions[0]!, atMs }
 }
@@ -204,7 +209,7 @@ describe("changing a decision's values", () => {
   ])('%s: %j can be changed to %j, and the node performs it', (mission, action, values, label) => {
     const { ownRound, decision, open, atMs } = roundWithDecision(mission, action)
     const { kind, ...recorded } = action
-    const other = replaceDecision(decision, open, values)
+    const other = replaceDecisionAlternative(decision, open, values)
     expect([open.isRecorded, open.values, other.label]).toEqual([true, recorded, label])
     expect(createActionValidator(ownRound, decision.input)({ kind, ...values })).toBeNull()
     const branch = runToCompletion(buildForkComparison(ownRound, other, atMs - 1_000))!
@@ -215,8 +220,8 @@ describe("changing a decision's values", () => {
       ),
     ).toMatchObject([{ action: { kind, ...values } }])
     // A what-if has at most one replacement per decision.
-    expect(withPart([other], replaceDecision(decision, open, open.values))).toHaveLength(1)
-    expect(replaceDecision(decision, open, open.values).key).not.toBe(other.key)
+    expect(addAlternativePart([other], replaceDecisionAlternative(decision, open, open.values))).toHaveLength(1)
+    expect(replaceDecisionAlternative(decision, open, open.values).key).not.toBe(other.key)
   })
 
   test("refuses invalid values with the student's error text, and refuses the recorded values", () => {
@@ -272,7 +277,7 @@ describe("changing a decision's values", () => {
       }).recording,
     )
     const ownRound: ReplayRound = runToCompletion(buildReplayRound(played))
-    const stateCursor = createCursor(played)
+    const stateCursor = createReplayCursor(played)
     const [decision] = decisionsFrom(ownRound, atMs, 0, (ms, seat) => stateCursor.at(ms).selves[seat] ?? null, 1)
     expect(
       decision!.openActions.map(({ action, isRecorded, openFields }) => [
@@ -281,7 +286,7 @@ describe("changing a decision's values", () => {
         openFields.map(({ name }) => name),
       ]),
     ).toEqual([['redirect', false, ['to']]])
-    const other = replaceDecision(decision!, decision!.openActions[0]!, { to: 'C' })
+    const other = replaceDecisionAlternative(decision!, decision!.openActions[0]!, { to: 'C' })
     const branch = runToCompletion(buildForkComparison(ownRound, other, atMs))!
     expect(
       branch.round.replayed.facts.some(

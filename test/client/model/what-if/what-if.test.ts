@@ -8,18 +8,18 @@ import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import {
   CURVE_POINT_COUNT,
-  FIRST_FUTURES,
+  QUICK_ESTIMATE_FUTURE_COUNT,
   FUTURE_COUNT,
   WhatIfRunner,
   violatedInvariants,
-  coarseToFine,
+  coarseToFineIndices,
   violationPercent,
 } from '#client/model/what-if/what-if.ts'
 import type { FuturesRequest } from '#client/workers/futures-worker.ts'
 import { NO_FUTURES, countFuture, createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { createCursor } from '#shared/recording/cursor.ts'
+import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -61,7 +61,7 @@ function roundWithOneGrant(): { round: ReplayRound; inputNo: number; atMs: numbe
     atMs,
   }
 }
-const cursor = createCursor(replayed)
+const cursor = createReplayCursor(replayed)
 const alternativesFor = (ms: number, selectedNode: string | null = null) =>
   alternativesAt(round, ms, selectedNode, (atMs, seat) => cursor.at(atMs).selves[seat] ?? null)
 
@@ -128,7 +128,7 @@ test('runs the chosen estimate, then the curve, then the rest, and drops outdate
   const runOrder: string[] = []
   const batchSize = worker.requests[0]?.futures.length ?? 0
   const batchCount = FUTURE_COUNT / batchSize
-  const first = FIRST_FUTURES / batchSize
+  const first = QUICK_ESTIMATE_FUTURE_COUNT / batchSize
   for (let n = 0; n < 2 * batchCount + CURVE_POINT_COUNT; n++) {
     runOrder.push(`${worker.requests[0]!.plan.atMs} ${worker.requests[0]!.plan.changes.length}`)
     worker.respond()
@@ -185,8 +185,8 @@ test('reports progress, can be stopped, reports worker errors and terminates its
 })
 
 test('coarseToFine lists each index once, halving the gaps', () => {
-  expect(coarseToFine(8)).toEqual([0, 4, 2, 6, 1, 5, 3, 7])
-  expect(coarseToFine(CURVE_POINT_COUNT).toSorted((a, b) => a - b)).toEqual(
+  expect(coarseToFineIndices(8)).toEqual([0, 4, 2, 6, 1, 5, 3, 7])
+  expect(coarseToFineIndices(CURVE_POINT_COUNT).toSorted((a, b) => a - b)).toEqual(
     Array.from({ length: CURVE_POINT_COUNT }, (_, n) => n),
   )
 })
@@ -194,7 +194,7 @@ test('coarseToFine lists each index once, halving the gaps', () => {
 test('suggests valid alternatives for faults, the next decision and correct play', () => {
   const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
   const item = roundWithOneGrant()
-  const otherHistory = createCursor(item.round.replayed)
+  const otherHistory = createReplayCursor(item.round.replayed)
   const inFault = alternativesFor(fault.atMs + 5_000)
   const before = alternativesFor(fault.atMs - 5_000)
   const deciding = alternativesAt(

@@ -3,7 +3,7 @@ import type { Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { checkHistory } from '#shared/consistency/index.ts'
-import type { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import type { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { bruteLinearizable } from './brute-force.ts'
 import type { Sizes } from '../random.ts'
@@ -51,7 +51,7 @@ function compare(
 
 /** Compares a single-partition search with brute force. */
 export function compareSearch(
-  search: typeof isLinearizable,
+  search: typeof checkLinearizability,
   type: string,
   seeds: readonly number[],
   sizes?: Sizes,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
 import { checkHistory } from '#shared/consistency/index.ts'
 import { relax } from '#shared/consistency/linearizable/relax.ts'
-import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
@@ -33,7 +33,7 @@ function search(type: string, operations: readonly Operation[], steps: number): 
   const kind = models[type]
   if (kind === undefined) throw new Error(`no model ${type}`)
   const meter = new StepMeter({ steps })
-  return { outcome: isLinearizable(kind.create(kind.defaultInit), operations, meter), used: meter.used }
+  return { outcome: checkLinearizability(kind.create(kind.defaultInit), operations, meter), used: meter.used }
 }
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
@@ -162,8 +162,8 @@ describe("a model's optional pruning hints change no verdict", () => {
       const partitionOps = operations.filter(
         operation => model.partition(operation) === model.partition(operations[0] as Operation),
       )
-      const verdict = isLinearizable(model, partitionOps, new StepMeter({ steps: 1_000_000 }))
-      const plain = isLinearizable(
+      const verdict = checkLinearizability(model, partitionOps, new StepMeter({ steps: 1_000_000 }))
+      const plain = checkLinearizability(
         { init, step, equal, hash, describe: describeOp, partition, isReadOnly },
         partitionOps,
         new StepMeter({ steps: 1_000_000 }),
@@ -221,7 +221,7 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
     const [outcome, used] = await withMutations(
       'linearizable/search.ts',
       lowMemory,
-      (mutant: { isLinearizable: typeof isLinearizable }) => {
+      (mutant: { isLinearizable: typeof checkLinearizability }) => {
         const meter = new StepMeter({ steps: 1_000_000 })
         return [mutant.isLinearizable(models['queue']!.create([]), operations, meter), meter.used] as const
       },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { checkHistory } from '#shared/consistency/index.ts'
-import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'
 import { MEDIUM_SIZES } from '../random.ts'
@@ -9,7 +9,7 @@ import { withMutations } from './mutation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 interface Search {
-  isLinearizable: typeof isLinearizable
+  isLinearizable: typeof checkLinearizability
 }
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 1_000, soak: 300_000 })
@@ -20,7 +20,7 @@ const SEEDS = seedsUpTo(COUNT, [3658, 754])
  * Returns the first history on which a search disagrees with brute force. Alternates between the models, because each
  * bug shows with only a few.
  */
-function firstDisagreement(search: typeof isLinearizable, count: number): string | null {
+function firstDisagreement(search: typeof checkLinearizability, count: number): string | null {
   for (const seed of SEEDS.slice(0, count))
     for (const type of types)
       if (compareSearch(search, type, [seed], MEDIUM_SIZES).seed !== null) return `${type}, seed ${seed}`
@@ -227,7 +227,7 @@ describe('comparison with brute force detects mutations of the search', () => {
 
 describe('the search agrees with brute force', () => {
   test.each(types)(`for ${COUNT} random histories of up to ten operations: %s`, type => {
-    const compared = compareSearch(isLinearizable, type, SEEDS, MEDIUM_SIZES)
+    const compared = compareSearch(checkLinearizability, type, SEEDS, MEDIUM_SIZES)
     expect(compared.seed, 'the seed of a history with another verdict').toBeNull()
     expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 10)
   })

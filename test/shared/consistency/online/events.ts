@@ -1,15 +1,15 @@
-import type { Operation, Status } from '#shared/consistency/history.ts'
+import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '#shared/consistency/online/index.ts'
 import type { EventOutcome } from '#shared/consistency/online/index.ts'
-import type { OnlineState } from '#shared/consistency/online/state.ts'
+import type { OnlineCheckerState } from '#shared/consistency/online/state.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { createRandom } from '../random.ts'
 
 /** An event of a history: the call of an operation, its response, or the news that no response will arrive. */
 export type HistoryEvent =
   | { kind: 'call'; operation: Operation }
-  | { kind: 'end'; operation: Operation; status: Status; result: Json | undefined; ret: number }
+  | { kind: 'end'; operation: Operation; status: OperationStatus; result: Json | undefined; ret: number }
 
 /**
  * Returns the events of a history in order. An indeterminate operation ends at a random point after its call, or never.
@@ -44,7 +44,7 @@ export function operationsOf(events: readonly HistoryEvent[]): Operation[] {
   return [...operations.values()]
 }
 
-export function feedEvent(state: OnlineState, model: Model, event: HistoryEvent): EventOutcome {
+export function feedEvent(state: OnlineCheckerState, model: Model, event: HistoryEvent): EventOutcome {
   return event.kind === 'call'
     ? recordCall(state, model, event.operation)
     : recordResponse(state, model, event.operation.id, event.status, event.result, event.ret)
@@ -54,9 +54,9 @@ export function feedEvent(state: OnlineState, model: Model, event: HistoryEvent)
 export function feedEvents(
   model: Model,
   events: readonly HistoryEvent[],
-  state: OnlineState = createOnlineChecker(),
+  state: OnlineCheckerState = createOnlineChecker(),
   onOutcome?: (outcome: EventOutcome, n: number) => void,
-): OnlineState {
+): OnlineCheckerState {
   events.forEach((event, n) => {
     const outcome = feedEvent(state, model, event)
     onOutcome?.(outcome, n)

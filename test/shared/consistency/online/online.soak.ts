@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
@@ -29,7 +29,7 @@ test.each(types)('the online and offline checkers agree on histories too long fo
     const keys = new Set(operations.map(({ key }) => key))
     const outcomes = new Set(
       [...keys].map(key =>
-        isLinearizable(
+        checkLinearizability(
           model,
           operations.filter(op => op.key === key),
           new StepMeter({ steps: 100_000 }),

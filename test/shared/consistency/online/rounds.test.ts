@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
+import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { recordCall, createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
@@ -45,7 +45,7 @@ describe('long histories', () => {
       const keys = new Set(all.map(({ key }) => key))
       const outcomes = new Set(
         [...keys].map(key =>
-          isLinearizable(
+          checkLinearizability(
             register,
             all.filter(item => item.key === key),
             new StepMeter({ steps: 1_000_000 }),

@@ -1,4 +1,4 @@
-import type { Operation, Status } from '#shared/consistency/history.ts'
+import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { HistoryEvent } from './events.ts'
@@ -68,7 +68,7 @@ export function generateRound(
         atMs: [callMs, null],
       }
       events.push({ kind: 'call', operation })
-      let status: Status = 'ok'
+      let status: OperationStatus = 'ok'
       let result: Json | undefined
       const effect = (): void => {
         const done = reference.apply(states[key] as Json, operation)

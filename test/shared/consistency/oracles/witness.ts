@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import type { Check, Witness } from '#shared/consistency/verdict.ts'
+import type { ConsistencyCheck, Witness } from '#shared/consistency/verdict.ts'
 import { formatHistory } from './small.ts'
 
 /** Relaxes one operation: drops a read or an indeterminate operation, and makes a completed write indeterminate. */
@@ -70,7 +70,7 @@ export interface OracleComparison {
  * validates each witness.
  */
 export function compareWithOracle(
-  check: Check,
+  check: ConsistencyCheck,
   isValid: (history: History) => boolean,
   generate: (seed: number) => History,
   seeds: readonly number[],

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { weakerChecks } from '#shared/consistency/index.ts'
-import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
-import type { Check } from '#shared/consistency/verdict.ts'
+import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
+import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { historyFromLines } from '../oracles/notation.ts'
 
-const checks: readonly [string, Check][] = Object.entries(weakerChecks)
-const defaultBudget = { steps: DEFAULT_STEPS }
+const checks: readonly [string, ConsistencyCheck][] = Object.entries(weakerChecks)
+const defaultBudget = { steps: DEFAULT_STEP_BUDGET }
 
 describe.each(checks)('%s: step budget', (id, check) => {
   test('gives unknown for 5,000 operations with 1,000 steps', () => {

@@ -4,9 +4,9 @@ import type { History } from '#shared/consistency/history.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { sequential } from '#shared/consistency/sequential.ts'
-import { isSequentiallyConsistent } from '#shared/consistency/sequential/search.ts'
+import { checkSequentialConsistency } from '#shared/consistency/sequential/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
-import type { Check, Verdict } from '#shared/consistency/verdict.ts'
+import type { ConsistencyCheck, Verdict } from '#shared/consistency/verdict.ts'
 import { sequentialByEnumeration } from '../oracles/sequential.ts'
 import { modelHistory } from '../oracles/generators.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
@@ -50,7 +50,7 @@ test.each(Object.keys(models))(
 )
 
 /** Wraps the search as a check, without the cheaper checks that normally precede it. */
-const checkFromSearch = (search: typeof isSequentiallyConsistent): Check => ({
+const checkFromSearch = (search: typeof checkSequentialConsistency): ConsistencyCheck => ({
   ...sequential,
   run({ model: { type, init }, operations }): Verdict {
     const verdict = search(models[type]!.create(init), operations, new StepMeter(budget))
@@ -69,7 +69,7 @@ const bothNeeded = historyFromLines('c1 w? x 1', 'c2 w? x 1', 'c3 r x 1', 'c3 w 
  * Returns the first disagreement between the search and the definition, or null. Covers registers and compare-and-set
  * registers, whose indeterminate operations can depend on each other.
  */
-function findDisagreement(search: typeof isSequentiallyConsistent): string | null {
+function findDisagreement(search: typeof checkSequentialConsistency): string | null {
   return (
     compareWithOracle(checkFromSearch(search), oracle, () => bothNeeded, [1], false).disagreement ??
     compareWithOracle(checkFromSearch(search), oracle, generate, SEEDS, false).disagreement ??
@@ -78,7 +78,8 @@ function findDisagreement(search: typeof isSequentiallyConsistent): string | nul
   )
 }
 
-test('the search alone agrees with the definition', () => expect(findDisagreement(isSequentiallyConsistent)).toBeNull())
+test('the search alone agrees with the definition', () =>
+  expect(findDisagreement(checkSequentialConsistency)).toBeNull())
 
 describe('the comparison detects mutations of the search', () => {
   test.each<[string, Mutation]>([
@@ -147,7 +148,7 @@ describe('the comparison detects mutations of the search', () => {
       await withMutations(
         'sequential/search.ts',
         [change],
-        (mutant: { isSequentiallyConsistent: typeof isSequentiallyConsistent }) =>
+        (mutant: { isSequentiallyConsistent: typeof checkSequentialConsistency }) =>
           findDisagreement(mutant.isSequentiallyConsistent),
       ),
     ).toMatch(/^seed \d+: /)

@@ -2,20 +2,20 @@ import { describe, expect, test } from 'vitest'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkHistory } from '#shared/consistency/index.ts'
 import { ednLiteral } from '#shared/consistency/json.ts'
-import { readHistory } from '#shared/consistency/parse/index.ts'
-import type { ReadHistoryResult, ReadOptions } from '#shared/consistency/parse/index.ts'
-import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
+import type { ParseHistoryResult, HistoryParseOptions } from '#shared/consistency/parse/index.ts'
+import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { historyOf } from '#shared/export/history.ts'
-import { jepsen } from '#shared/export/jepsen.ts'
+import { jepsenFormat } from '#shared/export/jepsen.ts'
 import { shop, exportText, randomRound } from '../../export/shop.ts'
 import { formatEvent, formatJepsenHistory } from './print-jepsen.ts'
 import { randomHistory, referenceObjects } from '../random.ts'
 
-const defaultOptions: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
-const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistoryResult =>
-  readHistory(text, { ...defaultOptions, ...options })
+const defaultOptions: HistoryParseOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
+const read = (text: string, options: Partial<HistoryParseOptions> = {}): ParseHistoryResult =>
+  parseHistory(text, { ...defaultOptions, ...options })
 
-function operationsOf(text: string, options: Partial<ReadOptions> = {}): readonly Operation[] {
+function operationsOf(text: string, options: Partial<HistoryParseOptions> = {}): readonly Operation[] {
   const result = read(text, options)
   if (!result.ok) throw new Error(`line ${result.line}: ${result.error}`)
   return result.history.operations
@@ -170,7 +170,7 @@ describe('keys', () => {
 })
 
 describe('reports errors with their line', () => {
-  test.each<[what: string, text: string, line: number | null, error: RegExp, options?: Partial<ReadOptions>]>([
+  test.each<[what: string, text: string, line: number | null, error: RegExp, options?: Partial<HistoryParseOptions>]>([
     [
       'a completion of nothing',
       `${formatEvent(0, 'invoke', 'read', 'nil')}\n${formatEvent(1, 'ok', 'read', '1')}`,
@@ -309,7 +309,8 @@ const ownedByClients = (history: History): History =>
     ? { ...history, operations: history.operations.map(item => ({ ...item, arg: item.client })) }
     : history
 
-const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS }).verdict
+const verdictOf = (history: History): string =>
+  checkHistory(history, 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict
 
 test.each(Object.keys(referenceObjects))(
   "%s: random histories keep their verdict when printed in Jepsen's format and parsed",
@@ -360,7 +361,7 @@ test('an exported round is parsed back with the same operations and verdict', ()
     } = shop
     if (spec === undefined) throw new Error('the shop has lost its history')
     const original = historyOf(round.facts, spec)
-    const reread = read(exportText(jepsen.write(round, { key: null })))
+    const reread = read(exportText(jepsenFormat.write(round, { key: null })))
     if (!reread.ok) throw new Error(`seed ${seed}, line ${reread.line}: ${reread.error}`)
     // The export writes null as :null, and an extra client first writes it to each register.
     const parts = ({ f, key, arg, status, result }: Operation): string =>

@@ -1,16 +1,19 @@
 import { describe, expect, test } from 'vitest'
 import fc from 'fast-check'
-import { readHistory } from '#shared/consistency/parse/index.ts'
-import type { ReadHistoryResult, ReadOptions } from '#shared/consistency/parse/index.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
+import type { ParseHistoryResult, HistoryParseOptions } from '#shared/consistency/parse/index.ts'
 import { parseJsonStrict } from '#shared/consistency/parse/json-text.ts'
 import { HistoryParseError } from '#shared/consistency/parse/scanner.ts'
 import { propertyRuns } from '../../../sample-sizes.ts'
 
-const defaultOptions: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
-const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistoryResult =>
-  readHistory(text, { ...defaultOptions, ...options })
+const defaultOptions: HistoryParseOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
+const read = (text: string, options: Partial<HistoryParseOptions> = {}): ParseHistoryResult =>
+  parseHistory(text, { ...defaultOptions, ...options })
 /** Returns the line and message of the parse error, or `read` if the text is valid. */
-const errorOf = (text: string, options: Partial<ReadOptions> = {}): [line: number | null, error: string] | 'read' => {
+const errorOf = (
+  text: string,
+  options: Partial<HistoryParseOptions> = {},
+): [line: number | null, error: string] | 'read' => {
   const result = read(text, options)
   return result.ok ? 'read' : [result.line, result.error]
 }

@@ -7,9 +7,9 @@ import { describeRefusal } from '#shared/describe/refusals.ts'
 import { faults } from '#shared/faults/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import { correctResponse, hasWonElection } from '#shared/missions/replicated-log/protocol.ts'
-import type { AppendEntries, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/state.ts'
+import type { AppendEntries, Message, ReplicatedLogTypes, Self } from '#shared/missions/replicated-log/state.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
-import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { durableField } from '#shared/sim/model/fields.ts'
@@ -42,7 +42,7 @@ const figure7 = replicatedLog.setup.positions!['figure-7']!
  * Figure 7 of the Raft paper leaves open which entries are committed. Here D still leads term 6, and knows that four of
  * the seven nodes have entry 9.
  */
-const figure7WithLeader: StartPosition<ReplicatedLog> = {
+const figure7WithLeader: StartPosition<ReplicatedLogTypes> = {
   ...figure7,
   initialState(id, fresh) {
     const { disk, memory } = figure7.initialState(id, fresh)
@@ -168,7 +168,7 @@ export class RaftScript {
       const request = this.#received(voter, candidate, 'request-vote')
       const self = this.self(voter)
       const event = { on: 'message', message: self.inbox.find(({ n }) => n === request.inboxNumber) }
-      const grants = this.#rules['grant-vote']!.when(self, event as NodeEvent<ReplicatedLog>)
+      const grants = this.#rules['grant-vote']!.when(self, event as NodeEvent<ReplicatedLogTypes>)
       this.act(voter, { kind: grants ? 'grant-vote' : 'deny-vote', message: request.message })
     }
     this.wait()
@@ -217,7 +217,7 @@ export class RaftScript {
     const rule = this.#rules['commit']!
     const event = { on: 'start', restarted: false } as const
     if (!rule.when(this.self(leader), event)) return
-    for (const action of rule.act(this.self(leader), event, MIN_RNG)) this.act(leader, action as RecordedAction)
+    for (const action of rule.act(this.self(leader), event, ALWAYS_MIN_RNG)) this.act(leader, action as RecordedAction)
     this.act(leader, { kind: 'apply' })
   }
 

@@ -1,4 +1,4 @@
-import { oneHolder, writesApart } from '#shared/invariants/index.ts'
+import { oneLockHolder, noInterleavedWrites } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
 import { messageExtractor, noteExtractor } from '../scripted-run.ts'
 import type { Step } from '../scripted-run.ts'
@@ -42,21 +42,21 @@ export const mutualExclusion = [
   example(
     'one-holder',
     'a lock service forgets a lease in a crash',
-    oneHolder(noteExtractor('lock')),
+    oneLockHolder(noteExtractor('lock')),
     leases,
     replaceStep(leases, 3, { atMs: 35_000, node: 'C', note: acquired('B', 55_000) }),
   ),
   example(
     'one-holder',
     'a lock is given away before its holder has left it',
-    oneHolder(noteExtractor('lock')),
+    oneLockHolder(noteExtractor('lock')),
     replaceStep(plain, 3, null),
     plain,
   ),
   example(
     'writes-apart',
     'a holder that stood still writes late',
-    writesApart(messageExtractor('write')),
+    noInterleavedWrites(messageExtractor('write')),
     pausedHolder,
     replaceStep(pausedHolder, 1, {
       atMs: 2_000,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { appliedEverywhere, mergeLaws } from '#shared/invariants/index.ts'
-import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
+import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { MergeEvent } from '#shared/invariants/replication/merge-laws.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -18,8 +18,8 @@ const violationsOf = ({ facts }: RunFacts): FactOf<'violated'>[] => facts.filter
 const ids = nodeIds(3)
 
 /** Generates random creations and applications of updates, one per second, while a fault starts and ends. */
-function generateEvents(rng: RandomInt): SyntheticEvent<Delivery>[] {
-  const events: SyntheticEvent<Delivery>[] = []
+function generateEvents(rng: RandomInt): SyntheticEvent<DeliveryEvent>[] {
+  const events: SyntheticEvent<DeliveryEvent>[] = []
   let faultActive = false
   for (let index = 0, createdCount = 0; index < rng(4, 16); index++) {
     const atMs = 1_000 * (index + 1)
@@ -42,7 +42,7 @@ function generateEvents(rng: RandomInt): SyntheticEvent<Delivery>[] {
  * Returns the nodes that lack an update throughout a fault-free period of `WITHIN_MS` after its creation. Examines
  * every period, update and node.
  */
-function expectedLateNodes(events: readonly SyntheticEvent<Delivery>[]): string[] {
+function expectedLateNodes(events: readonly SyntheticEvent<DeliveryEvent>[]): string[] {
   const faultFreePeriods: [SimMs, SimMs][] = [[0, Infinity]]
   for (const item of events) {
     if (!('fault' in item)) continue
@@ -75,7 +75,7 @@ function expectedLateNodes(events: readonly SyntheticEvent<Delivery>[]): string[
 
 describe('applied-everywhere', () => {
   const search = (withinMs: number): { error: string | null; violated: number } => {
-    const invariant = appliedEverywhere(syntheticExtractor<Delivery>(), withinMs) as unknown as Invariant
+    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), withinMs) as unknown as Invariant
     let violated = 0
     for (let seed = 1; seed <= 300; seed++) {
       const events = generateEvents(createRandomInt(seed, 'spread'))
@@ -101,8 +101,8 @@ describe('applied-everywhere', () => {
   test('the comparison detects a deadline that is one second too long', () =>
     expect(search(WITHIN_MS + 1_000).error).not.toBeNull())
   test('postpones the deadline if a fault starts before it', () => {
-    const invariant = appliedEverywhere(syntheticExtractor<Delivery>(), WITHIN_MS) as unknown as Invariant
-    const createdCount: SyntheticEvent<Delivery> = {
+    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), WITHIN_MS) as unknown as Invariant
+    const createdCount: SyntheticEvent<DeliveryEvent> = {
       atMs: 1_000,
       node: 'A',
       event: { change: 'made', operation: 'x', node: 'A', after: [], held: false },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Operation, Status } from '#shared/consistency/history.ts'
+import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
@@ -54,7 +54,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
 /** Builds the events of operations that run one after another. */
 function sequentialEvents(
   type: string,
-  steps: readonly (readonly [f: string, arg: Json, result?: Json, status?: Status])[],
+  steps: readonly (readonly [f: string, arg: Json, result?: Json, status?: OperationStatus])[],
 ): HistoryEvent[] {
   return steps.flatMap(([f, arg, result, status = 'ok'], id): HistoryEvent[] => {
     const operation: Operation = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
 import { compareVersions } from '#shared/invariants/replication/session-step.ts'
-import type { SessionStep, Version } from '#shared/invariants/replication/session-step.ts'
+import type { SessionStep, ObjectVersion } from '#shared/invariants/replication/session-step.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { createRng } from '../../consistency/oracles/small.ts'
 import { contractErrors, runInvariant } from '../contract.ts'
@@ -21,7 +21,7 @@ const kinds: { readonly [I in Id]: readonly [first: SessionStep['kind'], then: S
   'writes-follow-reads': ['read', 'wrote'],
 }
 const invariantOf = (id: Id): Invariant => invariants[id](syntheticExtractor()) as unknown as Invariant
-const step = (session: number, kind: SessionStep['kind'], version: Version, key = 'x'): SessionStep => ({
+const step = (session: number, kind: SessionStep['kind'], version: ObjectVersion, key = 'x'): SessionStep => ({
   session,
   kind,
   version,
@@ -167,7 +167,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
 })
 
 test('orders versions numerically and lexicographically, with a list after its prefixes', () => {
-  const rising: Version[] = [[], 0, [0, 1], [0, 1, 'a'], [0, 'a'], [0, 'b'], 1, [2, 'A'], 10, ['a']]
+  const rising: ObjectVersion[] = [[], 0, [0, 1], [0, 1, 'a'], [0, 'a'], [0, 'b'], 1, [2, 'A'], 10, ['a']]
   for (const [a, version] of rising.entries())
     for (const [b, other] of rising.entries())
       expect(compareVersions(version, other) < 0, `${JSON.stringify(version)} ${JSON.stringify(other)}`).toBe(a < b)

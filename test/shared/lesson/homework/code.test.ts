@@ -1,13 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { computeQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { computeDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import { verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
-import { ALPHABET, findCodes, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/lesson/homework/code/base32.ts'
+import {
+  BASE32_ALPHABET,
+  findCodes,
+  CODE_CHARS_MAX,
+  unwrapCode,
+  wrapCode,
+} from '#shared/lesson/homework/code/base32.ts'
 import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
-import { MOVES_MAX, playSteps } from '#shared/lesson/homework/play.ts'
+import { MOVES_MAX, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -34,7 +40,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task)
-    const { offered, agreed } = computeQuality(recording, task.mission)[0]!
+    const { offered, agreed } = computeDecisionQuality(recording, task.mission)[0]!
     expect(checked).toMatchObject({
       solution,
       outcome: { digest, earned: solution.reported.earned, decisionCount: offered, soundCount: agreed },
@@ -46,7 +52,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
 
   test('is rejected if any character is changed, dropped, doubled or swapped with the next', () => {
     // The checksum is independent of the mission, so try all substitutions for one code and a few for the others.
-    const others = `${ALPHABET}U`
+    const others = `${BASE32_ALPHABET}U`
     const substitutions = id === 'heartbeat' ? others.length : sampleSize({ test: 2, soak: others.length })
     const chars = code.replaceAll(' ', '')
     const changed = chars.split('').flatMap((char, index) => {
@@ -132,7 +138,7 @@ describe('homework code verification', () => {
 
   test('evaluates the whole round even if the student stops after one move', () => {
     const whole = check(code, task)
-    const short = runToCompletion(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
+    const short = runToCompletion(replayAttemptInSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
     assert(whole.ok && short.ok, 'both can be played')
     expect(recordingEndMs(short.outcome.recording)).toBe(recordingEndMs(whole.outcome.recording))
     expect(short.outcome.soundCount).toBeLessThan(short.outcome.decisionCount)

@@ -1,6 +1,6 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { simulatedMs } from '#shared/classroom/round-length.ts'
-import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import { reportedResultOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
@@ -41,7 +41,7 @@ export function solve(
   mistakePercent: StudentSetup['mistakePercent'] = 10,
 ): { solution: Solution; recording: Recording; digest: string } {
   const { mission, exercise } = task
-  const durationMs = simulatedMs(mission, exercise.level, exercise.minutes)
+  const durationMs = minutesToSimulatedMs(mission, exercise.level, exercise.minutes)
   const { recording } = playWithStudents(mission, {
     ...exercise,
     seats: [studentSeatOf(mission)],
@@ -63,4 +63,4 @@ export function solve(
 }
 
 export const check = (code: string, ...tasks: HomeworkTask[]): CodeCheckResult =>
-  runToCompletion(checkCodeSteps(code, tasks))
+  runToCompletion(verifyCodeInSteps(code, tasks))

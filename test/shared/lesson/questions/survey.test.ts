@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
@@ -34,7 +34,7 @@ const answered = (record: ClassRecord, time: SurveyTime, all: readonly (readonly
   )
 const completed = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
   unwrap(closeSurvey(answered(record, time, all), time))
-const empty = newClass('Class')
+const empty = createClassRecord('Class')
 
 describe('survey', () => {
   test('the answer key points at the correct options', () => {

@@ -6,7 +6,7 @@ import {
   setCorrectAnswer,
   voteAgain,
 } from '#shared/classroom/questions/questions.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
 import { answers as english } from '#shared/lesson/questions/answers-en.ts'
@@ -25,11 +25,13 @@ const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : 
 describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
   const correctAnswer = { option: 1, why: 'It has the lease.' }
-  const withQuestion = unwrap(openQuestion(newClass('Class'), question))
+  const withQuestion = unwrap(openQuestion(createClassRecord('Class'), question))
 
   test('requires the correct answer to be an option, and to be set before disclosure', () => {
     const wrong = { option: 2, why: '' }
-    expect(rejectionOf(openQuestion(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
+    expect(rejectionOf(openQuestion(createClassRecord('Class'), { ...question, right: wrong }))).toMatch(
+      /one of the answers/,
+    )
     expect(rejectionOf(setCorrectAnswer(withQuestion, wrong))).toMatch(/one of the answers/)
     expect(rejectionOf(closeQuestion(withQuestion, 'answer'))).toBe('Mark the right answer first.')
   })

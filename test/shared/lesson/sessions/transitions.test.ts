@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
-import { newClass } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { RunningSession, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { behindMs, plannedMinutes, stepLeftMs, stepToShorten } from '#shared/lesson/sessions/clock.ts'
@@ -29,7 +29,7 @@ function commit(change: ClassChange, minute = 0): ClassRecord {
   if (!change.ok) throw new Error(change.reason.code)
   return syncSession(change.record, minute * 60_000)
 }
-const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(newClass('Tuesday'), plan, atMinute(0)))
+const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(createClassRecord('Tuesday'), plan, atMinute(0)))
 const go = (record: ClassRecord, step: number, cue = 0, minute = 0): ClassRecord =>
   commit(goToCue(record, { step, cue }, atMinute(minute)), minute)
 const started = (record: ClassRecord, minute = 0): ClassRecord =>
@@ -125,7 +125,7 @@ test('shortening updates the slide at once, and assigns a shortened worksheet as
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
   const writing = go(begun(lesson), 4)
   expect(commit(blankProjector(commit(blankProjector(writing, true, 5)), false, 9))).toEqual(writing)
-  expect(commit(blankProjector(commit(blankProjector(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
+  expect(commit(blankProjector(commit(blankProjector(createClassRecord(''), true, 5)), false, 9)).shown).toBeUndefined()
   expect(showSlide(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
   expect(showSlide(writing, { kind: 'demo', missionId: 'chess' }, 0).ok).toBe(false)
   expect(goToCue(writing, { step: 2, cue: 9 }, atMinute(0)).ok).toBe(false)
@@ -156,7 +156,11 @@ test('each mission is played in the class with its number on the course map', ()
 test('rejects a plan with an unplayable round when the session starts', () => {
   const tryBegin = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
     const steps = [{ kind: 'play', minutes, cues: [{ kind: 'code' }, { kind: 'round', minutes }] }] as const
-    return beginSession(newClass(''), { ...lesson, mission: { ...lesson.mission, ...mission }, steps }, atMinute(0))
+    return beginSession(
+      createClassRecord(''),
+      { ...lesson, mission: { ...lesson.mission, ...mission }, steps },
+      atMinute(0),
+    )
   }
   expect(tryBegin({ level: 'L3' }, 10)).toMatchObject({ ok: true })
   expect(tryBegin({ level: 'L3' }, 11)).toMatchObject({
@@ -190,7 +194,7 @@ test("built-in text appears at its target cue, and custom notes at the step's fi
 
 test('the replicated log class plays Figure 8 second with five nodes; unknown positions are rejected', () => {
   const plan = coursePlans.find(({ mission }) => mission.missionId === 'replicated-log') as SessionPlan
-  const fresh = newClass('Tuesday')
+  const fresh = createClassRecord('Tuesday')
   const first = go(commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize: 3 } }, plan, atMinute(0))), 2)
   expect([first.setup.position, first.setup.clusterSize]).toEqual([undefined, 3])
   expect(go(first, 4)).toMatchObject({ phase: 'briefing', setup: { position: 'figure-8', clusterSize: 5 } })

@@ -1,12 +1,12 @@
-import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { createHeader } from '#shared/recording/header.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** Returns a round played by bots, from the perspective of node B. */
-export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): OwnRound {
+export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): StudentRound {
   const mission = missionOf({ missionId })
   const facts: Fact[] = []
   const options: HeadlessOptions = {
@@ -17,6 +17,6 @@ export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}
     chaos: 'default',
     ...plan,
   }
-  const { settings } = playRound(mission, options, fact => facts.push(fact))
+  const { settings } = playHeadlessRound(mission, options, fact => facts.push(fact))
   return { header: createHeader(mission, options.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
 }

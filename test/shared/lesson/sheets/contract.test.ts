@@ -12,8 +12,8 @@ import {
   SHEET_CHARS_MAX,
 } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { atLeast } from '#shared/lesson/sheets/worksheet.ts'
-import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import { atLeastCriterion } from '#shared/lesson/sheets/worksheet.ts'
+import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
@@ -65,9 +65,9 @@ const HOSTILE_MUTATIONS: readonly ((part: unknown) => unknown)[] = [
   part => (Array.isArray(part) ? part.toReversed().slice(1) : part),
 ]
 
-let cachedRounds: OwnRound[] | undefined
+let cachedRounds: StudentRound[] | undefined
 /** For each mission, rounds with its default faults, and with random faults in its largest cluster. */
-const rounds = (): OwnRound[] =>
+const rounds = (): StudentRound[] =>
   (cachedRounds ??= Object.entries(missions).flatMap(
     ([
       id,
@@ -173,7 +173,7 @@ describe('all worksheets', () => {
 
   test('a level is unattainable if it or a lower one has an unmet criterion', () => {
     const reach = (minimum: number, target: number) =>
-      highestAttainableLevel([atLeast('a', minimum, 1, 'minimum'), atLeast('b', target, 1, 'target')])
+      highestAttainableLevel([atLeastCriterion('a', minimum, 1, 'minimum'), atLeastCriterion('b', target, 1, 'target')])
     expect([reach(0, 1), reach(1, 0), reach(1, 1)]).toEqual([null, 'minimum', 'excellent'])
   })
 

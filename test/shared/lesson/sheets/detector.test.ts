@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mentionsDuration } from '#shared/lesson/sheets/detector/state-machine.ts'
 import type { StateTimeline } from '#shared/lesson/sheets/detector/schema.ts'
-import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
+import { detectorWorksheet } from '#shared/lesson/sheets/detector/sheet.ts'
 import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { suspects } from '#shared/missions/heartbeat/protocol.ts'
@@ -19,7 +19,7 @@ describe('belief and truth timelines', () => {
 
   test.each(studentSetups)("match the node's memory and the world at every second: %o", setup => {
     const { recording, rounds } = playedRound('heartbeat', setup)
-    const prefills = rounds.map(round => detector.prefillSchema.parse(detector.prefill(round)))
+    const prefills = rounds.map(round => detectorWorksheet.prefillSchema.parse(detectorWorksheet.prefill(round)))
     const drawn: string[] = []
     const real: string[] = []
     const onSample = (sim: Simulation): void => {
@@ -46,8 +46,11 @@ describe('belief and truth timelines', () => {
 describe('state machine criteria', () => {
   const evaluate = (states: string[], ...arrows: [from: number | null, to: number][]) =>
     Object.fromEntries(
-      detector
-        .evaluate(detector.examplePrefill, { states, arrows: arrows.map(([from, to]) => ({ from, to, when: 'x' })) })
+      detectorWorksheet
+        .evaluate(detectorWorksheet.examplePrefill, {
+          states,
+          arrows: arrows.map(([from, to]) => ({ from, to, when: 'x' })),
+        })
         .map(({ code, actual }) => [code, actual]),
     )
 

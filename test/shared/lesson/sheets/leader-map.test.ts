@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Row } from '#shared/lesson/sheets/leader-map/schema.ts'
-import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
+import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { replayWithObservers } from '#shared/debrief/observed-replay.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import type { Self } from '#shared/missions/election/state.ts'
@@ -14,7 +14,7 @@ describe('leader moments', () => {
     'seed %i: reported leaders and partitions match the simulation',
     seed => {
       const { recording, rounds } = playedRound('election', { seed })
-      const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
+      const { moments } = leaderMapWorksheet.prefillSchema.parse(leaderMapWorksheet.prefill(rounds[0]!))
       const leaderMoments = moments.filter(moment => 'old' in moment || 'leader' in moment)
       // A crash clears the node's memory, so sample just before it.
       const sampleTimesMs = leaderMoments.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs))
@@ -54,7 +54,7 @@ describe('leader moments', () => {
       durationMs: 200_000,
     })
     const violated = new Set(facts.flatMap(fact => (fact.kind === 'violated' ? [fact.invariant] : [])))
-    const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
+    const { moments } = leaderMapWorksheet.prefillSchema.parse(leaderMapWorksheet.prefill(rounds[0]!))
     const invariants = moments.flatMap(moment => ('invariant' in moment ? [moment.invariant] : []))
     expect(invariants).toEqual([...violated].slice(0, invariants.length))
     expect([invariants.length > 0, invariants.length < violated.size, moments.length]).toEqual([true, true, 5])
@@ -62,7 +62,7 @@ describe('leader moments', () => {
   })
 
   test('are absent from a round that ends before its first fault', () =>
-    expect(leaderMap.prefill(playedRound('election', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+    expect(leaderMapWorksheet.prefill(playedRound('election', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
 })
 
 test('counts each failure mode once, and compares "other" by its text', () => {
@@ -72,7 +72,8 @@ test('counts each failure mode once, and compares "other" by its text', () => {
     symptom: '',
     observer: null,
   })
-  const countModes = (...rows: Row[]) => leaderMap.evaluate(leaderMap.examplePrefill, { rows })[0]?.actual
+  const countModes = (...rows: Row[]) =>
+    leaderMapWorksheet.evaluate(leaderMapWorksheet.examplePrefill, { rows })[0]?.actual
   expect(
     countModes(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write')),
   ).toBe(2)

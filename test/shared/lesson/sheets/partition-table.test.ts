@@ -3,10 +3,10 @@ import { text } from '#shared/lesson/sheets/partition-table/en.ts'
 import { PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/example.ts'
 import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/schema.ts'
 import type { Row, ReplicaState } from '#shared/lesson/sheets/partition-table/schema.ts'
-import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
+import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { collectStates } from '#shared/lesson/sheets/partition-table/states.ts'
-import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
-import type { Message, Operation, QuorumStore, Reply } from '#shared/missions/quorum-store/state.ts'
+import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
+import type { Message, Operation, QuorumStoreTypes, Reply } from '#shared/missions/quorum-store/state.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
@@ -17,7 +17,7 @@ const factsOfKind = <K extends FactKind>(facts: readonly Fact[], kind: K): FactO
 const replicasKey = ({ key, far, near }: ReplicaState): string => JSON.stringify([key, far, near])
 
 /** Turns client timeouts into failure replies, which bots never send. */
-const withRefusals = (round: OwnRound): OwnRound => ({
+const withRefusals = (round: StudentRound): StudentRound => ({
   ...round,
   facts: round.facts.map(fact =>
     fact.kind === 'expired' && fact.node !== null
@@ -38,7 +38,7 @@ rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 
 
 /** Checks a row's diagram and each of its English sentences against the facts, by parsing the text. */
 function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: readonly string[]): boolean {
-  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).registers[state.key]?.value ?? null
+  const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStoreTypes['disk']).registers[state.key]?.value ?? null
   const stored = factsOfKind(facts, 'stored')
   const valueOn = (node: string) =>
     stored
@@ -83,8 +83,9 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
   const [newest] = nodes
     .flatMap(
       node =>
-        (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.registers[state.key] ??
-        [],
+        (stored.findLast(fact => fact.node === node)?.disk as QuorumStoreTypes['disk'] | undefined)?.registers[
+          state.key
+        ] ?? [],
     )
     .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
   const assertions: [RegExp, (...groups: string[]) => boolean][] = [
@@ -173,7 +174,7 @@ describe('the partition table', () => {
 
   test('prefills as many distinct states and kinds as possible, and flags the examples', () => {
     for (const round of rounds) {
-      const states = partitionTable.prefill(round)?.states ?? PRACTICE_STATES
+      const states = partitionTableWorksheet.prefill(round)?.states ?? PRACTICE_STATES
       const own = states.filter(({ isExample }) => !isExample)
       const allStates = collectStates(round)
       const kinds = new Set(own.map(({ kind }) => kind))
@@ -190,19 +191,19 @@ describe('the partition table', () => {
   })
 
   test('has no prefill for a round without a partition', () => {
-    expect(partitionTable.prefill(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
+    expect(partitionTableWorksheet.prefill(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })
 
   test('counts two prefilled states of one kind separately', () => {
     const states = PRACTICE_STATES.map((state): ReplicaState => ({ ...state, kind: 'behind' }))
     const rows = states.map((): Row => ({ state: '', verdict: 'safe', explanation: 'Why' }))
-    expect(partitionTable.evaluate({ states }, { rows }).map(({ actual }) => actual)).toEqual([4, 4])
+    expect(partitionTableWorksheet.evaluate({ states }, { rows }).map(({ actual }) => actual)).toEqual([4, 4])
   })
 
   test('ignores rows without a state, duplicate states and empty explanations', () => {
     const count = (...added: Partial<Row>[]) =>
-      partitionTable
-        .evaluate(partitionTable.examplePrefill, {
+      partitionTableWorksheet
+        .evaluate(partitionTableWorksheet.examplePrefill, {
           rows: [{ verdict: 'safe', explanation: '...' } as const, {}, { explanation: 'Why' }, {}, ...added].map(
             row => ({
               ...EMPTY_ROW,

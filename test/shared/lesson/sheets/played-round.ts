@@ -1,4 +1,4 @@
-import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
+import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -12,7 +12,7 @@ import type { StudentSetup } from '../../debrief/students.ts'
 export function playedRound(
   missionId: string,
   options: Partial<StudentSetup> = {},
-): { recording: Recording; facts: Fact[]; rounds: OwnRound[] } {
+): { recording: Recording; facts: Fact[]; rounds: StudentRound[] } {
   const mission = missions[missionId]!
   const facts: Fact[] = []
   const { recording } = playWithStudents(mission, {

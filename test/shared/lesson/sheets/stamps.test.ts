@@ -5,14 +5,14 @@ import { PAIRS, concurrentPairs, creationIndexOf, computeTimestamps } from '#sha
 import { checkTimestamps } from '#shared/lesson/sheets/timestamps/check-answers.ts'
 import { EXAMPLE_SOLUTION } from '#shared/lesson/sheets/timestamps/schema.ts'
 import type { Answers } from '#shared/lesson/sheets/timestamps/schema.ts'
-import { timestamps } from '#shared/lesson/sheets/timestamps/sheet.ts'
+import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import { compareVectors } from '#shared/missions/logical-clocks/protocol.ts'
 import type { Entry, Reply } from '#shared/missions/logical-clocks/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
-const example = timestamps.examplePrefill
+const example = timestampsWorksheet.examplePrefill
 /** Builds answers from rows for create, pay, ship and cancel. Each row is a Lamport clock followed by a vector. */
 const answersFrom = (rows: number[][], concurrent = EXAMPLE_SOLUTION.concurrent): Answers => ({
   timestamps: rows.map(([clock = null, ...vector]) => ({ clock, vector })),
@@ -26,7 +26,7 @@ const correctRows = [
   [2, 2, 0, 0],
 ]
 const checkResults = (answers: Answers): { [code: string]: number } =>
-  Object.fromEntries(timestamps.check!(example, answers).map(({ code, actual }) => [code, actual]))
+  Object.fromEntries(timestampsWorksheet.check!(example, answers).map(({ code, actual }) => [code, actual]))
 
 describe('checking timestamps', () => {
   test('gives the hand-computed example all 14 points', () => {
@@ -63,11 +63,11 @@ describe('checking timestamps', () => {
       })),
     }
     expect(checkResults(withBlanks)['points']).toBe(14)
-    expect(timestamps.evaluate(example, withBlanks)).toEqual(timestamps.evaluate(example, complete))
+    expect(timestampsWorksheet.evaluate(example, withBlanks)).toEqual(timestampsWorksheet.evaluate(example, complete))
   })
 
   test('gives a blank worksheet no points', () =>
-    expect(checkResults(timestamps.blank(example))).toEqual({ grow: 0, points: 0 }))
+    expect(checkResults(timestampsWorksheet.blank(example))).toEqual({ grow: 0, points: 0 }))
 })
 
 describe('the solution is not leaked', () => {
@@ -79,13 +79,15 @@ describe('the solution is not leaked', () => {
   })
 
   test('the practice diagram cannot be solved by copying the example', () => {
-    const prefill = timestamps.prefillSchema.parse(createSheetWork('stamps').given)
+    const prefill = timestampsWorksheet.prefillSchema.parse(createSheetWork('stamps').given)
     expect(concurrentPairs(computeTimestamps(prefill))).toContain(true)
     expect(checkTimestamps(prefill, answersFrom(correctRows).timestamps, []).vectors).not.toContain(true)
   })
 
   test('rejects a diagram in which a request has no event', () =>
-    expect(timestamps.prefillSchema.safeParse({ ...example, events: example.events.slice(0, -1) }).success).toBe(false))
+    expect(
+      timestampsWorksheet.prefillSchema.safeParse({ ...example, events: example.events.slice(0, -1) }).success,
+    ).toBe(false))
 })
 
 describe('selectFourRequests', () => {
@@ -102,7 +104,7 @@ describe('selectFourRequests', () => {
       .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
       .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
     for (const round of rounds.slice(0, 2)) {
-      const prefill = timestamps.prefillSchema.parse(timestamps.prefill(round))
+      const prefill = timestampsWorksheet.prefillSchema.parse(timestampsWorksheet.prefill(round))
       const creations = prefill.createdAtMs.map((atMs, request) => {
         const creator = prefill.nodes[prefill.events[creationIndexOf(prefill, request)]!.lane]
         const isMatch = (entry: Entry, fact: FactOf<'acted'>) =>
@@ -127,5 +129,5 @@ describe('selectFourRequests', () => {
   })
 
   test('returns null for a ten-second round', () =>
-    expect(timestamps.prefill(playedRound('logical-clocks', { durationMs: 10_000 }).rounds[0]!)).toBeNull())
+    expect(timestampsWorksheet.prefill(playedRound('logical-clocks', { durationMs: 10_000 }).rounds[0]!)).toBeNull())
 })

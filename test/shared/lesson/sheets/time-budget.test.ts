@@ -3,7 +3,7 @@ import { requiredLateOneIn } from '#shared/lesson/sheets/time-budget/budget.ts'
 import { text } from '#shared/lesson/sheets/time-budget/en.ts'
 import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/schema.ts'
 import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/schema.ts'
-import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
+import { timeBudgetWorksheet } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
@@ -11,8 +11,8 @@ import { playedRound } from './played-round.ts'
 
 const evaluate = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>
   Object.fromEntries(
-    timeBudget
-      .evaluate(timeBudget.examplePrefill, { ...text.example, ...part })
+    timeBudgetWorksheet
+      .evaluate(timeBudgetWorksheet.examplePrefill, { ...text.example, ...part })
       .map(({ code, actual, isMet }) => [code, [actual, isMet]]),
   )
 const step = (lateOneIn: number | null, limitMs: number | null = 10): BudgetStep => ({
@@ -71,14 +71,14 @@ describe('the slowest request of a round', () => {
     const sentFactOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
     let flights = 0
     for (const round of own) {
-      const prefill = timeBudget.prefill(round)
+      const prefill = timeBudgetWorksheet.prefill(round)
       if (prefill === null) continue
       const replies = facts.filter(
         (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
       )
       const [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
       let atMs = prefill.atMs
-      for (const { kind, ms, node } of timeBudget.prefillSchema.parse(prefill).steps) {
+      for (const { kind, ms, node } of timeBudgetWorksheet.prefillSchema.parse(prefill).steps) {
         atMs += ms
         const isStored = facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)
         expect(kind !== 'disk' || isStored, `the disk of ${node} at ${atMs}`).toBe(true)
@@ -100,5 +100,5 @@ describe('the slowest request of a round', () => {
   })
 
   test('is null in a mission without clients', () =>
-    expect(timeBudget.prefill(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+    expect(timeBudgetWorksheet.prefill(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
 })

@@ -8,7 +8,7 @@ import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
 import { termText as spanish } from '#shared/lesson/term/text-es.ts'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
@@ -77,7 +77,13 @@ function openInLibreOffice(
 
 describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', () => {
   const mission = missions['election']!
-  const round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })
+  const round = recordHeadlessRound(mission, {
+    seed: 7,
+    nodes: 5,
+    durationMs: 300_000,
+    rules: 'eager',
+    chaos: 'default',
+  })
   const named = [{ report: buildReport(replay(round), mission), recordingInfo: null }]
   const filesFor = (locale: string, context: typeof labelContext): { [name: string]: string } =>
     Object.fromEntries(

@@ -6,7 +6,7 @@ import type { TermTable } from '#shared/lesson/term/csv.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { parsePoints } from '#shared/lesson/term/points.ts'
-import { sortedBy, summaryOf, buildTermTable } from '#shared/lesson/term/table.ts'
+import { sortedBy, summarizeStudent, buildTermTable } from '#shared/lesson/term/table.ts'
 import { packFacts } from '#shared/recording/compact-facts.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -69,14 +69,14 @@ describe('the term table', () => {
 
   test('excludes absent students from means instead of counting zero', () => {
     expect(jan?.participations).toEqual([{ status: 'absent' }, { status: 'absent' }])
-    expect(term.rows.slice(0, 3).map(row => summaryOf(row, POINTS))).toEqual([
+    expect(term.rows.slice(0, 3).map(row => summarizeStudent(row, POINTS))).toEqual([
       // 19 of 20 decisions, not the mean of 50% and 100%.
       { rounds: 2, quality: 95, handedIn: 2, marked: 2, pointsSum: 17.5, pointsMean: 8.75 },
       { rounds: 2, quality: 38, handedIn: 1, marked: 1, pointsSum: 0, pointsMean: 0 },
       { rounds: 0, quality: null, handedIn: 1, marked: 0, pointsSum: null, pointsMean: null },
     ])
     for (const descending of [true, false])
-      expect(sortedBy([jan!, zoe!, jose!], row => summaryOf(row, POINTS).pointsMean, descending)).toEqual(
+      expect(sortedBy([jan!, zoe!, jose!], row => summarizeStudent(row, POINTS).pointsMean, descending)).toEqual(
         descending ? [jose, zoe, jan] : [zoe, jose, jan],
       )
   })
@@ -97,7 +97,7 @@ describe('the term table', () => {
       metrics: new Map([['r1', null]]),
     }).rows
     expect(row?.participations.map(({ status }) => status)).toEqual(['unknown', 'pending', 'unknown'])
-    expect(summaryOf(row!, POINTS).rounds).toBeNull()
+    expect(summarizeStudent(row!, POINTS).rounds).toBeNull()
   })
 
   test('lists in-class worksheets before homework', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -31,7 +31,7 @@ function earnedBy(strategy: Pick<HeadlessOptions, 'rules' | 'parameters'>): numb
     const watches = Object.values(PRICES).map(parameters =>
       watchEarned(mission, roundStartOf({ seed, nodes: 5, parameters })),
     )
-    playRound(mission, { ...strategy, seed, nodes: 5, durationMs: RUN_MS, chaos: 'default' }, fact => {
+    playHeadlessRound(mission, { ...strategy, seed, nodes: 5, durationMs: RUN_MS, chaos: 'default' }, fact => {
       for (const watch of watches) watch.onFact(fact)
     })
     return watches.map(watch => watch.result(RUN_MS).total)
@@ -63,7 +63,7 @@ test('charges each reply its chosen price, and a timeout more than a refusal', (
 
 test('marks no balance when there is no partition', () => {
   const marks: boolean[] = []
-  playRound(mission, { seed: 1, nodes: 5, durationMs: RUN_MS, rules: 'good', chaos: 'none' }, fact => {
+  playHeadlessRound(mission, { seed: 1, nodes: 5, durationMs: RUN_MS, rules: 'good', chaos: 'none' }, fact => {
     if (fact.kind === 'replied' && 'isConsistent' in fact.reply) marks.push(fact.reply.isConsistent !== true)
   })
   expect(marks.length).toBeGreaterThan(20)

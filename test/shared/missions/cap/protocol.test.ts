@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { cap } from '#shared/missions/cap/index.ts'
-import { balanceOf, localShare, nextStep } from '#shared/missions/cap/protocol.ts'
+import { balanceOf, localShare, nextRequestStep } from '#shared/missions/cap/protocol.ts'
 import type { Post } from '#shared/missions/cap/state.ts'
 import { createNode, gossip } from './test-node.ts'
 import type { TestNode } from './test-node.ts'
@@ -12,10 +12,14 @@ describe('the bank', () => {
     a.perform({ kind: 'borrow', request: request.n, lender: 'B' })
     b.perform({ kind: 'lend', message: b.receiveFrom(a) })
     b.perform({ kind: 'lend', message: b.receiveFrom(a) })
-    expect([localShare(a.self), localShare(b.self), nextStep(a.self, request)]).toEqual([20, 15, null])
+    expect([localShare(a.self), localShare(b.self), nextRequestStep(a.self, request)]).toEqual([20, 15, null])
     expect(b.sent.map(({ isAfterSync }) => isAfterSync)).toEqual([true, true])
     a.perform({ kind: 'merge', message: a.receiveFrom(b) })
-    expect([localShare(a.self), balanceOf(a.self.disk.ledgers), nextStep(a.self, request)]).toEqual([25, 60, 'pay'])
+    expect([localShare(a.self), balanceOf(a.self.disk.ledgers), nextRequestStep(a.self, request)]).toEqual([
+      25,
+      60,
+      'pay',
+    ])
   })
 
   test('reserves money for its own pending withdrawal before it lends', () => {
@@ -29,7 +33,7 @@ describe('the bank', () => {
   test('pays from its share when isolated, and refuses more unless it has a credit', () => {
     const { self, addRequest, perform } = createNode('A')
     self.clockMs = 60_000
-    const steps = () => [20, 30, 35].map(amount => nextStep(self, addRequest({ kind: 'withdraw', amount })))
+    const steps = () => [20, 30, 35].map(amount => nextRequestStep(self, addRequest({ kind: 'withdraw', amount })))
     expect(steps()).toEqual(['pay', 'refuse', 'refuse'])
     perform({ kind: 'set-policy', balanceTimeoutMs: 15_000, credit: 10 })
     expect(steps()).toEqual(['pay', 'pay', 'refuse'])
@@ -45,9 +49,9 @@ describe('the bank', () => {
     a.perform({ kind: 'query-peers', request: request.n })
     answerQuery(b)
     gossip(c, a)
-    expect(nextStep(a.self, request)).toBeNull()
+    expect(nextRequestStep(a.self, request)).toBeNull()
     answerQuery(c)
-    expect(nextStep(a.self, request)).toBe('reply-consistent')
+    expect(nextRequestStep(a.self, request)).toBe('reply-consistent')
   })
 
   test.each([

@@ -1,5 +1,5 @@
 import { cap } from '#shared/missions/cap/index.ts'
-import type { Action, Cap, Message, Operation, Reply, Request, Self } from '#shared/missions/cap/state.ts'
+import type { Action, CapTypes, Message, Operation, Reply, Request, Self } from '#shared/missions/cap/state.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 import type { ActionSpec } from '#shared/sim/model/mission.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
@@ -30,7 +30,7 @@ export function createNode(id: NodeId, parameters: Settings['chosen'] = {}): Tes
     replies,
     perform(action) {
       let isAfterSync = false
-      const spec = cap.protocol.actions[action.kind] as ActionSpec<Cap, Action>
+      const spec = cap.protocol.actions[action.kind] as ActionSpec<CapTypes, Action>
       spec.perform(self, action, {
         sync: () => void (isAfterSync = true),
         send: (to, message) => void sent.push({ to, message, isAfterSync }),

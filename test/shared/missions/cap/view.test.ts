@@ -3,7 +3,7 @@ import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import type { Moment } from '#shared/debrief/moments.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import { balanceOf, localShare } from '#shared/missions/cap/protocol.ts'
-import type { Cap, Post } from '#shared/missions/cap/state.ts'
+import type { CapTypes, Post } from '#shared/missions/cap/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
@@ -51,7 +51,7 @@ test('advises waiting for a balance while all peers can answer, but not during a
   for (const peer of [b, c]) gossip(peer, a)
   const request = a.addRequest({ kind: 'balance' })
   const screenTexts = (link: ReturnType<GlobalState['link']>) => {
-    const global: GlobalState<Cap> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
+    const global: GlobalState<CapTypes> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
     return [
       cap.view.describeRequest(a.self, request).waitReason,
       cap.view.student(a.self).prompt,
@@ -125,7 +125,7 @@ test('ranks a timed-out client above slow answers in the debrief only if the tim
 })
 
 test('fits the label of a withdrawal inside the drawing, whatever the share of the node', () => {
-  const missions = [cap, spanishMissions['cap'] as unknown as Mission<Cap>]
+  const missions = [cap, spanishMissions['cap'] as unknown as Mission<CapTypes>]
   const [a, ...lenders] = [createNode('A'), createNode('B'), createNode('C')]
   for (let loans = 0; loans < 8; loans++) {
     for (let amount = 10; amount <= 95; amount += 5) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import type { CoverageWatcher } from '#shared/analysis/invariant-coverage.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
@@ -30,7 +30,7 @@ function playWithCoverage(
   onViolation: (invariant: string, coverage: CoverageWatcher) => void = () => {},
 ): CoverageWatcher {
   const coverage = watchCoverage(mission, roundStartOf(plan))
-  playRound(mission, plan, fact => {
+  playHeadlessRound(mission, plan, fact => {
     if (fact.kind === 'violated') onViolation(fact.invariant, coverage)
     coverage.onFact(fact)
   })
@@ -105,7 +105,7 @@ function findNeverExercised(mission: Mission): string[] {
 function playAndDigest(mission: Mission): { facts: Fact[]; digest: string } {
   const facts: Fact[] = []
   const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'default' }
-  const { sim } = playRound(mission, plan, fact => facts.push(fact))
+  const { sim } = playHeadlessRound(mission, plan, fact => facts.push(fact))
   return { facts, digest: sim.digest() }
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { box, text } from '#shared/missions/kit/drawing.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
@@ -33,7 +33,11 @@ function collectLayoutErrors(mission: Mission, seed: number): string[] {
     },
   })
   for (const nodes of [mission.setup.nodes.min, mission.setup.nodes.max]) {
-    const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'random' }, () => {})
+    const { sim } = playHeadlessRound(
+      mission,
+      { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'random' },
+      () => {},
+    )
     for (const [seat, { isUp }] of sim.world.nodes.entries()) if (isUp) checkDrawing(sim.self(seat))
   }
   return [...errors].slice(0, 10)

@@ -1,5 +1,5 @@
 import { createMetricFold, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playRound, roundStartOf, withStartPosition } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -33,7 +33,7 @@ export function playUntilViolation(
 ): Fact[] | null {
   const facts: Fact[] = []
   let isViolated = false
-  playRound(mission, plan, fact => {
+  playHeadlessRound(mission, plan, fact => {
     if (isViolated || facts.length >= factsMax) return
     facts.push(fact)
     if (fact.kind === 'violated' && fact.invariant === invariant) isViolated = true
@@ -51,7 +51,7 @@ export function checkObjective(
   if (metric === undefined || metric.objective === null)
     throw new Error(`mission ${mission.id} has no objective for a metric ${id}`)
   const { state } = createMetricFold(mission, id, metric, roundStartOf(plan))
-  playRound(mission, plan, fact => metric.fold(state, fact))
+  playHeadlessRound(mission, plan, fact => metric.fold(state, fact))
   const value = metric.value(state, plan.durationMs)
   if (value === null) throw new Error(`figure ${id} has no value after a whole round`)
   return { value, isMissed: meetsObjective(metric, value) === false }
@@ -81,7 +81,7 @@ function findShortestMissUnder(
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const plan: HeadlessOptions = { ...misconceptionPlan(mission, rules, seed), chaos }
     const facts: Fact[] = []
-    playRound(mission, plan, fact => facts.push(fact))
+    playHeadlessRound(mission, plan, fact => facts.push(fact))
     if (facts.length >= (best?.facts.length ?? Infinity)) continue
     if (
       checkObjective(mission, plan, metric).isMissed &&

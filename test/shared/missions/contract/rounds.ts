@@ -1,5 +1,5 @@
 import { faults } from '#shared/faults/index.ts'
-import { botSettings, playRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createWorld, nodeIds } from '#shared/sim/create.ts'
@@ -61,12 +61,12 @@ export function playChecked(id: string, plan: HeadlessOptions): RoundOutcome {
   const mission = missionOf(id)
   const violations: FactOf<'violated'>[] = []
   const ids = nodeIds(plan.nodes)
-  const settings = botSettings(mission, plan)
+  const settings = headlessRoundSettings(mission, plan)
   const historyChecker = createHistoryChecker(createWorld(mission, plan.seed, settings), settings, faults)
   const cluster = { nodes: ids, timings: mission.setup.timings(settings.level), majority: (ids.length >> 1) + 1 }
   const metrics = metricsWithBounds(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
-    const { sim } = playRound(mission, plan, (fact: Fact) => {
+    const { sim } = playHeadlessRound(mission, plan, (fact: Fact) => {
       for (const { metric, state } of metrics) metric.fold(state, fact)
       if (fact.kind === 'violated') violations.push(fact)
       historyChecker.check(fact)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { toFaultInput } from '#shared/chaos/plan-runner.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/missions/text.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -212,7 +212,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     }
     const rounds = sampleSize({ test: 6, soak: 30 })
     for (let seed = 1; seed <= rounds; seed++)
-      playRound(
+      playHeadlessRound(
         checkedMission,
         { seed, nodes: mission.setup.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'random' },
         () => {},

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { holdsLease } from '#shared/missions/election/protocol.ts'
 import type { Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -69,7 +69,9 @@ describe('leaderless', () => {
     const durationMs = minutes * 60_000
     const met = ['good', 'in-step'].map(rules => {
       const state = metric.init(clusterOf(5))
-      playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => metric.fold(state, fact))
+      playHeadlessRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact =>
+        metric.fold(state, fact),
+      )
       return meetsObjective(metric, metric.value(state, durationMs))
     })
     expect(met).toEqual([true, false])
@@ -101,7 +103,7 @@ describe('leaderless', () => {
 
   test('agrees within 500 ms with sampling every node ten times a second', () => {
     for (let seed = 1; seed <= 5; seed++) {
-      const { inputs, settings } = playRound(
+      const { inputs, settings } = playHeadlessRound(
         election,
         { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'default' },
         () => {},

@@ -5,10 +5,10 @@ import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { majority } from '#shared/missions/kit/protocol.ts'
 import { holdsLease, leaseExpiresAtMs, isVoteDelayed } from '#shared/missions/election/protocol.ts'
-import type { Action, Message, Self, Election } from '#shared/missions/election/state.ts'
+import type { Action, Message, Self, ElectionTypes } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -24,7 +24,7 @@ function nodeA(
 ): Self {
   const peers = nodeIds(nodes).filter(id => id !== 'A')
   const timings = election.setup.timings('L2')
-  const { disk, memory } = election.protocol.initialState('A', peers, 10_000, timings, false, MIN_RNG)
+  const { disk, memory } = election.protocol.initialState('A', peers, 10_000, timings, false, ALWAYS_MIN_RNG)
   return {
     id: 'A',
     peers,
@@ -36,7 +36,7 @@ function nodeA(
     timings,
   }
 }
-const messageEvent = (from: string, body: Message): NodeEvent<Election> => ({
+const messageEvent = (from: string, body: Message): NodeEvent<ElectionTypes> => ({
   on: 'message',
   message: { n: 1, from, body, atMs: 100_000, handled: false },
 })

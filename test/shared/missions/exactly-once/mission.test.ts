@@ -5,7 +5,7 @@ import { missionForRole } from '#shared/missions/text.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
@@ -161,7 +161,7 @@ describe('each role', () => {
       roundOptions(seed, strategy in mission.protocol.misconceptions ? strategy : 'good'),
     )) {
       const earned = watchEarned(variant, roundStartOf(plan))
-      playRound(variant, plan, earned.onFact)
+      playHeadlessRound(variant, plan, earned.onFact)
       for (const [seat, points] of earned.result(ROUND_MS).seats.entries())
         sum[seat === specialSeatOf(roundStartOf(plan)) ? 'bank' : 'tills'] += points
     }
@@ -206,7 +206,7 @@ describe('each role', () => {
   test('is targeted by the fault plan in any seat', () => {
     const crashed = seedsUpTo(4).map(seed => {
       const nodes: string[] = []
-      const { sim } = playRound(
+      const { sim } = playHeadlessRound(
         mission,
         roundOptions(seed, 'good'),
         fact => fact.kind === 'crashed' && nodes.push(fact.node),
@@ -239,7 +239,7 @@ const headlines = new Map<string, string[]>()
 function headlinesOf(rules: string): string[] {
   const known = headlines.get(rules)
   if (known !== undefined) return known
-  const { inputs, settings } = playRound(
+  const { inputs, settings } = playHeadlessRound(
     mission,
     { seed: 1, nodes: 5, durationMs: ROUND_MS, rules, chaos: 'default' },
     () => {},

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { isAllowed } from '#shared/missions/exactly-once/protocol.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/state.ts'
@@ -100,8 +100,12 @@ test.each([
 test('the default fault plan makes three tills in four time out within 40 s', () => {
   const tills = new Set<string>()
   for (const seed of seedsUpTo(10))
-    playRound(mission, { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' }, fact => {
-      if (fact.kind === 'acted' && fact.action.kind === 'retry') tills.add(`${seed} ${fact.node}`)
-    })
+    playHeadlessRound(
+      mission,
+      { seed, nodes: 5, durationMs: 40_000, rules: 'good', chaos: 'default', level: 'L2' },
+      fact => {
+        if (fact.kind === 'acted' && fact.action.kind === 'retry') tills.add(`${seed} ${fact.node}`)
+      },
+    )
   expect(tills.size).toBeGreaterThanOrEqual(30)
 })

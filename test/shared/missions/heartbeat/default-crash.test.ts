@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { faults } from '#shared/faults/index.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 
 /** Returns in how many of 20 runs a crash of this duration exposes a node that never suspects its peers. */
 function violatingRuns(durationMs: number): number {
   const seeds = new Set<number>()
   for (let seed = 1; seed <= 20; seed++)
-    playRound(
+    playHeadlessRound(
       missions['heartbeat']!,
       {
         seed,

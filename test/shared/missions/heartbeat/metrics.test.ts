@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { recordRound } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/metrics.ts'
@@ -134,7 +134,9 @@ test('detection: becomes the longest undetected time once completeness is violat
 test('detection: misses its objective in every round that violates completeness', () => {
   const objectivesMet = [1, 2, 3, 4, 5, 6].flatMap(seed => {
     const { violations, missionMetrics } = buildReport(
-      replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
+      replay(
+        recordHeadlessRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' }),
+      ),
       heartbeat,
     )
     return violations.some(({ invariant }) => invariant === 'strong-completeness')

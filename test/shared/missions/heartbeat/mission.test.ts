@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { botSettings } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { estimateTimeoutMs } from '#shared/missions/heartbeat/protocol.ts'
 import type { Self } from '#shared/missions/heartbeat/state.ts'
@@ -16,7 +16,7 @@ function afterFaultFreeRun(untilMs: number): { self: Self } {
   const sim = startSimulation(
     { mission: heartbeat, faults, sink: () => undefined },
     3,
-    botSettings(heartbeat, { seed: 3, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'none' }),
+    headlessRoundSettings(heartbeat, { seed: 3, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'none' }),
   )
   sim.runUntil(untilMs)
   return { self: sim.self(0) as unknown as Self }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -46,7 +46,7 @@ describe('strong-completeness', () => {
   const blamed = (rules: string): Set<string> => {
     const found = new Set<string>()
     for (let seed = 1; seed <= 20; seed++)
-      playRound(mission, { seed, nodes: 5, durationMs: 240_000, rules, chaos }, fact => {
+      playHeadlessRound(mission, { seed, nodes: 5, durationMs: 240_000, rules, chaos }, fact => {
         if (fact.kind === 'violated' && fact.invariant === 'strong-completeness') found.add(String(fact.values['node']))
       })
     return found

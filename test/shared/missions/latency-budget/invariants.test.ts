@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import type { Message, Part } from '#shared/missions/latency-budget/state.ts'
+import type { Message, PagePart } from '#shared/missions/latency-budget/state.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
@@ -25,7 +25,7 @@ function requestPage(run: InvariantHarness, atMs = 0): number {
 }
 
 describe('whole-means-whole', () => {
-  const message = (part: Part, change: Partial<Message> = {}): Message => ({
+  const message = (part: PagePart, change: Partial<Message> = {}): Message => ({
     kind: 'part',
     request: 1,
     page: 41,

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildStatusLine } from '#client/model/student/status-line.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { latencyBudget } from '#shared/missions/latency-budget/index.ts'
 import { ATTEMPTS_MAX, replicasOf, stallRemainingMs } from '#shared/missions/latency-budget/protocol.ts'
-import { initialState, PARTS, STALL_MS, STALL_PERIOD_MS } from '#shared/missions/latency-budget/state.ts'
+import { initialState, PAGE_PARTS, STALL_MS, STALL_PERIOD_MS } from '#shared/missions/latency-budget/state.ts'
 import type { Action, Message, Reply, Self } from '#shared/missions/latency-budget/state.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
@@ -109,7 +109,8 @@ describe('a fan-out', () => {
   test('has two distinct peers as replicas of each part, in a cluster of any size', () => {
     for (const nodes of [3, 4, 5, 6, 7])
       for (const page of seedsUpTo(6))
-        for (const part of PARTS) expect(new Set(['B', ...replicasOf(selfOf('B', 0, nodes), page, part)]).size).toBe(3)
+        for (const part of PAGE_PARTS)
+          expect(new Set(['B', ...replicasOf(selfOf('B', 0, nodes), page, part)]).size).toBe(3)
   })
 
   test('fails over once after BUSY, and hedges only the late parts', () => {
@@ -213,7 +214,7 @@ describe('the screen', () => {
       mission.debrief.reviewer?.review({ ...self, clockMs }, { kind: 'reply-complete', request: 1 }, global)?.actual
     act({ kind: 'fan-out', request: 1 })
     self.clockMs = 9_000
-    for (const part of PARTS) deliver(replicasOf(self, 40, part)[0], 'part', part)
+    for (const part of PAGE_PARTS) deliver(replicasOf(self, 40, part)[0], 'part', part)
     expect([10_000, 15_000].map(reviewAt)).toEqual([
       'It had all three parts.',
       'It had all three parts. A bot is 6 s faster.',
@@ -227,7 +228,7 @@ describe('misconceptions', () => {
     (rules, { violates }) => {
       const violated = new Set<string>()
       for (const seed of seedsUpTo(6))
-        playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'random' }, fact => {
+        playHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'random' }, fact => {
           if (fact.kind === 'violated') violated.add(fact.invariant)
         })
       expect([...violated]).toEqual(violates)
@@ -242,7 +243,7 @@ describe('misconceptions', () => {
     ['both-at-once', /^You asked twice, to be quick\. /],
   ])('%s gets a specific headline in the debrief', (strategy, headline) => {
     const { recording } = play(mission, { seed: 2, level: 'L1', strategy, allStudents: true, minutes: 3 })
-    const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
+    const error = runToCompletion(buildDebriefInSteps(mission, recording, 0)).worst?.error
     expect(error?.kind === 'mission' && error.headline.join(' ')).toMatch(headline)
   })
 })

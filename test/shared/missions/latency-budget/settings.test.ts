@@ -6,17 +6,17 @@ import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { faults } from '#shared/faults/index.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playRound, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { parRounds } from '#shared/report/par.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { createParRunner } from '#shared/report/par.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SAMPLES_MAX } from '#shared/missions/latency-budget/tracking.ts'
 import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts'
 import { POLICY_RESULTS } from '#shared/missions/latency-budget/metrics.ts'
-import { BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
+import { LATENCY_BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -64,13 +64,13 @@ describe('the policy', () => {
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
       }
       const [metrics, earned] = [watchMetrics(tuned, roundStartOf(plan)), watchEarned(tuned, roundStartOf(plan))]
-      playRound(tuned, plan, fact => {
+      playHeadlessRound(tuned, plan, fact => {
         metrics.onFact(fact)
         earned.onFact(fact)
       })
       const { p99, asks } = metrics.valuesAt(plan.durationMs).values
       const { total } = earned.result(plan.durationMs)
-      expect(Number(p99) <= BUDGET_MS).toBe(
+      expect(Number(p99) <= LATENCY_BUDGET_MS).toBe(
         policy.hedgeDelayMs === tunedPolicy('L3').hedgeDelayMs && policy.queueLimit === tunedPolicy('L3').queueLimit,
       )
       return [hedge, queueLimit, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 30))]
@@ -79,11 +79,11 @@ describe('the policy', () => {
   })
 
   test('earns far less than par if it is left untuned', () => {
-    const replayed = replay(recordRound(mission, planOf(10)))
+    const replayed = replay(recordHeadlessRound(mission, planOf(10)))
     const earned = watchEarned(mission, replayed.recording.header)
     for (const fact of replayed.facts) earned.onFact(fact)
     expect(earned.result(replayed.endMs).total).toBeLessThan(
-      0.85 * parRounds(forkOriginOf(mission, replayed, 0))(1).total,
+      0.85 * createParRunner(forkOriginOf(mission, replayed, 0))(1).total,
     )
   })
 
@@ -102,19 +102,19 @@ describe('the evaluation', () => {
   test('uses the p99 of the histogram at L3, which excludes earlier policies', () => {
     const { after, act, p99Ms } = cluster()
     after(6 * MINUTE_MS)
-    expect(p99Ms()).toBeGreaterThan(BUDGET_MS)
+    expect(p99Ms()).toBeGreaterThan(LATENCY_BUDGET_MS)
     act(0, { kind: 'set-hedge-delay', hedgeDelayMs: 8_000 })
     after(3 * MINUTE_MS)
     expect(p99Ms()).toBeNull()
     expect(after(5 * MINUTE_MS).current?.p99Ms).toBe(p99Ms())
-    expect(p99Ms()).toBeLessThanOrEqual(BUDGET_MS)
+    expect(p99Ms()).toBeLessThanOrEqual(LATENCY_BUDGET_MS)
   })
 
   test('finds no missed objective in correct play below L3, and retains the last recovery time during a fault', () => {
     for (const seed of seedsUpTo(3)) {
       const plan: HeadlessOptions = { ...planOf(13), seed, level: 'L2' }
       const watch = watchMetrics(mission, roundStartOf(plan))
-      playRound(mission, plan, fact => watch.onFact(fact))
+      playHeadlessRound(mission, plan, fact => watch.onFact(fact))
       const { values } = watch.valuesAt(plan.durationMs)
       expect(
         Object.keys(values).filter(id => meetsObjective(mission.scoring.metrics[id]!, values[id]!) === false),
@@ -126,7 +126,7 @@ describe('the evaluation', () => {
   test('credits a slider in the headline only if it was moved', () => {
     const headlineAfter = (extraInputs: Input[]): string => {
       const { recording } = play(mission, { seed: 1, level: 'L3', strategy: 'idle', minutes: 4, extraInputs })
-      const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
+      const error = runToCompletion(buildDebriefInSteps(mission, recording, 0)).worst?.error
       return error?.kind === 'mission' ? error.headline.join(' ') : ''
     }
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)

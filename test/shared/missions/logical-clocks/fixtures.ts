@@ -4,14 +4,14 @@ import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type {
   Action,
   Entry,
-  LogicalClocks,
+  LogicalClocksTypes,
   Message,
   Operation,
   Refusal,
   Self,
   Timestamp,
 } from '#shared/missions/logical-clocks/state.ts'
-import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
@@ -66,7 +66,7 @@ export const compare = (n: number): PendingRequest<Operation> => ({
 })
 
 type NodeOverrides = Partial<Pick<Self, 'id' | 'clockMs' | 'inbox' | 'requests'>> &
-  Partial<LogicalClocks['disk']> & { retransmitTimerStartedAtMs?: number }
+  Partial<LogicalClocksTypes['disk']> & { retransmitTimerStartedAtMs?: number }
 
 /** Builds a node of a three-node cluster. By default it is A, and its physical clock reads 100 s. */
 export function node({
@@ -93,14 +93,14 @@ export function node({
 }
 
 /** An fsync, a message or a reply. */
-export type Effect = 'sync' | [to: string, message: Message] | [request: number, reply: LogicalClocks['reply']]
-const specOf = (action: Action): ActionSpec<LogicalClocks, Action> =>
-  logicalClocks.protocol.actions[action.kind] as unknown as ActionSpec<LogicalClocks, Action>
+export type Effect = 'sync' | [to: string, message: Message] | [request: number, reply: LogicalClocksTypes['reply']]
+const specOf = (action: Action): ActionSpec<LogicalClocksTypes, Action> =>
+  logicalClocks.protocol.actions[action.kind] as unknown as ActionSpec<LogicalClocksTypes, Action>
 
 /** Performs an action without checking its refusal, and returns its effects in order. */
 export function perform(self: Self, action: Action): Effect[] {
   const effects: Effect[] = []
-  const out: Effects<LogicalClocks> = {
+  const out: Effects<LogicalClocksTypes> = {
     send: (to, message) => {
       effects.push([to, message])
     },
@@ -139,10 +139,10 @@ export const offeredActions = (
 export function runRule(
   self: Self,
   rule: keyof typeof logicalClocks.protocol.rules & string,
-  event: NodeEvent<LogicalClocks>,
+  event: NodeEvent<LogicalClocksTypes>,
 ): readonly Action[] | null {
   const found = logicalClocks.protocol.rules[rule]
   if (found === undefined) throw new Error(`no rule ${rule}`)
-  return found.when(self, event) ? found.act(self, event, MIN_RNG) : null
+  return found.when(self, event) ? found.act(self, event, ALWAYS_MIN_RNG) : null
 }
 export const logIds = (self: Self): string[] => self.disk.log.map(({ id }) => id)

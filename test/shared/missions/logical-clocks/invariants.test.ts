@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { answerRule } from '#shared/missions/logical-clocks/protocol.ts'
-import type { Relation, Timestamp } from '#shared/missions/logical-clocks/state.ts'
+import type { CausalRelation, Timestamp } from '#shared/missions/logical-clocks/state.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
@@ -23,7 +23,7 @@ const replies = (
   node: string,
   first: string,
   second: string,
-  relation: Relation,
+  relation: CausalRelation,
 ): FactNo => run.reply(atMs, node, { kind: 'relation', first, second, relation } as { kind: 'relation' })
 const applies = (run: InvariantHarness, atMs: number, node: string, name: string, timestamp: Timestamp): FactNo =>
   run.act(atMs, node, { kind: 'apply', message: 1, timestamp } as { kind: 'apply' }, {
@@ -158,7 +158,7 @@ describe('right-answer', () => {
   function answerWith(
     first: string,
     second: string,
-    relation: Relation,
+    relation: CausalRelation,
   ): { run: InvariantHarness; facts: { [name: string]: FactNo }; reply: FactNo } {
     const run = startRun('right-answer')
     const A1 = creates(run, 1_000, 'A', 1, [1, 1, 0, 0])
@@ -171,7 +171,7 @@ describe('right-answer', () => {
     }
     return { run, facts, reply: replies(run, 9_000, 'C', first, second, relation) }
   }
-  const truths: [first: string, second: string, truth: Relation, path: string[]][] = [
+  const truths: [first: string, second: string, truth: CausalRelation, path: string[]][] = [
     ['A1', 'B1', 'before', ['A1', 'applied', 'B1']],
     ['B1', 'A1', 'after', ['A1', 'applied', 'B1']],
     ['A1', 'C1', 'concurrent', ['A1', 'C1']],

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { faultRefusalText } from '#client/model/faults/preview.ts'
 import { faults } from '#shared/faults/index.ts'
-import { playRound, recordRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -29,7 +29,7 @@ const refusalText = 'In this mission writes cannot be lost: its nodes recover th
 test('refuses power failures, because they make correct bots violate clock-condition', () => {
   const violated = new Set<string>()
   for (let seed = 1; seed <= 2; seed++)
-    playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: plan }, fact => {
+    playHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: plan }, fact => {
       if (fact.kind === 'violated') violated.add(fact.invariant)
     })
   expect(violated).toContain('clock-condition')
@@ -48,7 +48,7 @@ test('refuses power failures, because they make correct bots violate clock-condi
 
 test('replays a recorded power failure, and parses a plan with one if it names no mission', () => {
   const kinds = new Set<string>()
-  const recording = recordRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: plan })
+  const recording = recordHeadlessRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: plan })
   for (const fact of replay(recording).facts)
     kinds.add(fact.kind === 'crashed' && fact.lostWrite ? 'power lost' : fact.kind)
   expect(kinds).toContain('power lost')

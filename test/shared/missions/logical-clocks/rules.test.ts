@@ -1,15 +1,22 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { backlogDueAtMs } from '#shared/missions/logical-clocks/protocol.ts'
-import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/state.ts'
+import type {
+  Action,
+  LogicalClocksTypes,
+  Message,
+  Operation,
+  Reply,
+  Self,
+} from '#shared/missions/logical-clocks/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 import { compare, runRule, entry, ackMessage, node, operationMessage, perform, place } from './fixtures.ts'
 
-type Event = NodeEvent<LogicalClocks>
+type Event = NodeEvent<LogicalClocksTypes>
 const messageEvent = (message: InboxMessage<Message>): Event => ({ on: 'message', message })
 const requestEvent = (request: PendingRequest<Operation>): Event => ({ on: 'request', request })
 const timerEvent = (name: string): Event => ({ on: 'timer', name, dueMs: 100_000 })
@@ -81,8 +88,14 @@ describe('rules', () => {
       ['L2', 8_000],
     ] as const)
       expect(
-        logicalClocks.protocol.initialState('A', ['B', 'C'], 0, logicalClocks.setup.timings(level), false, MIN_RNG)
-          .disk,
+        logicalClocks.protocol.initialState(
+          'A',
+          ['B', 'C'],
+          0,
+          logicalClocks.setup.timings(level),
+          false,
+          ALWAYS_MIN_RNG,
+        ).disk,
       ).toMatchObject({
         retransmitIntervalMs,
       })
@@ -190,7 +203,7 @@ test('a client sends its last placed operation and its timestamp, even after com
   const seen = { nothing: 0, carried: 0, questions: 0 }
   for (let seed = 1; seed <= 10; seed++) {
     last.clear()
-    playRound(
+    playHeadlessRound(
       missions['logical-clocks'] as Mission,
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' },
       fact => {

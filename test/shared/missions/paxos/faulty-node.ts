@@ -1,12 +1,12 @@
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { proposeRule } from '#shared/missions/paxos/protocol.ts'
-import type { Paxos } from '#shared/missions/paxos/state.ts'
+import type { PaxosTypes } from '#shared/missions/paxos/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission, Rule } from '#shared/sim/model/mission.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
 /** Returns a rule that behaves like `wrong` at node A, and like `correct` at the other nodes. */
-const wrongAtA = (correct: Rule<Paxos>, wrong: Pick<Rule<Paxos>, 'when' | 'act'>): Rule<Paxos> => ({
+const wrongAtA = (correct: Rule<PaxosTypes>, wrong: Pick<Rule<PaxosTypes>, 'when' | 'act'>): Rule<PaxosTypes> => ({
   ...correct,
   when: (self, event) => (self.id === 'A' ? wrong : correct).when(self, event),
   act: (self, event, rng) => (self.id === 'A' ? wrong : correct).act(self, event, rng),

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { isSafeValue } from '#shared/missions/paxos/protocol.ts'
 import { GATES } from '#shared/missions/paxos/state.ts'
-import type { Gate, Message, Report } from '#shared/missions/paxos/state.ts'
+import type { Gate, Message, PromiseReport } from '#shared/missions/paxos/state.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 
-const proposal = (ballot: number, value: Gate): Report => ({ ballot, value })
+const proposal = (ballot: number, value: Gate): PromiseReport => ({ ballot, value })
 
 /** Sets up an invariant for five nodes, with helpers that feed it facts. Writes at time 0 are a start position. */
 function setup(invariant: string, atMs = 1) {
   const harness = createInvariantHarness(missions['paxos']!, invariant)
   const cause = { before: [], because: [] }
-  const writes = (nodes: string, promisedBallot: number, accepted: Report, flight = 7): void => {
+  const writes = (nodes: string, promisedBallot: number, accepted: PromiseReport, flight = 7): void => {
     for (const node of nodes)
       harness.emit(atMs, {
         ...cause,
@@ -120,7 +120,11 @@ describe('promise-kept', () => {
 
 describe('adopt-highest', () => {
   /** Returns the violations when A, which has accepted `local`, proposes with these promises for ballot 31. */
-  function proposes(value: Gate, local: Report, ...promises: [from: string, Report, ballot?: number][]): string[] {
+  function proposes(
+    value: Gate,
+    local: PromiseReport,
+    ...promises: [from: string, PromiseReport, ballot?: number][]
+  ): string[] {
     const { writes, deliver, sends, violations } = setup('adopt-highest')
     writes('A', 31, local)
     for (const [from, accepted, ballot = 31] of promises)
@@ -150,9 +154,9 @@ describe('adopt-highest', () => {
 
   test('isSafeValue agrees with a brute-force search of all majorities, for up to five promises', () => {
     const kinds = [null, south, west, proposal(25, 'south')]
-    const lists = (length: number): Report[][] =>
+    const lists = (length: number): PromiseReport[][] =>
       length === 0 ? [[]] : lists(length - 1).flatMap(rest => kinds.map(report => [report, ...rest]))
-    const bruteForce = (reports: Report[], value: Gate): boolean =>
+    const bruteForce = (reports: PromiseReport[], value: Gate): boolean =>
       Array.from({ length: 1 << reports.length }, (_, bits) =>
         reports.filter((_report, index) => (bits >> index) & 1),
       ).some(

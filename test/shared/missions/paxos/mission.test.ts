@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { decisionOf } from '#shared/missions/paxos/debrief.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { allowsAction, phaseOf } from '#shared/missions/paxos/protocol.ts'
 import { GATES } from '#shared/missions/paxos/state.ts'
-import type { Action, Message, Paxos, Self } from '#shared/missions/paxos/state.ts'
-import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import type { Action, Message, PaxosTypes, Self } from '#shared/missions/paxos/state.ts'
+import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
@@ -25,7 +25,7 @@ function proposer() {
   const peers = ['A', 'B', 'D', 'E']
   const timings = paxos.setup.timings('L2')
   const self: Self = {
-    ...paxos.protocol.initialState('C', peers, 0, timings, false, MIN_RNG),
+    ...paxos.protocol.initialState('C', peers, 0, timings, false, ALWAYS_MIN_RNG),
     id: 'C',
     peers,
     clockMs: 0,
@@ -45,7 +45,7 @@ function proposer() {
     sync: noop,
   }
   const perform = (action: Action): void =>
-    (paxos.protocol.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
+    (paxos.protocol.actions[action.kind] as ActionSpec<PaxosTypes, Action>).perform(self, action, out)
   const deliver = (from: string, body: Message): number => {
     paxos.protocol.onDelivery(self, from, body)
     return self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: 0, handled: false })
@@ -217,7 +217,9 @@ test('never reuses a ballot, despite repeated power failures at all nodes', () =
 test('duelling proposers with a short backoff serve fewer clients, but violate no invariant', () => {
   const [good, hasty] = ['good', 'no-rest'].map(rules => {
     const kinds: string[] = []
-    playRound(mission, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact => kinds.push(fact.kind))
+    playHeadlessRound(mission, { seed: 1, nodes: 5, durationMs: 200_000, rules, chaos: 'none' }, fact =>
+      kinds.push(fact.kind),
+    )
     expect(kinds).not.toContain('violated')
     return kinds.filter(kind => kind === 'replied').length
   })

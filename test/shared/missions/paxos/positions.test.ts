@@ -4,7 +4,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/en.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
@@ -68,7 +68,7 @@ describe('a violation of agreement', () => {
   const violation = facts.filter(fact => fact.kind === 'violated').find(({ invariant }) => invariant === 'agreement')!
 
   test('appears in the debrief with both majorities, at the moment when the second value is chosen', () => {
-    const debrief = runToCompletion(debriefSteps(mission, recording, 0))
+    const debrief = runToCompletion(buildDebriefInSteps(mission, recording, 0))
     const worst = debrief.worst!
     expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
     expect(getDebriefHeadline(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])

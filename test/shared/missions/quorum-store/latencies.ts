@@ -1,4 +1,4 @@
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import type { Operation } from '#shared/missions/quorum-store/state.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -37,7 +37,7 @@ export function measureLatency(readQuorum: number, writeQuorum: number): Latency
   const latenciesMs: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }
   for (let seed = 1; seed <= SEEDS; seed++) {
     const kinds = new Map<string, Operation['kind']>()
-    playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' }, fact => {
+    playHeadlessRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'requested') kinds.set(fact.request, (fact.operation as Operation).kind)
       if (fact.kind === 'replied') latenciesMs[kinds.get(fact.request) ?? 'read'].push(fact.tookMs)
     })

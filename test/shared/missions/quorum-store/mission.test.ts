@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { localValue, newestResponse, upToDateCount } from '#shared/missions/quorum-store/protocol.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
-import type { Coordination, QuorumStore, Self, VersionedValue } from '#shared/missions/quorum-store/state.ts'
+import type { Coordination, QuorumStoreTypes, Self, VersionedValue } from '#shared/missions/quorum-store/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Effects, Mission } from '#shared/sim/model/mission.ts'
@@ -23,7 +23,7 @@ const partition: HeadlessOptions['chaos'] = {
 function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: number): FactOf<'violated'>[] {
   const found: FactOf<'violated'>[] = []
   for (let seed = 1; seed <= seeds; seed++)
-    playRound(store, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => {
+    playHeadlessRound(store, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => {
       if (fact.kind === 'violated') found.push(fact)
     })
   return found
@@ -67,7 +67,7 @@ describe('quorums', () => {
       },
     } as unknown as Mission
     const found: FactOf<'violated'>[] = []
-    playRound(early, { seed: 2, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact => {
+    playHeadlessRound(early, { seed: 2, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'violated') found.push(fact)
     })
     const violation = found.find(({ invariant }) => invariant === 'quorum-before-ack')
@@ -138,7 +138,7 @@ describe('a coordinator', () => {
     sync: () => {
       sent.push('sync')
     },
-  } as unknown as Effects<QuorumStore>
+  } as unknown as Effects<QuorumStoreTypes>
 
   test('breaks ties by operation id, and counts only the newest version as up to date', () => {
     const coordination = createCoordinator({

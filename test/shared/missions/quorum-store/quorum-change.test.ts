@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { QuorumStore } from '#shared/missions/quorum-store/state.ts'
+import type { QuorumStoreTypes } from '#shared/missions/quorum-store/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
@@ -56,12 +56,12 @@ function playUntilAcks(acks: number): { round: Round; request: string } {
     for (let atMs = 100; atMs < 100_000; atMs += 100) {
       sim.runUntil(atMs)
       const self = sim.self(0)
-      const { coordinations } = self.memory as QuorumStore['memory']
+      const { coordinations } = self.memory as QuorumStoreTypes['memory']
       const ids = sim.world.nodes[0]?.requestIds ?? {}
       for (const { n, operation } of self.requests) {
         const coordination = coordinations[n]
         const request = ids[n] ?? ''
-        if ((operation as QuorumStore['operation']).kind !== 'write') continue
+        if ((operation as QuorumStoreTypes['operation']).kind !== 'write') continue
         if (coordination === undefined) click(round, { kind: 'query', request, durable: true })
         else if (coordination.phase === 'query' && Object.keys(coordination.responses).length >= INITIAL_QUORUM) {
           // Otherwise a third replica might have the write, with its acknowledgement still in flight.
@@ -113,7 +113,7 @@ describe('quorum-before-ack', () => {
 /** Returns the facts of a run with random faults, in which R and W change after 90 s. */
 function runWithQuorumChange(seed: number, sizes: { first: [number, number]; then: [number, number] }): Fact[] {
   const facts: Fact[] = []
-  const { sim, inputs } = playRound(
+  const { sim, inputs } = playHeadlessRound(
     store,
     { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'random', level: 'L3' },
     () => {},

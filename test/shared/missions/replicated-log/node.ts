@@ -6,11 +6,11 @@ import type {
   AppendEntries,
   Entry,
   Message,
-  ReplicatedLog,
+  ReplicatedLogTypes,
   Self,
 } from '#shared/missions/replicated-log/state.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { MIN_RNG } from '#shared/sim/engine/rng.ts'
+import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 
@@ -47,12 +47,12 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     timings,
     inbox: [],
     requests: [],
-    memory: replicatedLog.protocol.initialState(id, peers, 0, timings, false, MIN_RNG).memory,
+    memory: replicatedLog.protocol.initialState(id, peers, 0, timings, false, ALWAYS_MIN_RNG).memory,
     disk: { term, votedFor: null, log: logOf(terms), writeCount: terms.length },
   }
   const sent: [to: string, message: Message][] = []
   const ignore = (): void => undefined
-  const out: Effects<ReplicatedLog> = {
+  const out: Effects<ReplicatedLogTypes> = {
     send: (to, message) => void sent.push([to, message]),
     reply: ignore,
     redirect: ignore,
@@ -62,7 +62,7 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
   function perform(action: Action): void {
     const message = self.inbox.find(({ n }) => 'message' in action && n === action.message)
     if (message !== undefined) message.handled = true
-    ;(replicatedLog.protocol.actions[action.kind] as ActionSpec<ReplicatedLog, Action>).perform(self, action, out)
+    ;(replicatedLog.protocol.actions[action.kind] as ActionSpec<ReplicatedLogTypes, Action>).perform(self, action, out)
   }
   function deliver(from: string, body: Message): number {
     const n = self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: self.clockMs, handled: false })

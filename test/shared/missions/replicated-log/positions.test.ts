@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
-import { playRound, recordRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { english } from '#shared/missions/replicated-log/positions/en.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { PositionOutcome } from '#shared/sim/model/view/position.ts'
+import type { StartPositionOutcome } from '#shared/sim/model/view/position.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
@@ -18,13 +18,13 @@ import { forkOriginOf } from '#shared/fork/run.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { debriefSteps } from '#shared/debrief/debrief.ts'
-import { parRounds } from '#shared/report/par.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { createParRunner } from '#shared/report/par.ts'
 
 const positions = mission.setup.positions!
 const { verdicts } = english.figure8
 
-interface Outcome extends PositionOutcome {
+interface Outcome extends StartPositionOutcome {
   violated: string[]
 }
 
@@ -49,7 +49,7 @@ const optionsFor = (position: string, overrides: Partial<HeadlessOptions>): Head
   ...overrides,
 })
 const playBots = (position: string, overrides: Partial<HeadlessOptions> = {}): Outcome =>
-  outcomeOf(position, onFact => playRound(mission, optionsFor(position, overrides), onFact))
+  outcomeOf(position, onFact => playHeadlessRound(mission, optionsFor(position, overrides), onFact))
 const playStudents = (variant: Mission, setup: StudentSetup): Outcome =>
   outcomeOf('figure-8', onFact => playWithStudents(variant, { ...setup, position: 'figure-8', onFact }))
 
@@ -141,18 +141,18 @@ describe('figure 8', () => {
       },
     }
     const plan = optionsFor('figure-8', { chaos: 'none', durationMs: 30_000 })
-    expect(outcomeOf('figure-8', onFact => playRound(commitsOnlyOldEntry, plan, onFact)).verdict).toBe(
+    expect(outcomeOf('figure-8', onFact => playHeadlessRound(commitsOnlyOldEntry, plan, onFact)).verdict).toBe(
       verdicts.safeCommit,
     )
   })
 
   test('can be forked: every future after the unsafe commit has a violation, and par is positive', () => {
     const played = replay(
-      recordRound(mission, optionsFor('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })),
+      recordHeadlessRound(mission, optionsFor('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })),
     )
     const future = createFutureRunner(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
     expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
-    expect(parRounds(forkOriginOf(mission, played, 0))(1).total).toBeGreaterThan(0)
+    expect(createParRunner(forkOriginOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
 
   test('commits entry 2 with entry 3 in the other ending, where E is never elected', () => {
@@ -175,7 +175,7 @@ describe('figure 8', () => {
         position: 'figure-8',
         durationMs: 90_000,
       })
-      return runToCompletion(debriefSteps(mission, recording, 0)).moments
+      return runToCompletion(buildDebriefInSteps(mission, recording, 0)).moments
     }
     const praise = expect.objectContaining({
       verdict: 'good',
@@ -197,7 +197,7 @@ describe('figure 8', () => {
 
 describe('figure 7', () => {
   /** For each winner, the zero-based offset at which each log is truncated. Derived by hand from the figure. */
-  const TRUNCATIONS_BY_WINNER: { readonly [winner: string]: PositionOutcome['lostFrom'] } = {
+  const TRUNCATIONS_BY_WINNER: { readonly [winner: string]: StartPositionOutcome['lostFrom'] } = {
     A: { D: 10, E: 10, F: 5, G: 3 },
     B: { A: 9, D: 9, E: 9, F: 5, G: 3 },
     D: { E: 10, F: 5, G: 3 },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { findOperation, needsCatchUp } from '#shared/missions/replicated-log/protocol.ts'
 import { metrics } from '#shared/missions/replicated-log/metrics.ts'
 import { messageOf } from '#shared/missions/kit/protocol.ts'
@@ -131,7 +131,7 @@ test('the default fault plan causes truncations, the metric counts them, and no 
   const logs = new Map<string, Disk['log']>()
   const truncatingNodes = new Set<string>()
   let truncatedCount = 0
-  playRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
+  playHeadlessRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
     metric.fold(state, fact)
     if (fact.kind === 'acted' && (fact.action as ActionInFact).kind === 'truncate-and-accept')
       truncatingNodes.add(fact.node)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
-import type { ReplicatedLog, Self } from '#shared/missions/replicated-log/state.ts'
+import type { ReplicatedLogTypes, Self } from '#shared/missions/replicated-log/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -156,7 +156,7 @@ describe('the drawing', () => {
 })
 
 describe('the debrief', () => {
-  const clusterOf = (...selves: Self[]): GlobalState<ReplicatedLog> => ({
+  const clusterOf = (...selves: Self[]): GlobalState<ReplicatedLogTypes> => ({
     nodes: selves.map((self, seat) => ({ self: { ...self, id: 'ABCDE'.charAt(seat) }, state: 'ok' })),
     link: () => 'open',
   })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { GRACE_MS } from '#shared/missions/sharding/invariants.ts'
+import { LOST_SHARD_GRACE_MS } from '#shared/missions/sharding/invariants.ts'
 import { SHARD_IDS } from '#shared/missions/sharding/state.ts'
 import type { Disk, Reply } from '#shared/missions/sharding/state.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
@@ -77,20 +77,20 @@ describe('no-lost-range', () => {
   test('holds for a move of any duration while the sender keeps its copy', () => {
     const harness = createInvariantHarness(sharding, 'no-lost-range')
     persist(harness, 0, 'B', 1, 'leaving')
-    harness.advanceTo(10 * GRACE_MS)
+    harness.advanceTo(10 * LOST_SHARD_GRACE_MS)
     expect(sentences(harness)).toEqual([])
   })
 
   test.each([
-    [GRACE_MS - 1, []],
-    [GRACE_MS + 1, ['B deleted its copy of shard 3. 30 s later no other node had taken it over.']],
+    [LOST_SHARD_GRACE_MS - 1, []],
+    [LOST_SHARD_GRACE_MS + 1, ['B deleted its copy of shard 3. 30 s later no other node had taken it over.']],
   ])(
     'applies the grace period when the recipient takes over %i ms after the sender deleted its copy',
     (afterMs, expected) => {
       const harness = createInvariantHarness(sharding, 'no-lost-range')
       persist(harness, 1_000, 'B', 1, 'gone')
       persist(harness, 1_000 + afterMs, 'E', 2, 'held')
-      harness.advanceTo(10 * GRACE_MS)
+      harness.advanceTo(10 * LOST_SHARD_GRACE_MS)
       expect(sentences(harness)).toEqual(expected)
     },
   )
@@ -99,7 +99,7 @@ describe('no-lost-range', () => {
     const harness = createInvariantHarness(sharding, 'no-lost-range')
     persist(harness, 0, 'E', 2, 'gone')
     persist(harness, 1, 'B', 1, 'leaving')
-    harness.advanceTo(GRACE_MS)
+    harness.advanceTo(LOST_SHARD_GRACE_MS)
     expect(sentences(harness)).toHaveLength(1)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { queueOf } from '#shared/missions/sharding/protocol.ts'
 import { shardIdOf } from '#shared/missions/sharding/state.ts'
 import type { Reply, Self } from '#shared/missions/sharding/state.ts'
@@ -119,7 +119,7 @@ describe('the service time', () => {
   function shortestGapMs(mission: Mission): number {
     const lastMs = new Map<string, number>()
     let minMs = Infinity
-    playRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' }, fact => {
+    playHeadlessRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind !== 'acted' || fact.action.kind !== 'serve') return
       minMs = Math.min(minMs, fact.atMs - (lastMs.get(fact.node) ?? -Infinity))
       lastMs.set(fact.node, fact.atMs)

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { playRound, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { counterfactualSteps } from '#shared/debrief/counterfactual.ts'
+import { compareDesignsInSteps } from '#shared/debrief/counterfactual.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SHARD_IDS, shardIdOf } from '#shared/missions/sharding/state.ts'
 import type { Reply } from '#shared/missions/sharding/state.ts'
@@ -27,7 +27,7 @@ const plan: HeadlessOptions = {
 function play(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const facts: Fact[] = []
   const earned = watchEarned(mission, roundStartOf(plan))
-  playRound(mission, plan, fact => facts.push(fact))
+  playHeadlessRound(mission, plan, fact => facts.push(fact))
   for (const fact of facts) earned.onFact(fact)
   const { right, wrong } = earned.result(plan.durationMs)
   return { facts, served: { right, wrong } }
@@ -51,9 +51,9 @@ test('with replication, one node serves the writes of a shard, two serve its rea
 })
 
 test('the fork uses the seed and the faults of its round, and the counts of several rounds are summed', () => {
-  const recording = recordRound(sharding, plan)
+  const recording = recordHeadlessRound(sharding, plan)
   const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
-  expect(runToCompletion(counterfactualSteps(sharding, replication, [recording, recording]))).toEqual({
+  expect(runToCompletion(compareDesignsInSteps(sharding, replication, [recording, recording]))).toEqual({
     round: twice(withMoves.served),
     fork: twice(withReplicas.served),
   })
@@ -66,7 +66,7 @@ test('bots play the fork of a student round, and replication beats a class that 
     seats: [0, 1, 2, 3, 4],
     mistakePercent: 'idle',
   })
-  const { round, fork } = runToCompletion(counterfactualSteps(sharding, replication, [recording]))
+  const { round, fork } = runToCompletion(compareDesignsInSteps(sharding, replication, [recording]))
   expect(fork).toEqual(withReplicas.served)
   expect([round.right < fork.right, fork.right < withMoves.served.right]).toEqual([true, true])
 })

@@ -3,7 +3,7 @@ import { buildActionPanel } from '#client/model/student/actions.ts'
 import { computeHints } from '#client/model/student/hint.ts'
 import { createPracticeRound } from '#client/solo/solo-game.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
-import { queueOf, pendingCount } from '#shared/missions/sharding/protocol.ts'
+import { queueOf, pendingRequestCount } from '#shared/missions/sharding/protocol.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import { A, B, E, NO_SELECTION, sharding, startCluster } from './students.ts'
 
@@ -92,8 +92,8 @@ test('the prompt and the review state the effect of a move on the queue, and tha
   const shardIds = [1, 2, 3, 4, 5]
   const toE = { kind: 'move-shard', to: 'E' }
   waitUntil(cluster, () => queueOf(self(B)).length === 4)
-  const coldShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 0)!
-  const queuedShardId = shardIds.find(shardId => pendingCount(self(B), shardId) === 1)!
+  const coldShardId = shardIds.find(shardId => pendingRequestCount(self(B), shardId) === 0)!
+  const queuedShardId = shardIds.find(shardId => pendingRequestCount(self(B), shardId) === 1)!
   act(B, { kind: 'pick-shard', shardId: String(queuedShardId) })
   expect(screenOf(cluster, B).prompt).toBe(`Move shard ${queuedShardId} to whom? Queue drops to 3.`)
   const relief = sharding.debrief.reviewer!.review(self(B), toE, groundTruthOf(sim))!

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { playRound } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -53,7 +53,7 @@ const BEGINNING_MS = 45_000
 
 function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   const facts: Fact[] = []
-  playRound(mission, plan, fact => facts.push(fact))
+  playHeadlessRound(mission, plan, fact => facts.push(fact))
   const metric = mission.scoring.metrics[id]
   const [wrong, good] = [checkObjective(mission, plan, id), checkObjective(mission, { ...plan, rules: 'good' }, id)]
   return textOf(

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import { pop, push } from '#shared/sim/engine/event-queue.ts'
+import { heapPop, heapPush } from '#shared/sim/engine/event-queue.ts'
 import type { HeapEntry } from '#shared/sim/engine/event-queue.ts'
 
 test('pops by time and then by sequence number, like a sorted list, also across clones', () => {
@@ -14,10 +14,10 @@ test('pops by time and then by sequence number, like a sorted list, also across 
       const popped: [HeapEntry | undefined, HeapEntry | undefined][] = []
       for (const operation of steps) {
         if (operation === 'clone') heap = cloneJson(heap)
-        else if (operation === 'pop') popped.push([pop(heap), list.shift()])
+        else if (operation === 'pop') popped.push([heapPop(heap), list.shift()])
         else {
           const item = { atMs: operation.push, sequence: order++ }
-          push(heap, item)
+          heapPush(heap, item)
           list = [...list, item].toSorted((a, b) => a.atMs - b.atMs || a.sequence - b.sequence)
         }
         expect(heap[0]).toEqual(list[0])
@@ -29,4 +29,4 @@ test('pops by time and then by sequence number, like a sorted list, also across 
   )
 })
 
-test('popping an empty queue returns undefined', () => expect(pop([])).toBeUndefined())
+test('popping an empty queue returns undefined', () => expect(heapPop([])).toBeUndefined())

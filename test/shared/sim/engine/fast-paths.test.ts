@@ -5,7 +5,7 @@ import { countAttempt, createAttemptCounters } from '#shared/sim/network/attempt
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { finalizeHash, hashOnce, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
+import { finalizeHash, hashOneOffText, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
 import { attemptKey, buildMessageId, getIdPrefix } from '#shared/sim/network/send.ts'
 import type { MessageIdPrefixCache } from '#shared/sim/model/run.ts'
 import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
@@ -29,14 +29,14 @@ describe('hashes', () => {
       fc.property(fc.array(fc.string({ maxLength: 40 }), { minLength: 1, maxLength: 8 }), texts => {
         for (const text of [...texts, ...texts, 'A', '']) {
           expect(hashText(text)).toBe(slowHash(text))
-          expect(hashOnce(text)).toBe(slowHash(text))
-          expect(hashOnce(text)).toBe(slowHash(text))
+          expect(hashOneOffText(text)).toBe(slowHash(text))
+          expect(hashOneOffText(text)).toBe(slowHash(text))
         }
         const [first = '', second = '', third = ''] = texts
         const whole = first + second + third
         expect(hashParts(whole, first, second, third)).toBe(slowHash(whole))
-        expect(hashOnce(whole)).toBe(slowHash(whole))
-        expect(hashOnce(`${whole}.`)).toBe(slowHash(`${whole}.`))
+        expect(hashOneOffText(whole)).toBe(slowHash(whole))
+        expect(hashOneOffText(`${whole}.`)).toBe(slowHash(`${whole}.`))
       }),
     )
   })
@@ -52,7 +52,7 @@ describe('hashes', () => {
     ] as const) {
       const message = buildMessageId(getIdPrefix(prefixes, ids, from, to, kind), about, attempt)
       expect(message).toBe(`${ids[from]}>${ids[to]} ${kind} ${about} #${attempt}`)
-      expect(hashOnce(message)).toBe(slowHash(message))
+      expect(hashOneOffText(message)).toBe(slowHash(message))
     }
     const key = (to: number, kind: string, about: string): number =>
       attemptKey(getIdPrefix(prefixes, ids, 0, to, kind), about)

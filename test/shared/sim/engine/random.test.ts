@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { draw, drawBetween, scaleToRange, threefry } from '#shared/sim/engine/random.ts'
-import { finalizeHash, hashOnce, hashText, checksumHex } from '#shared/sim/engine/hash.ts'
+import { finalizeHash, hashOneOffText, hashText, checksumHex } from '#shared/sim/engine/hash.ts'
 
 /** The known-answer vectors of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds). */
 const testVectors = [
@@ -51,7 +51,7 @@ test('hashes are the same with a warm, cold or evicted cache', () => {
   const texts = Array.from({ length: 10_000 }, (_, n) => `text ${n}`)
   const first = texts.map(text => hashText(text))
   expect(texts.map(text => hashText(text))).toEqual(first)
-  expect(texts.map(text => hashOnce(text))).toEqual(first)
+  expect(texts.map(text => hashOneOffText(text))).toEqual(first)
   expect(new Set(first).size).toBeGreaterThan(9_990)
   expect(checksumHex('')).toMatch(/^[0-9a-f]{8}$/)
   // MurmurHash3's finaliser, from its published definition.

@@ -6,7 +6,7 @@ import { createHarness, probe, withOverrides } from '../probe.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
-import { recordRound, faultStepsOf } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound, faultStepsOf } from '#shared/recording/play-headless.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { fakePosition } from './fake-position.ts'
 
@@ -127,7 +127,7 @@ test('a start position supplies its own fault plan and is stored in the recordin
   }
   const plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
   expect(faultStepsOf(mission, plan)).toEqual(faultPlan)
-  expect(recordRound(mission, plan).header.settings.position).toBe('late')
+  expect(recordHeadlessRound(mission, plan).header.settings.position).toBe('late')
 })
 
 test("initial clock offsets stay within the mission's bound, and larger ones are rejected", () => {

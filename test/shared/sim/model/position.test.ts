@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { moveToPreferredSeats } from '#shared/classroom/seats.ts'
-import { playRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { countVerdicts } from '#shared/debrief/ending.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { validatePosition } from '#shared/sim/model/view/position.ts'
+import { validateStartPosition } from '#shared/sim/model/view/position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { missionOf } from '../../missions/contract/rounds.ts'
 import { fakePosition } from './fake-position.ts'
@@ -42,7 +42,7 @@ const plan: HeadlessOptions = {
 
 function factsOf(options: HeadlessOptions): Fact[] {
   const facts: Fact[] = []
-  playRound(mission, options, fact => facts.push(fact))
+  playHeadlessRound(mission, options, fact => facts.push(fact))
   return facts
 }
 
@@ -74,7 +74,7 @@ describe('a start position', () => {
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
     [election, 'late', 3, 'election has no start position late, nor any other.'],
   ])('is rejected if it is unknown or needs another cluster size (%#)', (candidate, id, nodes, errorText) => {
-    expect(validatePosition(candidate, id, nodes)).toBe(errorText)
+    expect(validateStartPosition(candidate, id, nodes)).toBe(errorText)
   })
 
   test('is selected for a misconception that needs it', () => {

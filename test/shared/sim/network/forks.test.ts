@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { botSettings, playRound } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings, playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
@@ -53,7 +53,7 @@ function outcomesOf(
       })
     }
   }
-  const sim = startSimulation({ mission, faults: registry, sink }, plan.seed, botSettings(mission, plan))
+  const sim = startSimulation({ mission, faults: registry, sink }, plan.seed, headlessRoundSettings(mission, plan))
   for (const input of inputs) sim.submit(input)
   return { outcomes, deliveries }
 }
@@ -82,7 +82,7 @@ function compareWithoutOneFault(
       rules: 'good',
       chaos: 'random',
     }
-    const { inputs } = playRound(mission, plan, () => {})
+    const { inputs } = playHeadlessRound(mission, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
     if (removed === undefined || removed.kind !== 'fault') continue
     const original = outcomesOf(mission, plan, inputs, registry())
@@ -149,7 +149,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
       rules: 'good',
       chaos: 'default',
     }
-    const { inputs } = playRound(mission, plan, () => {})
+    const { inputs } = playHeadlessRound(mission, plan, () => {})
     const idle: Input = {
       kind: 'fault',
       atMs: 0,

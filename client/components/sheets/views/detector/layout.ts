@@ -30,7 +30,7 @@ export interface PlacedArrow extends CompleteArrow {
   labelY: number
 }
 
-export interface Layout {
+export interface StateMachineLayout {
   height: number
   states: { state: number; y: number }[]
   arrows: PlacedArrow[]
@@ -66,7 +66,7 @@ const heightOf = (arrows: readonly PlacedArrow[]): number =>
  * 1, and so on. An arrow's label goes in the emptiest gap that it passes, and a loop's label beside its state. Each
  * band is as tall as its labels need.
  */
-export function layOutStateMachine(machine: Answers): Layout {
+export function layOutStateMachine(machine: Answers): StateMachineLayout {
   const labelledStates = namedStates(machine)
   const bands = Array.from({ length: Math.max(0, 2 * labelledStates.length - 1) }, (): PlacedArrow[] => [])
   const onSide = (band: number, side: number): PlacedArrow[] =>

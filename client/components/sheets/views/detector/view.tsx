@@ -1,19 +1,24 @@
 import './detector.css'
 import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import { isCompleteArrow, namedStates } from '#shared/lesson/sheets/detector/state-machine.ts'
-import { ARROWS_MAX, EMPTY_ARROW, STATE_CHARS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/schema.ts'
+import {
+  ARROWS_MAX,
+  EMPTY_ARROW,
+  STATE_CHARS_MAX,
+  ARROW_CONDITION_CHARS_MAX,
+} from '#shared/lesson/sheets/detector/schema.ts'
 import type { Answers, Arrow, Prefill } from '#shared/lesson/sheets/detector/schema.ts'
-import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
+import { detectorWorksheet } from '#shared/lesson/sheets/detector/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import { Button } from '../../../controls.tsx'
 import { RuledLines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
 import { defineSheetView } from '../../parts/view.ts'
-import type { FormProps, PaperProps } from '../../parts/view.ts'
+import type { SheetFormProps, SheetPaperProps } from '../../parts/view.ts'
 import { BeliefTimeline } from './belief-timeline.tsx'
 import { StateMachineDiagram } from './machine-drawing.tsx'
 
-function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, DetectorText>) {
+function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answers, DetectorText>) {
   const { states, arrows } = answers
   const options = namedStates(answers).map(state => [state, states[state] ?? ''] as const)
   const arrowFields = (arrow: Arrow, index: number) => {
@@ -35,7 +40,7 @@ function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, 
           isLabelHidden
           hint={text.whenHint}
           value={arrow.when}
-          charsMax={WHEN_CHARS_MAX}
+          charsMax={ARROW_CONDITION_CHARS_MAX}
           onInput={when => change({ when })}
         />
         <Button
@@ -84,7 +89,7 @@ function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, 
   )
 }
 
-function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, DetectorText>) {
+function Paper({ problem, answers, text }: SheetPaperProps<Prefill, Answers, DetectorText>) {
   const unfinished = answers.arrows.filter(arrow => !isCompleteArrow(answers, arrow) && hasContent(arrow.when))
   return (
     <>
@@ -97,4 +102,4 @@ function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, Detector
   )
 }
 
-export const detectorView = defineSheetView(detector, { Form, Paper })
+export const detectorView = defineSheetView(detectorWorksheet, { Form, Paper })

@@ -8,11 +8,11 @@ import {
   SYMPTOM_CHARS_MAX,
 } from '#shared/lesson/sheets/leader-map/schema.ts'
 import type { Answers, LeaderMoment, Leadership, Prefill, Row } from '#shared/lesson/sheets/leader-map/schema.ts'
-import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
+import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { PaperCheckbox, RuledLines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
 import { defineSheetView } from '../../parts/view.ts'
-import type { FormProps, PaperProps } from '../../parts/view.ts'
+import type { SheetFormProps, SheetPaperProps } from '../../parts/view.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { InvariantStatusIcon } from '../../../panels.tsx'
@@ -85,7 +85,7 @@ export function MomentSummary({ moment, t }: { moment: LeaderMoment | undefined;
   )
 }
 
-type Props = PaperProps<Prefill, Answers, LeaderMapText>
+type Props = SheetPaperProps<Prefill, Answers, LeaderMapText>
 
 function Rows({
   problem,
@@ -106,7 +106,7 @@ function Rows({
   )
 }
 
-function Form(props: FormProps<Prefill, Answers, LeaderMapText>) {
+function Form(props: SheetFormProps<Prefill, Answers, LeaderMapText>) {
   const { answers, text, onChange } = props
   const renderFields = (row: Row, index: number) => {
     const change = (part: Partial<Row>) => onChange({ rows: answers.rows.with(index, { ...row, ...part }) })
@@ -183,4 +183,4 @@ function Paper(props: Props) {
   return <Rows {...props} renderAnswer={renderAnswer} />
 }
 
-export const leaderMapView = defineSheetView(leaderMap, { Form, Paper })
+export const leaderMapView = defineSheetView(leaderMapWorksheet, { Form, Paper })

@@ -9,22 +9,22 @@ import {
   EMPTY_STEP,
   NAME_CHARS_MAX,
   NUMBER_MAX,
-  STEP_COUNT,
+  STEP_COUNT_RANGE,
 } from '#shared/lesson/sheets/time-budget/schema.ts'
 import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/schema.ts'
-import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
+import { timeBudgetWorksheet } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { Button } from '../../../controls.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
 import { defineSheetView } from '../../parts/view.ts'
-import type { FormProps, PaperProps } from '../../parts/view.ts'
+import type { SheetFormProps, SheetPaperProps } from '../../parts/view.ts'
 import { BudgetBar, RequestBar } from './bars.tsx'
 
 const NUMERIC_COLUMNS = ['limitMs', 'lateOneIn', 'calls'] as const
 /** Rows in a blank table that is filled in by hand. */
 const BLANK_ROWS = 5
 
-function Steps({ t: { columns }, children }: { t: TimeBudgetText; children: ComponentChildren }) {
+function StepTable({ t: { columns }, children }: { t: TimeBudgetText; children: ComponentChildren }) {
   return (
     <table class="ws-table budget-steps">
       <thead>
@@ -42,7 +42,7 @@ function Steps({ t: { columns }, children }: { t: TimeBudgetText; children: Comp
   )
 }
 
-function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, TimeBudgetText>) {
+function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answers, TimeBudgetText>) {
   const group = useId()
   const { steps } = answers
   const oneIn = requiredLateOneIn(steps)
@@ -109,12 +109,12 @@ function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, 
         <b>ms</b>
         <small>{text.guess}</small>
       </div>
-      <Steps t={text}>{steps.map(row)}</Steps>
+      <StepTable t={text}>{steps.map(row)}</StepTable>
       <div class="budget-sum">
         <BudgetBar answers={answers} t={text} />
         <Button
           icon="plus"
-          disabledReason={steps.length < STEP_COUNT.max ? null : text.stepsFull(STEP_COUNT.max)}
+          disabledReason={steps.length < STEP_COUNT_RANGE.max ? null : text.stepsFull(STEP_COUNT_RANGE.max)}
           onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
         >
           {text.addStep}
@@ -133,14 +133,14 @@ function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, 
   )
 }
 
-function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, TimeBudgetText>) {
+function Paper({ problem, answers, text }: SheetPaperProps<Prefill, Answers, TimeBudgetText>) {
   const steps = answers.steps.some(isStepUsed) ? answers.steps : Array.from({ length: BLANK_ROWS }, () => EMPTY_STEP)
   return (
     <TwoColumns problem={<RequestBar problem={problem} t={text} />}>
       <p>
         {text.objective} <b class="budget-blank mono">{answers.objectiveMs}</b> ms
       </p>
-      <Steps t={text}>
+      <StepTable t={text}>
         {steps.map((step, index) => (
           <tr key={index}>
             <th scope="row">{index + 1}</th>
@@ -157,7 +157,7 @@ function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, TimeBudg
             </td>
           </tr>
         ))}
-      </Steps>
+      </StepTable>
       <small>{text.why}</small>
       <BudgetBar answers={answers} t={text} />
       <RuledLines label={`${text.change}:`} text={answers.change} lines={2} />
@@ -165,4 +165,4 @@ function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, TimeBudg
   )
 }
 
-export const timeBudgetView = defineSheetView(timeBudget, { Form, Paper })
+export const timeBudgetView = defineSheetView(timeBudgetWorksheet, { Form, Paper })

@@ -54,7 +54,7 @@ function messagePath(from: EventPosition, to: EventPosition, positions: readonly
 const OriginGlyph = () => <PacketGlyph family="order" glyph="P" sizePx={20} />
 
 /** Draws the four requests as a space-time diagram without clock values, with a legend. */
-export function Diagram({ problem, t }: { problem: Prefill; t: TimestampsText }) {
+export function RequestsDiagram({ problem, t }: { problem: Prefill; t: TimestampsText }) {
   const ownNode = useOwnNode()
   const arrowheadId = useId()
   const names = getRequestNames(problem, t)

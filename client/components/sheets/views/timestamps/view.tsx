@@ -12,15 +12,15 @@ import type { EnteredTimestamp } from '#shared/lesson/sheets/timestamps/history.
 import { checkTimestamps, pointsOf } from '#shared/lesson/sheets/timestamps/check-answers.ts'
 import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/timestamps/schema.ts'
 import type { Answers, Prefill } from '#shared/lesson/sheets/timestamps/schema.ts'
-import { timestamps } from '#shared/lesson/sheets/timestamps/sheet.ts'
+import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import { Icon } from '../../../icon.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
 import { defineSheetView } from '../../parts/view.ts'
-import type { FormProps, PaperProps } from '../../parts/view.ts'
-import { Diagram, getRequestNames } from './diagram.tsx'
+import type { SheetFormProps, SheetPaperProps } from '../../parts/view.ts'
+import { RequestsDiagram, getRequestNames } from './diagram.tsx'
 
-type Props = PaperProps<Prefill, Answers, TimestampsText>
+type Props = SheetPaperProps<Prefill, Answers, TimestampsText>
 /** Renders the four cells of a request's timestamp. */
 type CellRenderer = (timestamp: EnteredTimestamp, request: number, name: string) => ComponentChildren
 
@@ -69,7 +69,7 @@ function Pairs({
   )
 }
 
-function Form(props: FormProps<Prefill, Answers, TimestampsText>) {
+function Form(props: SheetFormProps<Prefill, Answers, TimestampsText>) {
   const { problem, answers, text, onChange } = props
   const renderCells: CellRenderer = (timestamp, request, name) => {
     const change = (part: Partial<EnteredTimestamp>) =>
@@ -113,7 +113,7 @@ function Form(props: FormProps<Prefill, Answers, TimestampsText>) {
   )
   return (
     <div class="stamps">
-      <TwoColumns problem={<Diagram problem={problem} t={text} />}>
+      <TwoColumns problem={<RequestsDiagram problem={problem} t={text} />}>
         <Table {...props} renderCells={renderCells} />
         <Pairs {...props} renderCheckbox={renderCheckbox} />
         <TextField
@@ -174,7 +174,7 @@ function Paper(props: Props & { isGrading: boolean }) {
   )
   return (
     <div class="stamps">
-      <TwoColumns problem={<Diagram problem={problem} t={text} />}>
+      <TwoColumns problem={<RequestsDiagram problem={problem} t={text} />}>
         <Table {...props} renderCells={renderCells} />
         <Pairs {...props} renderCheckbox={renderCheckbox} />
         {isGrading && earned < of && (
@@ -193,4 +193,4 @@ function Paper(props: Props & { isGrading: boolean }) {
   )
 }
 
-export const timestampsView = defineSheetView(timestamps, { Form, Paper })
+export const timestampsView = defineSheetView(timestampsWorksheet, { Form, Paper })

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { PreparedQuestion } from '#shared/lesson/questions/mission-questions.ts'
 import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { Button, Segmented } from '../../../../components/index.ts'
+import { Button, SegmentedControl } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/lesson-controls.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
@@ -94,7 +94,7 @@ export function PollForm({
           onInput={event => setText(event.currentTarget.value)}
         />
       </label>
-      <Segmented
+      <SegmentedControl
         label={t.answers}
         value={optionSource}
         onChange={next => {

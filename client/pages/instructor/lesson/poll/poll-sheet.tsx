@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
-import { Segmented, Dialog } from '../../../../components/index.ts'
+import { SegmentedControl, Dialog } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/lesson-controls.ts'
 import { texts as voteTexts } from '../../../../texts/vote.ts'
 import type { InstructorSession } from '../../state/session.ts'
@@ -43,7 +43,7 @@ export function PollSheet({
           <>
             {!inRound && (
               <div>
-                <Segmented
+                <SegmentedControl
                   label={kinds.label}
                   value={kind}
                   onChange={setKind}

@@ -71,7 +71,7 @@ const texts = all.metrics
  * Charts the selected cluster's last five minutes: latency, errors by cause, replication lag, queue length, missed
  * heartbeats and clock skew. Redrawn twice a second. On narrow screens, one shared legend replaces the individual ones.
  */
-export function Charts({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
+export function ClusterCharts({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
   subscribeToTicks(session)
   const metrics = cluster.metrics()
   const nowMs = cluster.clock.at(performance.now())

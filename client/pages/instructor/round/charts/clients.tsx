@@ -1,6 +1,6 @@
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ErrorCause } from '#shared/analysis/load.ts'
-import type { Metrics } from '#shared/analysis/metrics.ts'
+import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '../../../../texts/instructor-view.ts'
@@ -36,7 +36,7 @@ export function LatencyChart({
   metrics: { latencyMs, timesMs },
   faultTimesMs,
 }: {
-  metrics: Metrics
+  metrics: LoadTimeSeries
   faultTimesMs: readonly number[]
 }) {
   const latestMs = (percentile: string): number | null => latencyMs[percentile]?.findLast(ms => ms !== null) ?? null
@@ -78,7 +78,7 @@ export function LatencyChart({
 }
 
 /** Charts failed requests as stacked bars, one per time bucket. The fill shows the cause. */
-export function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
+export function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: LoadTimeSeries }) {
   const totals = Object.fromEntries(
     ERROR_CAUSES.map(cause => [cause, errors[cause].reduce((sum, count) => sum + count, 0)]),
   ) as { [C in ErrorCause]: number }

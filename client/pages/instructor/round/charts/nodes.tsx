@@ -1,4 +1,4 @@
-import type { Metrics } from '#shared/analysis/metrics.ts'
+import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '../../../../texts/instructor-view.ts'
 import { theme } from '../../state/theme.ts'
@@ -19,7 +19,7 @@ export function QueueChart({
   nodes,
   faultTimesMs,
 }: {
-  metrics: Metrics
+  metrics: LoadTimeSeries
   nodes: readonly string[]
   faultTimesMs: readonly number[]
 }) {

@@ -1,7 +1,7 @@
 import { formatList } from '#shared/i18n/format.ts'
 import { resolveText } from '#shared/missions/text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { findPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { findAttentionItems } from '../../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../../model/cluster/attention.ts'
@@ -29,7 +29,7 @@ export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[]
         session.idle.value,
         cluster => cluster.clock.at(wallMs),
         awayCounts,
-        findPosition(mission, lobby.position),
+        findStartPosition(mission, lobby.position),
       )
 }
 

@@ -1,5 +1,5 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { MiniTopology, Verdict } from '../../../../components/index.ts'
+import { MiniTopology, ObjectiveVerdict } from '../../../../components/index.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
 import type { ObservedCluster, MetricReading } from '../../../../model/cluster/instructor-model.ts'
 import { formatMetric, formatObjective } from '../../../../model/cluster/format-metric.ts'
@@ -72,7 +72,7 @@ function MissedObjectiveIcon({ metrics }: { metrics: readonly MetricReading[] })
   const missed = metrics.find(metric => meetsObjective(metric, metric.value) === false)
   return missed === undefined ? null : (
     <span class="tile-missed" title={`${missed.title}: ${formatMetric(missed, '')}, ${formatObjective(missed)}`}>
-      <Verdict objective={missed.objective} value={missed.value} />
+      <ObjectiveVerdict objective={missed.objective} value={missed.value} />
     </span>
   )
 }

@@ -4,9 +4,9 @@ import { SESSION_FAULTS, STEPS_MAX } from '#shared/classroom/session/plan.ts'
 import type { SessionMission, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
-import { encodeSession, parseSession } from '#shared/lesson/sessions/plan-file.ts'
+import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { Button, CopyLink, Notice } from '../../../../components/index.ts'
+import { Button, CopyableLink, Notice } from '../../../../components/index.ts'
 import { getPublicUrl } from '../../../../link/api/origins.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
 import { saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
@@ -16,13 +16,13 @@ import { texts as common } from '../../../../texts/common.ts'
 import { texts } from '../../../../texts/session.ts'
 import { missionName, planName, stepName } from '../names.ts'
 import { withStartPosition, newCue, replaceItem } from './edits.ts'
-import { formatSessionError } from './format-error.ts'
+import { formatSessionPlanError } from './format-error.ts'
 import { TextField, OrderControls, SelectField } from './fields.tsx'
 import { StepFields } from './step-fields.tsx'
 
 const t = texts.edit
 
-interface PlanEditorProps {
+interface SessionPlanEditorProps {
   initialPlan: SessionPlan
   onStart(plan: SessionPlan): void
   onBack(): void
@@ -37,7 +37,7 @@ let unsavedDraft: { initialPlan: string; plan: SessionPlan } | null = null
 /**
  * Edits a session plan. Before it is saved, shared or started, the plan passes the same validation as an imported file.
  */
-export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
+export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanEditorProps) {
   const [plan, setPlan] = useState(() =>
     unsavedDraft?.initialPlan === JSON.stringify(initialPlan)
       ? unsavedDraft.plan
@@ -50,8 +50,8 @@ export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
   const feedbackRef = useRef<HTMLDivElement>(null)
   const { steps } = plan
   const step = steps[index]
-  const parsed = parseSession(JSON.stringify(plan))
-  const refusal = parsed.ok ? null : formatSessionError(parsed.error)
+  const parsed = parseSessionPlan(JSON.stringify(plan))
+  const refusal = parsed.ok ? null : formatSessionPlanError(parsed.error)
   useLayoutEffect(() => {
     if (feedback !== null) feedbackRef.current?.scrollIntoView({ block: 'nearest' })
   }, [feedback])
@@ -134,7 +134,7 @@ export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
           icon="save"
           disabledReason={refusal}
           onClick={withPlan(valid =>
-            saveFile(planFileName(planName(valid), 'session'), [encodeSession(valid)], 'application/json'),
+            saveFile(planFileName(planName(valid), 'session'), [encodeSessionPlan(valid)], 'application/json'),
           )}
         >
           {t.file}
@@ -148,7 +148,7 @@ export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
       </div>
       <div ref={feedbackRef}>
         <p role="status">{feedback !== null && 'text' in feedback && feedback.text}</p>
-        {feedback !== null && 'link' in feedback && <CopyLink label={t.linkLabel} url={feedback.link} />}
+        {feedback !== null && 'link' in feedback && <CopyableLink label={t.linkLabel} url={feedback.link} />}
       </div>
     </div>
   )

@@ -1,5 +1,5 @@
 import { SESSION_BYTES_MAX, SESSION_FORMAT } from '#shared/classroom/session/plan.ts'
-import type { FieldConstraint, SessionError } from '#shared/lesson/sessions/plan-file.ts'
+import type { FieldConstraint, SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
 import { texts } from '../../../../texts/session.ts'
 
 const t = texts.wrong
@@ -19,7 +19,7 @@ function formatExpectation(expected: FieldConstraint): string {
 }
 
 /** Describes a session plan's validation error: where it is and what was expected. */
-export function formatSessionError(error: SessionError): string {
+export function formatSessionPlanError(error: SessionPlanError): string {
   switch (error.code) {
     case 'not-json':
       return t['not-json']

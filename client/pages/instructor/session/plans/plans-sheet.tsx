@@ -15,10 +15,10 @@ import {
 import { texts as directTexts } from '../../../../texts/lesson-controls.ts'
 import { texts } from '../../../../texts/session.ts'
 import type { SessionProps } from '../../state/session.ts'
-import { forgetSessionLink, linkedSession } from '../session-link.ts'
+import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
 import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
-import { PlanEditor } from './editor.tsx'
-import { formatSessionError } from './format-error.ts'
+import { SessionPlanEditor } from './editor.tsx'
+import { formatSessionPlanError } from './format-error.ts'
 import { SHEET_MINUTES_DEFAULT } from './edits.ts'
 import './plans.css'
 
@@ -43,12 +43,14 @@ export function PlansSheet({ session, lobby }: SessionProps) {
   const handleImport = (result: SessionParseResult | null, source: string, unreadableText: string): void => {
     setImported(result?.ok === true ? result.plan : null)
     setError(
-      result?.ok === true ? null : `${source}: ${result === null ? unreadableText : formatSessionError(result.error)}`,
+      result?.ok === true
+        ? null
+        : `${source}: ${result === null ? unreadableText : formatSessionPlanError(result.error)}`,
     )
   }
   useEffect(() => {
-    const hash = linkedSession.peek()
-    forgetSessionLink()
+    const hash = linkedSessionFragment.peek()
+    clearLinkedSessionFragment()
     if (hash !== null)
       void decodeSessionFragment(hash).then(result => handleImport(result, t.fromLink, texts.wrong.brokenLink))
   }, [])
@@ -67,7 +69,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
       onClose={close}
     >
       {edited !== null ? (
-        <PlanEditor initialPlan={edited} onStart={start} onBack={leaveEditor} />
+        <SessionPlanEditor initialPlan={edited} onStart={start} onBack={leaveEditor} />
       ) : (
         <div class="session-plans">
           {error !== null && <Notice kind="error">{error}</Notice>}

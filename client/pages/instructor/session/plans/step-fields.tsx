@@ -13,7 +13,7 @@ import { hasShortForm } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
-import { deck } from '../../../../localized/cards.ts'
+import { cardTexts } from '../../../../localized/cards.ts'
 import { getMissionIfLoaded } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '../../../../texts/instructor.ts'
 import { texts } from '../../../../texts/session.ts'
@@ -108,7 +108,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
           onChange={card => onChange({ ...cue, card })}
         />
       )}
-      {cue.kind === 'card' && isCardId(cue.card) && deck[cue.card].vote !== null && (
+      {cue.kind === 'card' && isCardId(cue.card) && cardTexts[cue.card].vote !== null && (
         <label class="plan-check plan-vote">
           <input
             type="checkbox"

@@ -55,17 +55,17 @@ export function paintTicks(
 /** Paints the area beyond the knowledge horizon with dots that grow denser over a short distance. */
 export function paintFogBeyond(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   const { left, right, lanePx, x, y } = geometry
-  const { horizon } = picture
+  const { horizon } = scene
   if (horizon === null) return
   const steps = [0.3, 0.5, 0.7, 0.85, 1]
   const stepPx = 11
   for (const [seat, end] of horizon.ends.entries()) {
-    const from = x(horizonPosition(picture, end))
+    const from = x(horizonPosition(scene, end))
     for (const [step, size] of steps.entries()) {
       const begin = Math.max(left, from + step * stepPx)
       const until = step === steps.length - 1 ? right : Math.min(right, from + (step + 1) * stepPx)
@@ -79,19 +79,19 @@ export function paintFogBeyond(
 /** Paints the knowledge horizon as a dashed line across the lanes. */
 export function paintHorizon(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   const { left, right, lanePx, x, y } = geometry
-  const { horizon } = picture
+  const { horizon } = scene
   if (horizon === null) return
   context.strokeStyle = palette['accent-ink']
   context.lineWidth = 2
   context.setLineDash([8, 5])
   context.beginPath()
   for (const [seat, end] of horizon.ends.entries()) {
-    const at = Math.max(left - 2, Math.min(right + 2, x(horizonPosition(picture, end))))
+    const at = Math.max(left - 2, Math.min(right + 2, x(horizonPosition(scene, end))))
     const upper = y(seat) - lanePx / 2
     if (seat === 0) context.moveTo(at, upper)
     else context.lineTo(at, upper)
@@ -104,12 +104,12 @@ export function paintHorizon(
 /** Paints the lanes: bold up to the horizon or within the causal cones, and dim elsewhere. */
 export function paintLanes(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   const { left, right, x, y } = geometry
-  const { chart, filter, cones, horizon } = picture
+  const { chart, filter, cones, horizon } = scene
   const strokeSegment = (seat: number, from: number, to: number, colour: string, width: number): void => {
     if (to <= from) return
     context.strokeStyle = colour
@@ -134,7 +134,7 @@ export function paintLanes(
     } else if (horizon !== null) {
       const known = horizon.ends[seat]
       if (known !== undefined)
-        strokeSegment(seat, Math.max(left, x(0)), Math.min(end, x(horizonPosition(picture, known))), palette.ink, 3)
+        strokeSegment(seat, Math.max(left, x(0)), Math.min(end, x(horizonPosition(scene, known))), palette.ink, 3)
     } else strokeSegment(seat, Math.max(left, x(0)), end, palette.ink, 2)
   }
 }

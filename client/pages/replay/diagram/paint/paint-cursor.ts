@@ -1,5 +1,5 @@
-import type { Chart } from '../../../../model/diagram/chart.ts'
-import type { Hop } from '../../../../model/diagram/causal-path.ts'
+import type { SpaceTimeChart } from '../../../../model/diagram/chart.ts'
+import type { CausalHop } from '../../../../model/diagram/causal-path.ts'
 import type { ViolationWalkthrough } from '../../../../model/replay/replay.ts'
 import { paintText } from '../../../../stage/paint-node.ts'
 import type { Palette } from '../../../../stage/palette.ts'
@@ -16,7 +16,7 @@ const PATH_ALPHA = 0.4
 /** Highlights a causal path as a band. It has an outline so that it does not rely on colour alone. */
 export function paintCausalPath(
   context: CanvasRenderingContext2D,
-  hops: readonly Hop[],
+  hops: readonly CausalHop[],
   { lines, chart }: Pick<DiagramScene, 'lines' | 'chart'>,
   geometry: DiagramGeometry,
   palette: Palette,
@@ -66,9 +66,9 @@ const RING_PX = 9
  * path.
  */
 export interface CursorPicture {
-  chart: Chart
+  chart: SpaceTimeChart
   lines: DiagramScene['lines']
-  path: readonly Hop[]
+  path: readonly CausalHop[]
   walkthrough: ViolationWalkthrough | null
   index: FactNo
   /** The cursor's axis position. */

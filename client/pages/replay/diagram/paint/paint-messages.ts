@@ -47,12 +47,12 @@ export function lineSegment(
 /** Paints the messages. Lines of one style share a path, because there can be thousands. */
 export function paintMessages(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   geometry: DiagramGeometry,
   palette: Palette,
 ): void {
-  const lines = picture.lines ?? []
-  const isLogical = picture.chart.axis.kind === 'logical'
+  const lines = scene.lines ?? []
+  const isLogical = scene.chart.axis.kind === 'logical'
   const isCrowded = lines.length > ARROWHEADS_MAX
   const strokes = new Map<string, { colour: string; width: number; dash: number[]; path: Path2D }>()
   const fills = new Map<string, Path2D>()
@@ -61,8 +61,8 @@ export function paintMessages(
   for (const placedLine of lines) {
     const { line } = placedLine
     const segment = lineSegment(placedLine, geometry, isLogical)
-    const isHighlighted = isLineHighlighted(picture, placedLine)
-    const isWitness = picture.witness.has(line.message)
+    const isHighlighted = isLineHighlighted(scene, placedLine)
+    const isWitness = scene.witness.has(line.message)
     const colour = !isHighlighted
       ? palette['ink-3']
       : line.packet.family === 'ask'
@@ -98,7 +98,7 @@ export function paintMessages(
   context.strokeStyle = palette.fault
   context.lineWidth = 2
   context.stroke(crosses)
-  for (const labelled of labelledLines) paintMessageGlyph(context, labelled, picture, palette)
+  for (const labelled of labelledLines) paintMessageGlyph(context, labelled, scene, palette)
 }
 
 function paintMessageGlyph(
@@ -173,19 +173,19 @@ function addArrowhead(path: Path2D, { x1, y1, x2, y2 }: Segment): void {
 /** Paints a dot for each node event: large for sends and deliveries, small for the rest. */
 export function paintEvents(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   { x, y }: DiagramGeometry,
   palette: Palette,
 ): void {
-  const { facts } = picture.round.replayed
-  const events = picture.events ?? []
+  const { facts } = scene.round.replayed
+  const events = scene.events ?? []
   const isCrowded = events.length > ARROWHEADS_MAX
   const highlightedPath = new Path2D()
   const dimmedPath = new Path2D()
   for (const { fact, at, seat } of events) {
     const kind = facts[fact]?.kind
     const r = isCrowded ? 1.8 : kind === 'sent' || kind === 'delivered' ? 4 : 2.6
-    const path = isEventHighlighted(picture, seat, fact) ? highlightedPath : dimmedPath
+    const path = isEventHighlighted(scene, seat, fact) ? highlightedPath : dimmedPath
     path.moveTo(x(at) + r, y(seat))
     path.arc(x(at), y(seat), r, 0, Math.PI * 2)
   }

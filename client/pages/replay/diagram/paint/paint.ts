@@ -23,40 +23,40 @@ const MATCH_RINGS_MAX = 400
 /** Paints the base layer: everything that does not move with the cursor. */
 export function paintDiagram(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   const { left, right, top, bottom, width, height } = geometry
   context.fillStyle = palette.stage
   context.fillRect(0, 0, width, height)
-  paintTicks(context, picture, geometry, palette)
+  paintTicks(context, scene, geometry, palette)
   context.save()
   context.beginPath()
   context.rect(left - 8, top - 22, right - left + 16, bottom - top + 34)
   context.clip()
-  paintFogBeyond(context, picture, geometry, palette)
-  paintLanes(context, picture, geometry, palette)
-  paintFaults(context, picture, geometry, palette)
-  if (picture.lines === null) paintDensity(context, picture, geometry, palette)
-  paintMessages(context, picture, geometry, palette)
-  paintEvents(context, picture, geometry, palette)
-  if (picture.lines !== null) paintClientFlags(context, picture, geometry, palette)
-  paintHorizon(context, picture, geometry, palette)
-  paintMatches(context, picture, geometry, palette)
-  paintViolations(context, picture, geometry, palette)
+  paintFogBeyond(context, scene, geometry, palette)
+  paintLanes(context, scene, geometry, palette)
+  paintFaults(context, scene, geometry, palette)
+  if (scene.lines === null) paintDensity(context, scene, geometry, palette)
+  paintMessages(context, scene, geometry, palette)
+  paintEvents(context, scene, geometry, palette)
+  if (scene.lines !== null) paintClientFlags(context, scene, geometry, palette)
+  paintHorizon(context, scene, geometry, palette)
+  paintMatches(context, scene, geometry, palette)
+  paintViolations(context, scene, geometry, palette)
   context.restore()
-  paintNodeLabels(context, picture, geometry, palette)
+  paintNodeLabels(context, scene, geometry, palette)
 }
 
 /** Paints a histogram of events per lane, for views with too many messages to draw. */
 function paintDensity(
   context: CanvasRenderingContext2D,
-  picture: DiagramScene,
+  scene: DiagramScene,
   { left, right, lanePx, x, y }: DiagramGeometry,
   palette: Palette,
 ): void {
-  const { chart, view, cones, horizon } = picture
+  const { chart, view, cones, horizon } = scene
   const bins = Math.max(1, Math.floor((right - left) / BIN_PX))
   const counts = chart.density(view, bins)
   const maxCount = Math.max(1, ...counts.map(lane => Math.max(...lane)))
@@ -68,7 +68,7 @@ function paintDensity(
         ? x(chart.axis.positionOf(cones.pastUntil[seat] ?? -1))
         : past === undefined
           ? Infinity
-          : x(horizonPosition(picture, past))
+          : x(horizonPosition(scene, past))
     const highlightFromX =
       cones !== null && (cones.futureFrom[seat] ?? Infinity) !== Infinity
         ? x(chart.axis.positionOf(cones.futureFrom[seat] as number))

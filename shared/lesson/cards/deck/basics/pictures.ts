@@ -1,6 +1,18 @@
-import { box, labelled } from '../../../../missions/kit/drawing.ts'
+import { box, labelledBox } from '../../../../missions/kit/drawing.ts'
 import type { Point } from '../../../../sim/model/view/drawing.ts'
-import { arrow, midpoint, fog, heading, label, LEFT, node, note, packet, RIGHT, labelledPacket } from '../../picture.ts'
+import {
+  arrow,
+  midpoint,
+  fog,
+  heading,
+  label,
+  CONTENT_LEFT_X,
+  node,
+  note,
+  packet,
+  CONTENT_RIGHT_X,
+  labelledPacket,
+} from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
@@ -14,7 +26,7 @@ export const pictures: CardPictures<typeof english> = {
     return [
       fog(
         [236, 8],
-        RIGHT - 236,
+        CONTENT_RIGHT_X - 236,
         320,
         Object.values(at).map(([x, y]) => ({ at: [x, y + 6], radius: 66 })),
       ),
@@ -36,11 +48,11 @@ export const pictures: CardPictures<typeof english> = {
   },
 
   illusions: labels => [
-    heading([LEFT, 40], labels.one, { anchor: 'start' }),
-    box([LEFT, 72], 270, 220, 'empty'),
+    heading([CONTENT_LEFT_X, 40], labels.one, { anchor: 'start' }),
+    box([CONTENT_LEFT_X, 72], 270, 220, 'empty'),
     node([104, 182], 'A', { radius: 40 }),
     ...arrow([152, 182], [200, 182]),
-    ...labelled([208, 146], 72, 72, 'told', 'x', { sizePx: 28 }),
+    ...labelledBox([208, 146], 72, 72, 'told', 'x', { sizePx: 28 }),
 
     heading([390, 40], labels.two, { anchor: 'start' }),
     fog([534, 72], 188, 220),
@@ -51,6 +63,6 @@ export const pictures: CardPictures<typeof english> = {
     packet([620, 182], 'ask', 'x?', 42),
     note([628, 310], labels.network),
     node([780, 182], 'B', { radius: 40 }),
-    ...labelled([836, 146], 72, 72, 'told', 'x', { sizePx: 28 }),
+    ...labelledBox([836, 146], 72, 72, 'told', 'x', { sizePx: 28 }),
   ],
 }

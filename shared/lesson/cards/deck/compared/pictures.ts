@@ -2,14 +2,19 @@ import { box, line, text } from '../../../../missions/kit/drawing.ts'
 import type { CardPictures } from '../../card.ts'
 import { arrow, note } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
-import { columnX, TABLE } from '../../table.ts'
+import { columnX, TABLE_LAYOUT } from '../../table.ts'
 import type { english } from './en.ts'
 
 const HEADER_TOP = 62
 
 /** Draws a column header: a mission's name, and the protocol's name in the literature. */
 const columnHeader = (column: number, name: string, alias: string): CardShape[] => [
-  box([columnX(column) - TABLE.column / 2 + 2, HEADER_TOP], TABLE.column - 4, TABLE.headHeight - HEADER_TOP, 'told'),
+  box(
+    [columnX(column) - TABLE_LAYOUT.column / 2 + 2, HEADER_TOP],
+    TABLE_LAYOUT.column - 4,
+    TABLE_LAYOUT.headHeight - HEADER_TOP,
+    'told',
+  ),
   text([columnX(column), HEADER_TOP + 13], name, { sizePx: 15, color: 'on-told' }),
   text([columnX(column), HEADER_TOP + 31], alias, { sizePx: 13, color: 'on-told' }),
 ]

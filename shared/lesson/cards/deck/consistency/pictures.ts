@@ -1,5 +1,5 @@
 import { box } from '../../../../missions/kit/drawing.ts'
-import { heading, label, LEFT, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
+import { heading, label, CONTENT_LEFT_X, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
@@ -27,7 +27,7 @@ export const pictures: CardPictures<typeof english> = {
     ...rowName(90, labels.bank, labels.holds),
     ...requestAndReply('A', 90, labels.take, labels.ok),
     ...requestAndReply('B', 90, labels.take, labels.notNow, { hollow: true }),
-    heading([LEFT, 244], labels.chat, { anchor: 'start' }),
+    heading([CONTENT_LEFT_X, 244], labels.chat, { anchor: 'start' }),
     ...requestAndReply('A', 244, labels.lunch, labels.sent),
     ...requestAndReply('B', 244, labels.hungry, labels.sent),
   ],

@@ -1,4 +1,4 @@
-import { box, labelled, line } from '../../../../missions/kit/drawing.ts'
+import { box, labelledBox, line } from '../../../../missions/kit/drawing.ts'
 import {
   arrow,
   midpoint,
@@ -9,12 +9,12 @@ import {
   icon,
   label,
   lane,
-  LEFT,
-  lost,
+  CONTENT_LEFT_X,
+  lostMessageCross,
   node,
   note,
   packet,
-  RIGHT,
+  CONTENT_RIGHT_X,
   rowName,
   labelledPacket,
   partitionRing,
@@ -59,14 +59,14 @@ export const pictures: CardPictures<typeof english> = {
   ladder: labels => [
     line(
       [
-        [LEFT, 330],
-        [LEFT, 236],
+        [CONTENT_LEFT_X, 330],
+        [CONTENT_LEFT_X, 236],
         [330, 236],
         [330, 180],
         [620, 180],
         [620, 124],
-        [RIGHT, 124],
-        [RIGHT, 330],
+        [CONTENT_RIGHT_X, 124],
+        [CONTENT_RIGHT_X, 330],
       ],
       { color: 'strong' },
     ),
@@ -76,19 +76,19 @@ export const pictures: CardPictures<typeof english> = {
     ...arrow([242, 204], [122, 204]),
     packet([162, 168], 'beat', 'L', 28),
     packet([202, 204], 'beat', 'L', 28),
-    ...ladderStep(LEFT, 236, labels.merge, 20),
+    ...ladderStep(CONTENT_LEFT_X, 236, labels.merge, 20),
     node([475, 118], 'A', { radius: 36, ring: 0.7 }),
     ...ladderStep(330, 180, labels.lease, 100),
     ...fiveNodes(653, 50, 60, 25),
-    ...labelled([628, 84], 170, 28, 'told', labels.majority, { sizePx: 18 }),
+    ...labelledBox([628, 84], 170, 28, 'told', labels.majority, { sizePx: 18 }),
     ...ladderStep(620, 124, labels.agree, 236),
   ],
 
   quorum: labels => [
     heading([330, 40], labels.copies),
-    bracket(LEFT, 626, 66, 'below'),
-    ...fiveNodes(LEFT + 46, 146, 125, 46),
-    ...labelled([LEFT, 220], 467, 60, 'told', labels.write, { sizePx: 28 }),
+    bracket(CONTENT_LEFT_X, 626, 66, 'below'),
+    ...fiveNodes(CONTENT_LEFT_X + 46, 146, 125, 46),
+    ...labelledBox([CONTENT_LEFT_X, 220], 467, 60, 'told', labels.write, { sizePx: 28 }),
     line(
       [
         [860, 220],
@@ -102,7 +102,7 @@ export const pictures: CardPictures<typeof english> = {
       line(
         [
           [864, y],
-          [RIGHT, y],
+          [CONTENT_RIGHT_X, y],
         ],
         { color: 'strong', dash: 'dashed' },
       ),
@@ -128,8 +128,8 @@ export const pictures: CardPictures<typeof english> = {
       ...lane(a, 'A'),
       ...lane(b, 'B'),
       ...timeLine(store),
-      icon([LEFT + 26, store], 'disk', 50),
-      note([LEFT + 66, store + 22], labels.store, { anchor: 'start' }),
+      icon([CONTENT_LEFT_X + 26, store], 'disk', 50),
+      note([CONTENT_LEFT_X + 66, store + 22], labels.store, { anchor: 'start' }),
       labelledPacket([196, a], 150, 'answer', labels.first),
       hatch([296, a - 16], 320, 32),
       label([456, a - 36], labels.paused),
@@ -150,9 +150,9 @@ export const pictures: CardPictures<typeof english> = {
     ]
     return [
       ...lane(till, 'A'),
-      note([LEFT + 26, till + 44], labels.till),
+      note([CONTENT_LEFT_X + 26, till + 44], labels.till),
       ...lane(bank, 'B'),
-      note([LEFT + 26, bank + 44], labels.bank),
+      note([CONTENT_LEFT_X + 26, bank + 44], labels.bank),
       labelledPacket([176, till], 124, 'client', labels.pay),
       ...order(270),
       event([380, bank]),
@@ -165,7 +165,7 @@ export const pictures: CardPictures<typeof english> = {
         { color: 'strong' },
       ),
       packet([497, 210], 'answer', 'K', 34),
-      lost([550, 140]),
+      lostMessageCross([550, 140]),
       note([550, 104], labels.lost),
       ...order(740),
     ]
@@ -178,9 +178,9 @@ export const pictures: CardPictures<typeof english> = {
       labelledPacket([x, y], 72, 'client', `${secondsLeft} s`),
     ]
     return [
-      heading([LEFT, 40], labels.left, { anchor: 'start' }),
-      node([LEFT + 46, y - 6], 'A', { radius: 38 }),
-      note([LEFT + 46, y + 50], labels.each),
+      heading([CONTENT_LEFT_X, 40], labels.left, { anchor: 'start' }),
+      node([CONTENT_LEFT_X + 46, y - 6], 'A', { radius: 38 }),
+      note([CONTENT_LEFT_X + 46, y + 50], labels.each),
       ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, index) => client(176 + index * 80, secondsLeft)),
       ...arrow([846, y], [782, y]),
       ...client(890, 30),

@@ -1,10 +1,10 @@
-import { box, labelled, line } from '../../../../missions/kit/drawing.ts'
+import { box, labelledBox, line } from '../../../../missions/kit/drawing.ts'
 import type { Point } from '../../../../sim/model/view/drawing.ts'
 import {
   arrow,
   heading,
   label,
-  LEFT,
+  CONTENT_LEFT_X,
   node,
   note,
   packet,
@@ -19,19 +19,19 @@ import type { english } from './en.ts'
 
 /** Draws an event whose time is known only as an interval. */
 const uncertaintyInterval = (at: Point, name: string): CardShape[] =>
-  labelled(at, 260, 36, 'told', name, { sizePx: 22 })
+  labelledBox(at, 260, 36, 'told', name, { sizePx: 22 })
 
 const list = (x: number, title: string, items: readonly string[]): CardShape[] => [
   box([x, 36], 250, 268, 'empty'),
   note([x + 125, 68], title),
-  ...items.flatMap((item, row) => labelled([x + 24, 100 + row * 64], 202, 52, 'told', item, { sizePx: 28 })),
+  ...items.flatMap((item, row) => labelledBox([x + 24, 100 + row * 64], 202, 52, 'told', item, { sizePx: 28 })),
 ]
 
 /** Draws a node's reply: a cart and its version vector. */
 const version = (y: number, nodeId: string, cart: string, vector: readonly number[]): CardShape[] => [
   labelledPacket([480, y], 250, 'answer', cart, { pointsLeft: true, height: 56 }),
   ...vector.flatMap((count, index) =>
-    labelled([626 + index * 62, y - 28], 56, 56, 'empty', String(count), { sizePx: 28 }),
+    labelledBox([626 + index * 62, y - 28], 56, 56, 'empty', String(count), { sizePx: 28 }),
   ),
   line(
     [
@@ -78,14 +78,14 @@ export const pictures: CardPictures<typeof english> = {
 
   crdt: labels => [
     partitionLine(480),
-    ...list(LEFT, labels.list, [labels.milk, labels.eggs, labels.bread]),
+    ...list(CONTENT_LEFT_X, labels.list, [labels.milk, labels.eggs, labels.bread]),
     node([356, 170], 'A', { radius: 40 }),
     node([604, 170], 'B', { radius: 40 }),
     ...list(676, labels.list, [labels.eggs, labels.bread]),
   ],
 
   kafka: labels => [
-    node([LEFT + 40, 170], 'A', { radius: 40 }),
+    node([CONTENT_LEFT_X + 40, 170], 'A', { radius: 40 }),
     ...[76, 264].flatMap(y => {
       const nearY = 170 + (y - 170) / 3
       return [
@@ -113,12 +113,12 @@ export const pictures: CardPictures<typeof english> = {
     heading([554, 110], labels.log, { anchor: 'start' }),
     ...[0, 1, 2, 3, 4].flatMap(index => {
       const at = [554 + index * 76, 136] as const
-      return index < 3 ? labelled(at, 68, 68, 'told', String(index + 1), { sizePx: 28 }) : box(at, 68, 68, 'empty')
+      return index < 3 ? labelledBox(at, 68, 68, 'told', String(index + 1), { sizePx: 28 }) : box(at, 68, 68, 'empty')
     }),
   ],
 
   dynamo: labels => [
-    labelledPacket([LEFT + 95, 180], 190, 'client', labels.cart, { height: 56 }),
+    labelledPacket([CONTENT_LEFT_X + 95, 180], 190, 'client', labels.cart, { height: 56 }),
     ...arrow([344, 108], [236, 160]),
     ...arrow([344, 252], [236, 200]),
     note([685, 30], labels.vector),

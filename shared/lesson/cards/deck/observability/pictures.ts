@@ -1,19 +1,19 @@
-import { labelled, line } from '../../../../missions/kit/drawing.ts'
+import { labelledBox, line } from '../../../../missions/kit/drawing.ts'
 import type { LineStyle, Point } from '../../../../sim/model/view/drawing.ts'
 import {
   arrow,
   midpoint,
   bracket,
-  fan,
+  fanOut,
   hatch,
   heading,
   label,
   lane,
-  LEFT,
+  CONTENT_LEFT_X,
   node,
   note,
   packet,
-  RIGHT,
+  CONTENT_RIGHT_X,
   labelledPacket,
   timeLine,
 } from '../../picture.ts'
@@ -38,11 +38,11 @@ export const pictures: CardPictures<typeof english> = {
   tail(labels) {
     const gridPoint = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
     return [
-      fan(
+      fanOut(
         [214, 170],
         TEN.flatMap(row => TEN.map(column => gridPoint(column, row))),
       ),
-      labelledPacket([LEFT + 90, 170], 180, 'client', labels.page, { height: 52 }),
+      labelledPacket([CONTENT_LEFT_X + 90, 170], 180, 'client', labels.page, { height: 52 }),
       ...TEN.flatMap(row =>
         TEN.map(column =>
           node(
@@ -57,7 +57,7 @@ export const pictures: CardPictures<typeof english> = {
   },
 
   'measure-first'(labels) {
-    const [beginX, endX, never] = [380, 700, [RIGHT, RIGHT]] as const
+    const [beginX, endX, never] = [380, 700, [CONTENT_RIGHT_X, CONTENT_RIGHT_X]] as const
     const raisedRanges: readonly Point[] = [[530, 740], never, [beginX, endX], [600, 800], never, [480, 720]]
     return [
       ...[beginX, endX].map(x =>
@@ -72,14 +72,14 @@ export const pictures: CardPictures<typeof english> = {
       ...raisedRanges.flatMap((upAndDown, row) => {
         const y = 44 + row * 45
         return [
-          ...labelled([LEFT, y - 28], 38, 36, 'empty', '?', { sizePx: 22 }),
+          ...labelledBox([CONTENT_LEFT_X, y - 28], 38, 36, 'empty', '?', { sizePx: 22 }),
           curve(y, row, upAndDown, upAndDown[0] === beginX ? { color: 'strong' } : {}),
         ]
       }),
       ...timeLine(304),
       hatch([beginX, 290], endX - beginX, 28),
       label([beginX - 12, 320], labels.fault, { anchor: 'end' }),
-      note([RIGHT - 18, 320], labels.time, { anchor: 'end' }),
+      note([CONTENT_RIGHT_X - 18, 320], labels.time, { anchor: 'end' }),
     ]
   },
 
@@ -94,18 +94,18 @@ export const pictures: CardPictures<typeof english> = {
       ...lane(a, 'A'),
       ...lane(b, 'B'),
       ...lane(c, 'C'),
-      ...labelled([104, a - 15], edges[0] - 104, 30, 'told', labels.leads, { sizePx: 18 }),
+      ...labelledBox([104, a - 15], edges[0] - 104, 30, 'told', labels.leads, { sizePx: 18 }),
       hatch([edges[0], a - 15], edges[3] - edges[0], 30),
       label([edges[0] + 4, a + 32], labels.crashed, { anchor: 'start' }),
       ...message([edges[1], b], [455, c], 'ask', 'R'),
       ...message([468, c], [edges[2] - 2, b + 14], 'answer', 'Y'),
-      ...labelled([edges[2], b - 15], edges[4] - edges[2], 30, 'told', labels.leads, { sizePx: 18 }),
+      ...labelledBox([edges[2], b - 15], edges[4] - edges[2], 30, 'told', labels.leads, { sizePx: 18 }),
       ...message([610, b + 14], [700, c], 'beat', 'H'),
       ...message([780, b - 14], [870, a], 'beat', 'H'),
       ...edges
         .slice(0, -1)
         .flatMap(x => [bracket(x + 4, x + 171, 268, 'above'), heading([x + 87, 298], '?', { sizePx: 28 })]),
-      note([LEFT, 298], labels.scale, { anchor: 'start' }),
+      note([CONTENT_LEFT_X, 298], labels.scale, { anchor: 'start' }),
     ]
   },
 }

@@ -1,5 +1,5 @@
-import { box, labelled } from '../../../../missions/kit/drawing.ts'
-import { heading, LEFT, node, note } from '../../picture.ts'
+import { box, labelledBox } from '../../../../missions/kit/drawing.ts'
+import { heading, CONTENT_LEFT_X, node, note } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
@@ -21,7 +21,7 @@ const nodesWithSlots = (
         const at = [x + 70 + index * SLOT_SPACING, y - SLOT_SIZE / 2] as const
         return key === null
           ? box(at, SLOT_SIZE, SLOT_SIZE, 'empty')
-          : labelled(at, SLOT_SIZE, SLOT_SIZE, 'told', String(key), { sizePx: 28 })
+          : labelledBox(at, SLOT_SIZE, SLOT_SIZE, 'told', String(key), { sizePx: 28 })
       }),
     ]
   })
@@ -30,16 +30,16 @@ const KEYS = [1, 2, 3, 4, 5, 6]
 
 export const pictures: CardPictures<typeof english> = {
   'replication-sharding': labels => [
-    heading([LEFT, 42], labels.replication, { anchor: 'start' }),
-    ...nodesWithSlots(LEFT, 'ABC', () => KEYS),
+    heading([CONTENT_LEFT_X, 42], labels.replication, { anchor: 'start' }),
+    ...nodesWithSlots(CONTENT_LEFT_X, 'ABC', () => KEYS),
     heading([533, 42], labels.sharding, { anchor: 'start' }),
     ...nodesWithSlots(533, 'ABC', row => KEYS.map(key => (Math.ceil(key / 2) === row + 1 ? key : null))),
   ],
 
   'copy-or-split': labels => [
-    heading([LEFT, 42], labels.copies, { anchor: 'start' }),
-    ...nodesWithSlots(LEFT, 'ABC', () => [1, 2, 3]),
-    ...labelled([302, 164], SLOT_SIZE, SLOT_SIZE, 'told', '4', { sizePx: 28 }),
+    heading([CONTENT_LEFT_X, 42], labels.copies, { anchor: 'start' }),
+    ...nodesWithSlots(CONTENT_LEFT_X, 'ABC', () => [1, 2, 3]),
+    ...labelledBox([302, 164], SLOT_SIZE, SLOT_SIZE, 'told', '4', { sizePx: 28 }),
     note([326, 232], labels.full),
     heading([434, 42], labels.both, { anchor: 'start' }),
     ...nodesWithSlots(434, 'ABC', () => [1, 2, null]),

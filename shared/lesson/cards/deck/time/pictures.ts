@@ -1,6 +1,6 @@
-import { labelled } from '../../../../missions/kit/drawing.ts'
+import { labelledBox } from '../../../../missions/kit/drawing.ts'
 import type { Point } from '../../../../sim/model/view/drawing.ts'
-import { arrow, event, heading, icon, lane, LEFT, node, note, labelledPacket } from '../../picture.ts'
+import { arrow, event, heading, icon, lane, CONTENT_LEFT_X, node, note, labelledPacket } from '../../picture.ts'
 import type { CardShape } from '../../picture.ts'
 import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
@@ -14,12 +14,12 @@ const clockReading = ([x, y]: Point, time: string, owner: string): CardShape[] =
 
 /** Draws a square centred on a point, either empty or with a counter value. */
 const counterBox = ([x, y]: Point, size: number, value = ''): CardShape[] =>
-  labelled([x - size / 2, y - size / 2], size, size, 'empty', value, { sizePx: size > 60 ? 40 : 28 })
+  labelledBox([x - size / 2, y - size / 2], size, size, 'empty', value, { sizePx: size > 60 ? 40 : 28 })
 
 const COLUMNS = [510, 650, 790] as const
 
 const vectorTimestamp = (y: number, nodeId: string, caption: string, counts: readonly number[]): CardShape[] => [
-  node([LEFT + 38, y], nodeId, { radius: 38 }),
+  node([CONTENT_LEFT_X + 38, y], nodeId, { radius: 38 }),
   heading([130, y], caption, { anchor: 'start' }),
   labelledPacket([650, y], 480, 'order', '', { height: 100 }),
   ...COLUMNS.flatMap((x, index) => counterBox([x, y], 76, String(counts[index]))),

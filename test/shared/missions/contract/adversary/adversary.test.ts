@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Election } from '#shared/missions/election/state.ts'
+import type { ElectionTypes } from '#shared/missions/election/state.ts'
 import { runAdversary, expectSafeAgainstAdversary } from './adversary.ts'
 import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
 import { searchedMissions } from '../../../../missions.ts'
@@ -16,7 +16,7 @@ test.each(Object.keys(searchedMissions))(
 )
 
 /** Subtle bugs that survive thousands of rounds of random faults, and that the adversary must find. */
-const plantedBugs: [string, Mission<Election>][] = [
+const plantedBugs: [string, Mission<ElectionTypes>][] = [
   [
     'votes during the vote delay',
     {

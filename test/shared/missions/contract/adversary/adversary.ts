@@ -4,7 +4,7 @@
 
 import { faults } from '#shared/faults/index.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { botSettings } from '#shared/recording/play-headless.ts'
+import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import type { Seed, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -123,7 +123,7 @@ export function runAdversary(mission: Mission, seed: Seed): FactOf<'violated'>[]
       },
     },
     seed,
-    botSettings(mission, {
+    headlessRoundSettings(mission, {
       seed,
       nodes: nodeCountForSeed(mission, seed),
       durationMs: DURATION_MS,

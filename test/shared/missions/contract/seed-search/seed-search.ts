@@ -5,7 +5,7 @@ import { afterAll, expect } from 'vitest'
 import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
 import { formatTable } from '#server/cli/print.ts'
-import type { Totals } from '#server/cli/swarm/tally.ts'
+import type { SwarmTotals } from '#server/cli/swarm/tally.ts'
 import type { Failure } from '#shared/shrink/failure.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -61,7 +61,7 @@ export interface SearchResult {
   shrunk: ShrinkResult
 }
 
-const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
+const firstSeed = (totals: SwarmTotals, { kind, id }: Failure): Seed | null =>
   kind === 'invariant' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.expectedFailure?.seed ?? null)
 
 /**
