@@ -1,7 +1,7 @@
 import { render } from 'preact'
 import type { ComponentChildren } from 'preact'
 import { restrictBrowserTranslation } from './browser-translation.ts'
-import { reloadForMissingFile } from '../link/page/updates.ts'
+import { reloadForMissingFile } from '../link/page/auto-reload.ts'
 
 let root: HTMLElement | null = null
 

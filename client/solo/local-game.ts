@@ -1,8 +1,8 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { createLocalConnection } from '../link/room/local-connection.ts'
 import type { LocalConnection, LocalRound } from '../link/room/local-connection.ts'
-import { createStudentSession, applyTheme } from '../model/student/game.ts'
-import type { StudentSession } from '../model/student/game.ts'
+import { createStudentSession, applyTheme } from '../model/student/student-session.ts'
+import type { StudentSession } from '../model/student/student-session.ts'
 
 /** A student page's model, with a connection to a round that runs locally. */
 export interface LocalGame {

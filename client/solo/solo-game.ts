@@ -11,7 +11,7 @@ import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { foldScore, createScoreState, publicScoreOf } from '#shared/analysis/score.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
@@ -25,7 +25,7 @@ import type { HiddenMisconception, PracticeRound } from './hidden-misconception.
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { chooseHiddenMisconception } from './hidden-misconception.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /**
  * The options that the player chose for a practice round. `chaos` enables the fault plan, and `hidden` gives one bot a

@@ -1,4 +1,4 @@
-import { hasHardwareWebGl } from './hardware.ts'
+import { hasHardwareWebGl } from './detect-webgl.ts'
 import { startRenderer } from './renderer.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
 

@@ -1,4 +1,4 @@
-import { packetPoseAt } from './flight.ts'
+import { packetPoseAt } from './packet-motion.ts'
 import { nodeAt, sidesOfLine } from './layout.ts'
 import type { NodePosition, StageOptions, StagePacket, StageScene } from './scene.ts'
 

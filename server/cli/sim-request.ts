@@ -11,7 +11,7 @@ import { parseChaosOption } from './chaos.ts'
 import { formatCount, formatInteger } from './print.ts'
 import { quoteForShell } from './shell.ts'
 import { parseChoice, parseOptions, UsageError, parseInteger } from './usage.ts'
-import { findStartPosition, validateStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition, validateStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /** Maximum length of a round, in simulated minutes. */
 export const MINUTES_MAX = 60

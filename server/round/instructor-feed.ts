@@ -1,5 +1,5 @@
-import { FactPacker } from '#shared/recording/compact-facts.ts'
-import type { PackedFact } from '#shared/recording/compact-facts.ts'
+import { FactPacker } from '#shared/recording/packed-facts.ts'
+import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'

@@ -3,7 +3,7 @@
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
-import { packFacts } from '#shared/recording/compact-facts.ts'
+import { packFacts } from '#shared/recording/packed-facts.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'

@@ -1,6 +1,6 @@
 import { upgradeClassRecord, upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
-import { queryAll, queryOne } from './sql/steps.ts'
-import type { SqlProgram } from './sql/steps.ts'
+import { queryAll, queryOne } from './sql/sql-program.ts'
+import type { SqlProgram } from './sql/sql-program.ts'
 
 /** SQL in SQLite's dialect, or a function that rewrites data. All pending migrations run in one transaction. */
 type Migration = string | (() => SqlProgram<void>)

@@ -17,7 +17,7 @@ import { QUERY_TIMEOUT_MS, CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS, STAT
 import { forPostgres, migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
 import { storeErrors } from './errors.ts'
 import { sqlProgramOf } from './sql/all-calls.ts'
-import type { SqlProgram, SqlValue } from './sql/steps.ts'
+import type { SqlProgram, SqlValue } from './sql/sql-program.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 

@@ -6,7 +6,7 @@ import { storeErrors } from './errors.ts'
 import { BUSY_TIMEOUT_MS } from './limits.ts'
 import { migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
 import { sqlProgramOf } from './sql/all-calls.ts'
-import type { SqlProgram } from './sql/steps.ts'
+import type { SqlProgram } from './sql/sql-program.ts'
 import { StoreError } from './types.ts'
 
 /**

@@ -9,7 +9,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { createMetricFold } from './mission-metrics.ts'
 import { isServed } from './score.ts'
-import { clusterInfoOf } from '../sim/create.ts'
+import { clusterInfoOf } from '../sim/create-world.ts'
 import type { EarnedBreakdown } from './public-results.ts'
 
 /** Number of recent replies that are remembered, so that a later violation can mark one of them as wrong. */

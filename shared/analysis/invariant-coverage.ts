@@ -2,7 +2,7 @@
 // counts as upheld only once it has been exercised, that is, once a situation that could have violated it has occurred.
 
 import type { FactHandlers, InvariantContext, InvariantCoverage, CoverageState } from '../sim/model/invariant.ts'
-import { clusterInfoOf } from '../sim/create.ts'
+import { clusterInfoOf } from '../sim/create-world.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'

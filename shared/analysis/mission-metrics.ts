@@ -2,7 +2,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Metric } from '../sim/model/metric.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
-import { clusterInfoOf } from '../sim/create.ts'
+import { clusterInfoOf } from '../sim/create-world.ts'
 
 /** The running state of one mission metric in a round. */
 export interface MetricFold {

@@ -1,7 +1,7 @@
 import { drawBetween } from '../sim/engine/random.ts'
 import type { Seed, Json, NodeId, SimMs } from '../sim/model/types.ts'
 import { assert } from '../sim/model/assert.ts'
-import { nodeIds } from '../sim/create.ts'
+import { nodeIds } from '../sim/create-world.ts'
 import type { Fault, FaultField } from '../sim/model/fault.ts'
 import { validateFaultParams } from '../sim/validate-fault.ts'
 import type { RandomFaultLimits, Mission } from '../sim/model/mission.ts'

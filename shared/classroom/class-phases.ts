@@ -2,7 +2,7 @@
 
 import type { FaultPlan } from '../chaos/plan.ts'
 import { missions } from '../missions/index.ts'
-import { parameterRange } from '../sim/create.ts'
+import { parameterRange } from '../sim/create-world.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RoundRecord, RoundSetup } from './class-record.ts'
@@ -10,7 +10,7 @@ import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
-import { findStartPosition } from '../sim/model/view/position.ts'
+import { findStartPosition } from '../sim/model/view/start-position.ts'
 
 /**
  * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because

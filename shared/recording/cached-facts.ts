@@ -3,8 +3,8 @@
 // resumed from it.
 
 import { z } from 'zod'
-import { unpackFacts } from './compact-facts.ts'
-import type { PackedFact } from './compact-facts.ts'
+import { unpackFacts } from './packed-facts.ts'
+import type { PackedFact } from './packed-facts.ts'
 import { recordingEndMs } from './format.ts'
 import type { RecordingHeader, Recording } from './format.ts'
 import { DigestVerifier, REPLAY_FACTS_MAX, compareVersion } from './replay.ts'

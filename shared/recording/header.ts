@@ -1,5 +1,5 @@
 import { drawBetween } from '../sim/engine/random.ts'
-import { clockErrorMs, nodeIds, initialTimings } from '../sim/create.ts'
+import { clockErrorMs, nodeIds, initialTimings } from '../sim/create-world.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'

@@ -16,7 +16,7 @@ import type { FaultPlan } from '../chaos/plan.ts'
 import type { RecordingEntry, Recording } from './format.ts'
 import { createHeader, createSettings } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
-import { findStartPosition } from '../sim/model/view/position.ts'
+import { findStartPosition } from '../sim/model/view/start-position.ts'
 
 /**
  * Options for a round that only bots play, without a server. Used by the command line, contract tests and benchmarks.

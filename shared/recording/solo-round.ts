@@ -1,6 +1,6 @@
 import { missionSteps } from '../chaos/mission-plan.ts'
 import { minutesToSimulatedMs } from '../classroom/round-length.ts'
-import { nodeIds } from '../sim/create.ts'
+import { nodeIds } from '../sim/create-world.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'

@@ -12,7 +12,7 @@ import type { ForkOrigin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
 import { leadersAtFaults, swapNodes } from '../fork/retarget.ts'
 import { leaderOrLockHolder, watchLeaders } from '../chaos/leaders.ts'
-import { clusterInfoOf, createWorld } from '../sim/create.ts'
+import { clusterInfoOf, createWorld } from '../sim/create-world.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/mission.ts'
 

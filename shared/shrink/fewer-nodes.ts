@@ -1,6 +1,6 @@
 import { faultRegistry } from '../faults/index.ts'
 import type { RunSpec } from './failure.ts'
-import { nodeIds, specialSeatOf } from '../sim/create.ts'
+import { nodeIds, specialSeatOf } from '../sim/create-world.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Fields } from '../sim/model/fields.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'

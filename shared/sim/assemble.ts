@@ -9,7 +9,7 @@ import type { BoundFactHandler, Run, BoundInvariant } from './model/run.ts'
 import { buildLinkTable } from './network/links.ts'
 import { rescheduleTimers } from './node/timers.ts'
 import { createEffects } from './node/effects.ts'
-import { clusterInfoOf } from './create.ts'
+import { clusterInfoOf } from './create-world.ts'
 import type { Roles } from './model/types.ts'
 
 /**

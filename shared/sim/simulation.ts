@@ -25,9 +25,9 @@ import { emit, emitAtNode, nodeAt, predecessorsOf } from './engine/context.ts'
 import type { Run } from './model/run.ts'
 import { assembleRun, reseed } from './assemble.ts'
 import type { SimulationDeps } from './assemble.ts'
-import { createWorld } from './create.ts'
+import { createWorld } from './create-world.ts'
 import type { NodeWorld, QueueEntry, ScheduledEvent, World } from './model/world.ts'
-import { findStartPosition } from './model/view/position.ts'
+import { findStartPosition } from './model/view/start-position.ts'
 
 /** The version of the simulation. A recording from another version is refused. */
 export const SIM_VERSION = 7

@@ -5,7 +5,7 @@
 
 import type { QualitySummary, Score } from '../analysis/public-results.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
-import type { PackedFact } from '../recording/compact-facts.ts'
+import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { InterceptMode, PlacedBet } from '../sim/model/inputs.ts'

@@ -1,5 +1,5 @@
 import { parseMissionArgs } from './sim/mission-args.ts'
-import { clusterInfoOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create-world.ts'
 import type { ScreenEvent } from '../shared/debrief/students.ts'
 import { median, printReport } from './measure.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'

@@ -17,8 +17,8 @@ import {
   FADE_FRACTION,
   packetPoseAt,
   fractionAtLine,
-} from '#client/stage/flight.ts'
-import { isHardwareRenderer } from '#client/stage/hardware.ts'
+} from '#client/stage/packet-motion.ts'
+import { isHardwareRenderer } from '#client/stage/detect-webgl.ts'
 import type { StageNode, StagePacket } from '#client/stage/scene.ts'
 
 const node = (id: string, own = false): StageNode => ({

@@ -5,7 +5,7 @@ import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
 import type { TestApp } from './browser.ts'
 import { newStrictPage } from './page-pool.ts'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 
 /** Opens a page that records any pointer press, so that a test can assert that it used only the keyboard. */
 

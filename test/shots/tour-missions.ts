@@ -1,5 +1,5 @@
 import { missions } from '#shared/missions/index.ts'
-import { clusterInfoOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'

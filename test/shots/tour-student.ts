@@ -1,6 +1,6 @@
 import { expectOk, until } from '../server/harness/classroom.ts'
 import type { ClassTourContext } from './tour-context.ts'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 
 /**
  * Two peers start an election in the same term and the student votes for both: an active card, a warning and a

@@ -3,7 +3,7 @@ import { compareDesignsInSteps } from '#shared/debrief/counterfactual.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
-import { useTimeSliced } from '../hooks/use-steps.ts'
+import { useTimeSliced } from '../hooks/use-time-sliced.ts'
 
 /** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
 export function Counterfactual({ mission, recordings }: { mission: Mission; recordings: readonly Recording[] }) {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '#shared/report/par.ts'
 import type { ParRequest, ParResponse } from '../../workers/par-worker.ts'
 import { fetchRecordingText } from '../../link/api/recording-text.ts'
-import { reloadOnWorkerLoadFailure } from '../../link/page/updates.ts'
+import { reloadOnWorkerLoadFailure } from '../../link/page/auto-reload.ts'
 
 /**
  * Computes the par (the reference result that a round is compared with) of each recording in a worker, one at a time.

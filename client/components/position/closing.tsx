@@ -3,12 +3,12 @@
 
 import type { Recording } from '#shared/recording/format.ts'
 import { findEndingsInSteps, countVerdicts } from '#shared/debrief/ending.ts'
-import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/view/position.ts'
+import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/debrief.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
-import { useTimeSliced } from '../hooks/use-steps.ts'
+import { useTimeSliced } from '../hooks/use-time-sliced.ts'
 import './closing.css'
 
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */

@@ -1,6 +1,6 @@
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { recentItemColumns } from '../../model/cluster/held-columns.ts'
+import { recentItemColumns } from '../../model/cluster/recent-item-columns.ts'
 import { texts } from '../../texts/instructor-view.ts'
 import './replica-table.css'
 

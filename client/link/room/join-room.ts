@@ -6,7 +6,7 @@ import { decodeReason } from '#shared/wire/errors.ts'
 import { texts } from '../../texts/common.ts'
 import { basePath } from '../page/paths.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
-import { reloadIfOutdated } from '../page/updates.ts'
+import { reloadIfOutdated } from '../page/auto-reload.ts'
 import { describeReason } from '../server-errors.ts'
 
 /** One open connection to a room. */

@@ -7,7 +7,7 @@ import { isClassCode } from '#shared/classroom/class-code.ts'
 import { setTabItem, getTabItem } from '../storage/tab-storage.ts'
 import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
-import { reloadIfOutdated } from '../page/updates.ts'
+import { reloadIfOutdated } from '../page/auto-reload.ts'
 import { replaceUrl } from '../page/history-entry.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 

@@ -1,5 +1,5 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { StartPosition } from '#shared/sim/model/view/position.ts'
+import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ObservedCluster } from './instructor-model.ts'

@@ -1,6 +1,6 @@
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../stage/scene.ts'

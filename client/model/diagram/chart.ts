@@ -7,7 +7,7 @@ import { countBelow, countUpTo, createIntervalTree } from './interval-tree.ts'
 import { buildMessageLines } from './lines.ts'
 import type { MessageLine } from './lines.ts'
 import type { PartitionSpan } from '../cluster/observed-faults.ts'
-import type { AxisRange } from './view.ts'
+import type { AxisRange } from './axis-range.ts'
 
 /** A period in which a node was crashed or paused, bounded by facts. `to` is null if it lasts until the round ends. */
 export interface Downtime {

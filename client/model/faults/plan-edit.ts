@@ -8,8 +8,8 @@ import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'
-import { upcomingSteps } from './plan-script.ts'
-import type { UpcomingStep } from './plan-script.ts'
+import { upcomingSteps } from './upcoming-steps.ts'
+import type { UpcomingStep } from './upcoming-steps.ts'
 
 /** A pending step. `atMs` is relative to the start of the round, and `key` is stable until the plans change. */
 export interface PendingStep {

@@ -8,8 +8,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
 import type { RoomConnection, LobbyView } from '../../link/room/connection.ts'
-import { createStudentSession } from '../student/game.ts'
-import type { StudentSession } from '../student/game.ts'
+import { createStudentSession } from '../student/student-session.ts'
+import type { StudentSession } from '../student/student-session.ts'
 import type { ReplayRound } from './replay.ts'
 
 /** A student's page as it looked during a round. Its page time is the round's simulated time. */

@@ -1,5 +1,5 @@
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { ARRIVE_ANIMATION_MS, DEPART_ANIMATION_MS } from '../../stage/flight.ts'
+import { ARRIVE_ANIMATION_MS, DEPART_ANIMATION_MS } from '../../stage/packet-motion.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { ClusterObserver } from '../cluster/observer.ts'
 

@@ -1,6 +1,6 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
-import { resolveText } from '#shared/missions/text.ts'
+import { resolveText } from '#shared/missions/resolve-text.ts'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 import { dueTimers } from '#shared/analysis/decisions/backlog.ts'
 import type { ActionPanel } from './action-panel.ts'

@@ -1,5 +1,5 @@
 import type { VisibleFact } from '#shared/seat/visibility.ts'
-import { DEPART_ANIMATION_MS } from '../../stage/flight.ts'
+import { DEPART_ANIMATION_MS } from '../../stage/packet-motion.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { SeatState } from './student-types.ts'
 

@@ -9,7 +9,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 import { forkPlanAt } from './alternatives.ts'
 import type { Alternative } from './alternatives.ts'
-import { firstDifference } from './fork-view.ts'
+import { firstDifference } from './round-comparison.ts'
 import { violationPercent } from './what-if.ts'
 
 export interface InvariantDifference {

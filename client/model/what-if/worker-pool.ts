@@ -1,7 +1,7 @@
 import type { ForkPlan } from '#shared/fork/change.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import type { FuturesResponse, FuturesRequest } from '../../workers/futures-worker.ts'
-import { reloadOnWorkerLoadFailure } from '../../link/page/updates.ts'
+import { reloadOnWorkerLoadFailure } from '../../link/page/auto-reload.ts'
 
 /** The pool's interface to a worker. */
 export interface WorkerHandle {

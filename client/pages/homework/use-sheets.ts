@@ -4,7 +4,7 @@ import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { useTimeSliced } from '../../components/hooks/use-steps.ts'
+import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import type { Homework, Attempt } from './homework.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '../../texts/play.ts'
-import type { StudentSession } from '../../model/student/game.ts'
+import type { StudentSession } from '../../model/student/student-session.ts'
 
 /** Footer that lists the cluster's seats and what the class is waiting for. */
 export function ClusterRoster({

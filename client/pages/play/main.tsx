@@ -1,7 +1,7 @@
 import '../../style/index.css'
 import './style/index.css'
 import { parseCodeFromUrl, loadSeat, loadTheme, parseSeatHash } from '../../link/storage/seats.ts'
-import { joinClass } from '../../model/student/game.ts'
+import { joinClass } from '../../model/student/student-session.ts'
 import { PlayPage } from './play-page.tsx'
 import { mount } from '../../components/mount.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'

@@ -6,7 +6,7 @@ import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { ShortcutButton } from '../../components/controls.tsx'
 import { setTabItem, getTabItem } from '../../link/storage/tab-storage.ts'
-import type { StudentSession } from '../../model/student/game.ts'
+import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import { texts } from '../../texts/play.ts'
 

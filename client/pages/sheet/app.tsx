@@ -9,8 +9,8 @@ import { texts } from '../../texts/sheet.ts'
 import type { ParsedSheetAddress } from './address.ts'
 import { SheetPageFrame } from './frame.tsx'
 import { SheetList } from './list.tsx'
-import { identifyUser, openSheet } from './open.ts'
-import type { OpenedSheet, SheetUser, NoResponse } from './open.ts'
+import { identifyUser, openSheet } from './open-sheet.ts'
+import type { OpenedSheet, SheetUser, NoResponse } from './open-sheet.ts'
 import { SheetPage } from './sheet-page.tsx'
 
 const RETRY_DELAY_MS = 5_000

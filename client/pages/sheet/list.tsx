@@ -8,7 +8,7 @@ import { parseOccasion } from '#shared/wire/work.ts'
 import type { Occasion } from '#shared/wire/work.ts'
 import { Button } from '../../components/controls.tsx'
 import { describeSubmission } from '../../components/sheets/editor/submit-button.tsx'
-import { OwnGrade } from '../../components/sheets/editor/notes.tsx'
+import { OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
 import { missionName, PrintedSheet } from '../../components/sheets/editor/printed-sheet.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
@@ -20,7 +20,7 @@ import { piecesForSheet } from '../../model/sheets/occasion.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 import { SheetPageFrame } from './frame.tsx'
-import type { SheetUser } from './open.ts'
+import type { SheetUser } from './open-sheet.ts'
 
 const t = texts.list
 

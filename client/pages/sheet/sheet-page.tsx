@@ -14,7 +14,7 @@ import { subscribeToClass } from '../../link/page/class-tab.ts'
 import type { ClassStatus } from '../../link/page/class-tab.ts'
 import type { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import { SheetPageFrame } from './frame.tsx'
-import type { OpenedSheet } from './open.ts'
+import type { OpenedSheet } from './open-sheet.ts'
 
 /** Longest wait for the server to store the draft before returning to the class. */
 const SAVE_WAIT_MS_MAX = 1_500

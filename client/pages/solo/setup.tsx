@@ -19,7 +19,7 @@ import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { localProgress } from './load.ts'
 import './setup.css'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
 
 type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>

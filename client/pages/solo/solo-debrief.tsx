@@ -20,11 +20,11 @@ import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/debrief/ro
 import { MisconceptionHunt } from './misconception-hunt.tsx'
 import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { useTimeSliced } from '../../components/hooks/use-steps.ts'
+import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 export interface SoloDebriefProps {
   solo: SoloGame

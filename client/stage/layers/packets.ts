@@ -1,6 +1,6 @@
 import type Phaser from 'phaser'
-import { packetPoseAt, offsetInQueue, fractionAtLine } from '../flight.ts'
-import type { PacketPose } from '../flight.ts'
+import { packetPoseAt, offsetInQueue, fractionAtLine } from '../packet-motion.ts'
+import type { PacketPose } from '../packet-motion.ts'
 import { paintPacket } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
 import type { StagePacket, StageScene } from '../scene.ts'

@@ -2,7 +2,7 @@ import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/a
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { foldScore, createScoreState, scoreOf } from '#shared/analysis/score.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
 import {

@@ -1,6 +1,6 @@
 import { storeErrors } from '../errors.ts'
-import { queryOne } from './steps.ts'
-import type { SqlProgram } from './steps.ts'
+import { queryOne } from './sql-program.ts'
+import type { SqlProgram } from './sql-program.ts'
 
 /** Checks the caller's fencing epoch. Throws `unknown-class`, or `stale-owner` if the class has a different epoch. */
 export function* requireOwner(classId: string, ownerEpoch: number): SqlProgram<{ readonly open: boolean }> {

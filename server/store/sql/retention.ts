@@ -1,8 +1,8 @@
 import type { ClassRowText } from '../calls.ts'
 import { storeErrors } from '../errors.ts'
 import type { RetentionState, RetentionStore, ClockHistory } from '../types.ts'
-import { queryAll, executeWrite, queryOne } from './steps.ts'
-import type { SqlCallsOf } from './steps.ts'
+import { queryAll, executeWrite, queryOne } from './sql-program.ts'
+import type { SqlCallsOf } from './sql-program.ts'
 
 /** Selects the columns of a `ClassRowText`. */
 export const SELECT_CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "instructorSecretHash", body,

@@ -1,8 +1,8 @@
 import { storeErrors } from '../errors.ts'
 import type { WorkHead, WorkRow, WorkSize, WorkStore } from '../work/types.ts'
 import { requireOwner } from './fence.ts'
-import { queryAll, executeWrite, queryOne } from './steps.ts'
-import type { SqlCallsOf, SqlProgram } from './steps.ts'
+import { queryAll, executeWrite, queryOne } from './sql-program.ts'
+import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
 
 const HEAD_COLUMNS = 'student, item, version, bytes, handed_in AS "handedIn", head'
 

@@ -10,7 +10,7 @@ import type { StepMeter } from '../verdict.ts'
 import { Lookahead } from './lookahead.ts'
 import type { SearchProblem } from './problem.ts'
 import { buildProblem } from './problem.ts'
-import { UndoableLinkedList } from './ring.ts'
+import { UndoableLinkedList } from './undoable-linked-list.ts'
 import { IMPOSSIBLE, StateTable } from './states.ts'
 import { Visited } from './visited.ts'
 

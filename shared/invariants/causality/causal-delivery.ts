@@ -2,8 +2,8 @@ import type { Invariant, FactHandlers, InvariantCoverage } from '../../sim/model
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
-import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
-import type { JsonMap } from '../common/table.ts'
+import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
+import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatSeconds } from '../common/format.ts'
 

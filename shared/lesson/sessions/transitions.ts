@@ -12,7 +12,7 @@ import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { missions } from '../../missions/index.ts'
-import { findStartPosition } from '../../sim/model/view/position.ts'
+import { findStartPosition } from '../../sim/model/view/start-position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {
   cueAt,

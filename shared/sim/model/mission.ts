@@ -15,7 +15,7 @@ import type {
   RequestCardText,
 } from './view/screen.ts'
 import type { MissionStep } from './plan.ts'
-import type { StartPosition } from './view/position.ts'
+import type { StartPosition } from './view/start-position.ts'
 import type { Canvas, Chart, Drawing } from './view/drawing.ts'
 import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'

@@ -1,5 +1,5 @@
 import { assert } from '../model/assert.ts'
-import { countAttempt } from './attempts.ts'
+import { countAttempt } from './send-attempts.ts'
 import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts'
 import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageSpec } from '../model/mission.ts'

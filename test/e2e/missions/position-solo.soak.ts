@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import { setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'

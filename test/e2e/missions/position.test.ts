@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../browser.ts'

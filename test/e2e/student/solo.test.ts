@@ -3,7 +3,7 @@ import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
+import { CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')

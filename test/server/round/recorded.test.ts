@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { unpackFacts } from '#shared/recording/compact-facts.ts'
+import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { unpackFacts } from '#shared/recording/compact-facts.ts'
+import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Effects, Mission } from '#shared/sim/model/mission.ts'

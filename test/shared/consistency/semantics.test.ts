@@ -1,6 +1,6 @@
 // Compares features that occur only in external histories with brute force.
 import { describe, expect, test } from 'vitest'
-import { withFailedOperations } from '#shared/consistency/failed.ts'
+import { withFailedOperations } from '#shared/consistency/failed-operations.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkHistory, checks } from '#shared/consistency/index.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'

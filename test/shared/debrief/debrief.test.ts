@@ -15,7 +15,7 @@ import { getDebriefHeadline, describeMoment } from '#client/localized/debrief-te
 import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
 import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
 import { isUnsound } from '#shared/debrief/moments.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'

@@ -11,12 +11,12 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { createBetScheduler } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /**
  * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.

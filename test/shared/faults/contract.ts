@@ -1,6 +1,6 @@
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
 import type { Fault, FaultField, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'

@@ -1,4 +1,4 @@
-import { createWorld } from '#shared/sim/create.ts'
+import { createWorld } from '#shared/sim/create-world.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { drawSendOutcome, linkAt, buildLinkTable } from '#shared/sim/network/links.ts'

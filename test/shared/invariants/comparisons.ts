@@ -11,7 +11,7 @@ import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { createRandomInt } from '../sim/fuzz.ts'
 import type { RandomInt } from '../sim/fuzz.ts'

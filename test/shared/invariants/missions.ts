@@ -1,6 +1,6 @@
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { clusterInfoOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RunFacts } from './scripted-run.ts'

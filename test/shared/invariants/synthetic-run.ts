@@ -1,6 +1,6 @@
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { runInvariant } from './contract.ts'

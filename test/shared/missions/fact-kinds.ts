@@ -1,4 +1,4 @@
-import { createWorld } from '#shared/sim/create.ts'
+import { createWorld } from '#shared/sim/create-world.ts'
 import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

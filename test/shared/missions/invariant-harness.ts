@@ -1,5 +1,5 @@
 import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { FactDraft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'

@@ -12,7 +12,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 
 const missionOf = (id: string): Mission => missions[id] as Mission
 const MINUTE_MS = 60_000

@@ -4,7 +4,7 @@ import { recordInputs, recordHeadlessRound } from '#shared/recording/play-headle
 import { encodeLine, encodeRecording } from '#shared/recording/format.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 import { propertyRuns } from '../../sample-sizes.ts'

@@ -5,7 +5,7 @@ import { headlessRoundSettings, playHeadlessRound, recordHeadlessRound } from '#
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
-import { validateSettings } from '#shared/sim/create.ts'
+import { validateSettings } from '#shared/sim/create-world.ts'
 import { FactsDigest } from '#shared/sim/engine/digest.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { CLOCK_OFFSET_MS_MAX } from '#shared/sim/model/limits.ts'

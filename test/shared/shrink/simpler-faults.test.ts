@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { faultRegistry } from '#shared/faults/index.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { validateFaultParams } from '#shared/sim/validate-fault.ts'

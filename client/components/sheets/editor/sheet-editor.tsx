@@ -19,7 +19,7 @@ import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
 import { FilledSheet } from '../filled-sheet.tsx'
 import { ExampleSheetButton } from './example.tsx'
 import { describeSubmission, SubmitButton } from './submit-button.tsx'
-import { ConflictNotice, OwnGrade } from './notes.tsx'
+import { ConflictNotice, OwnGrade } from './sheet-notices.tsx'
 
 /** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
 export function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {

@@ -5,7 +5,7 @@
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
 import { fetchRecordingText } from '../../../link/api/recording-text.ts'
-import { reloadOnWorkerLoadFailure } from '../../../link/page/updates.ts'
+import { reloadOnWorkerLoadFailure } from '../../../link/page/auto-reload.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 
 /**

@@ -21,8 +21,8 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
-import type { StartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 
 const t = instructorTexts.debrief

@@ -11,11 +11,11 @@ import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { describeFaultPlan, SetupForm } from '../setup/setup.tsx'
 import { toggleTheme, theme } from '../state/theme.ts'
-import { ruleCardAtLevel } from '#shared/missions/text.ts'
+import { ruleCardAtLevel } from '#shared/missions/resolve-text.ts'
 import { texts } from '../../../texts/instructor.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400

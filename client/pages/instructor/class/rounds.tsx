@@ -4,7 +4,7 @@ import { Dialog } from '../../../components/index.ts'
 import { RoundList } from '../../../components/class/round-list.tsx'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { RetentionControls } from './end.tsx'
+import { RetentionControls } from './close-class.tsx'
 import type { InstructorSession } from '../state/session.ts'
 
 function missionTitle(id: string): string | undefined {

@@ -20,7 +20,7 @@ import { RoundGuide } from '../session/dock.tsx'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /** Renders the table that accompanies an entry of the runbook (the instructor's timed notes for a round). */
 export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {

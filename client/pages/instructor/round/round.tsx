@@ -14,8 +14,8 @@ import { FaultPalette } from '../faults/palette.tsx'
 import { viewAsNode, activeViewpoint } from '../state/node-view.ts'
 import { selectedCluster } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { ClusterStage } from './stage-box.tsx'
-import type { PartitionMode } from './stage-box.tsx'
+import { ClusterStage } from './cluster-stage.tsx'
+import type { PartitionMode } from './cluster-stage.tsx'
 import { ClusterTiles } from './clusters/tiles.tsx'
 
 /** The instructor view during a round, whether running or paused. */

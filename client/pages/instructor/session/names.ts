@@ -9,7 +9,7 @@ import { firstUnskippedCueIndex, shortenedCueMinutes } from '#shared/lesson/sess
 import { classNumberOf } from '#shared/lesson/sessions/presets.ts'
 import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'

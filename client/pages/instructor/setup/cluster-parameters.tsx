@@ -1,6 +1,6 @@
 import { WRONG_ANSWER_PENALTY_KEY, WRONG_ANSWER_PENALTY_MAX } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { missionSpecificParameters } from '../../../model/cluster/mission-choices.ts'
+import { missionSpecificParameters } from '../../../model/cluster/mission-parameters.ts'
 import { texts } from '../../../texts/instructor.ts'
 
 const t = texts.setup

@@ -24,7 +24,7 @@ import { ClusterParameters } from './cluster-parameters.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { InstructorSession } from '../state/session.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
 const t = texts.setup

@@ -18,12 +18,12 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { parseReplayable } from '#shared/recording/replay.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { findStartPosition } from '#shared/sim/model/view/position.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /**
  * Shows a seat's debrief from the recording `id`. Calls `onDone('failed')` if the recording cannot be replayed here.

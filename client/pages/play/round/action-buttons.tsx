@@ -6,7 +6,7 @@ import { Button, ShortcutButton, Slider } from '../../../components/controls.tsx
 import type { StudentFilledField, ActionButton } from '../../../model/student/action-panel.ts'
 import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { texts } from '../../../texts/play.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
 /** Returns a slider's initial value: the current value, rounded to a step and clamped, or else the default. */

@@ -11,7 +11,7 @@ import { tunableScope, formatValueWithUnit } from '../../../model/student/slider
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 import { RuleCard } from './rule-card.tsx'
 
 /**

@@ -3,7 +3,7 @@ import { SegmentedControl } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import { texts } from '../../../texts/play.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 
 /** The three selectable confidence levels, in percent. */

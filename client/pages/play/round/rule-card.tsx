@@ -3,7 +3,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Dialog } from '../../../components/dialog.tsx'
-import { ruleCardAtLevel, resolveText } from '#shared/missions/text.ts'
+import { ruleCardAtLevel, resolveText } from '#shared/missions/resolve-text.ts'
 import { texts } from '../../../texts/play.ts'
 import { GlossaryText } from './glossary-text.tsx'
 

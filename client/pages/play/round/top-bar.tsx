@@ -5,7 +5,7 @@ import { Notice } from '../../../components/inbox-cards.tsx'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/play.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 
 const SLOW_RTT_MS = 400
 

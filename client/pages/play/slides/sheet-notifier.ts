@@ -2,7 +2,7 @@ import { effect } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import { createClassPublisher } from '../../../link/page/class-tab.ts'
 import type { ClassStatus } from '../../../link/page/class-tab.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
 
 /** Returns null if this tab is no longer in a class. */

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 
 /**
  * Lazily loads the slide overlay when the instructor first shows a slide, and the worksheet notifier once a worksheet

@@ -8,7 +8,7 @@ import { SentencesSlide, SlideBox, titleOfSheet } from '../../../components/slid
 import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
-import type { StudentSession } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts } from '../../../texts/slides.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import './slide-overlay.css'

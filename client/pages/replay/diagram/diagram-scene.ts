@@ -2,7 +2,7 @@ import type { SpaceTimeChart, MessageFilter, PlacedEvent, PlacedLine } from '../
 import { DRAWN_EVENTS_MAX, DRAWN_LINES_MAX } from '../../../model/diagram/chart.ts'
 import { isLineInCones, isInCones } from '../../../model/diagram/causal-cones.ts'
 import type { CausalCones } from '../../../model/diagram/causal-cones.ts'
-import type { AxisRange } from '../../../model/diagram/view.ts'
+import type { AxisRange } from '../../../model/diagram/axis-range.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, MessageId, NodeId } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'

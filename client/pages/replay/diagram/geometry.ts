@@ -1,4 +1,4 @@
-import type { AxisRange } from '../../../model/diagram/view.ts'
+import type { AxisRange } from '../../../model/diagram/axis-range.ts'
 
 /** Margins around the lanes: for node labels on the left, the toolbar and times above, and the legend below. */
 const MARGIN_LEFT_PX = 52

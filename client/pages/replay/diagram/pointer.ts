@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
-import { panRange } from '../../../model/diagram/view.ts'
-import type { AxisRange } from '../../../model/diagram/view.ts'
+import { panRange } from '../../../model/diagram/axis-range.ts'
+import type { AxisRange } from '../../../model/diagram/axis-range.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import type { DiagramGeometry } from './geometry.ts'
 import { lineSegment } from './paint/paint-messages.ts'

@@ -4,7 +4,7 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { factEndpoints } from '../../../model/replay/replay.ts'
 import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
-import { packetPoseAt } from '../../../stage/flight.ts'
+import { packetPoseAt } from '../../../stage/packet-motion.ts'
 import { layoutNodes } from '../../../stage/layout.ts'
 import type { NodePosition, StagePacket } from '../../../stage/scene.ts'
 

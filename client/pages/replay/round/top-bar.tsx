@@ -3,7 +3,7 @@ import { FilePicker, Icon, SegmentedControl, TopBar } from '../../../components/
 import { describeDigest } from '../../../model/replay/replay-text.ts'
 import { texts } from '../../../texts/replay.ts'
 import { GlossaryText } from '../../play/round/glossary-text.tsx'
-import type { ReplayDialogName } from './sheets.tsx'
+import type { ReplayDialogName } from './dialogs.tsx'
 import type { ReplayPageState } from './use-page.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { PLAYBACK_SPEEDS, createPlaybackClock } from '../../../model/replay/player.ts'
-import type { PlaybackClock } from '../../../model/replay/player.ts'
+import { PLAYBACK_SPEEDS, createPlaybackClock } from '../../../model/replay/playback-clock.ts'
+import type { PlaybackClock } from '../../../model/replay/playback-clock.ts'
 import { adjacentFact, factIndexAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 

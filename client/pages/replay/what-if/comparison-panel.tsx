@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
-import type { RoundComparison } from '../../../model/what-if/fork-view.ts'
+import type { RoundComparison } from '../../../model/what-if/round-comparison.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { compareMetrics, distinctClusterNames } from '../../../model/replay/side-by-side.ts'

@@ -1,5 +1,5 @@
 import { isInitialState } from '#shared/consistency/diagram/index.ts'
-import { withFailedOperations } from '#shared/consistency/failed.ts'
+import { withFailedOperations } from '#shared/consistency/failed-operations.ts'
 import type { History, Operation, OperationStatus } from '#shared/consistency/history.ts'
 import { formatValue } from '#shared/consistency/linearizable/explain/format.ts'
 import { models } from '#shared/consistency/models/index.ts'

@@ -2,7 +2,7 @@
 // by replaying it.
 
 import { NAME_UNITS_MAX } from '../../../classroom/names.ts'
-import { nodeIds } from '../../../sim/create.ts'
+import { nodeIds } from '../../../sim/create-world.ts'
 import { hashOneOffText } from '../../../sim/engine/hash.ts'
 import type { Mission } from '../../../sim/model/mission.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'

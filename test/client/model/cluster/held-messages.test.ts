@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { describeFaultStats, describeFaultState } from '#client/model/cluster/fault-effects.ts'
-import { packetPoseAt, offsetInQueue } from '#client/stage/flight.ts'
+import { packetPoseAt, offsetInQueue } from '#client/stage/packet-motion.ts'
 import { layoutNodes, computeTears } from '#client/stage/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
 import { missions } from '#shared/missions/index.ts'

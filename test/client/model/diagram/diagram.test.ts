@@ -22,7 +22,7 @@ import {
   panRange,
   RANGE_MS_MAX,
   zoomRange,
-} from '#client/model/diagram/view.ts'
+} from '#client/model/diagram/axis-range.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { describeFact } from '#client/localized/fact-text.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
-import { planFileName, planDurationMs, buildPlanFromRound, upcomingSteps } from '#client/model/faults/plan-script.ts'
+import { planFileName, planDurationMs, buildPlanFromRound, upcomingSteps } from '#client/model/faults/upcoming-steps.ts'
 import { faultGroupOf } from '#client/model/faults/groups.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createPlaybackClock } from '#client/model/replay/player.ts'
+import { createPlaybackClock } from '#client/model/replay/playback-clock.ts'
 import {
   BAND_ROWS_MAX,
   adjacentFact,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { compareRounds } from '#client/model/what-if/fork-view.ts'
+import { compareRounds } from '#client/model/what-if/round-comparison.ts'
 import { compareMetrics, firstViolations, distinctClusterNames } from '#client/model/replay/side-by-side.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'

@@ -7,7 +7,7 @@ import {
   CONFIRM_MS_MIN,
   CONFIRM_MS_MAX,
   createInputController,
-} from '#client/model/student/selection.ts'
+} from '#client/model/student/input-controller.ts'
 import { createNodeClock } from '#client/model/student/node-clock.ts'
 import { buildStatusLine } from '#client/model/student/status-line.ts'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'

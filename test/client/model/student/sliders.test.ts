@@ -8,7 +8,7 @@ import {
   tunableScope,
   formatValueWithUnit,
 } from '#client/model/student/sliders.ts'
-import { createInputController } from '#client/model/student/selection.ts'
+import { createInputController } from '#client/model/student/input-controller.ts'
 import type { ActionOutcome } from '#client/model/student/student-types.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'

@@ -14,7 +14,7 @@ import {
   addAlternativePart,
   withRemovedFaults,
 } from '#client/model/what-if/compose.ts'
-import { buildForkComparison } from '#client/model/what-if/fork-view.ts'
+import { buildForkComparison } from '#client/model/what-if/round-comparison.ts'
 import { createActionValidator } from '#client/model/what-if/open-action.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 import type { Reply } from '#shared/missions/cap/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { isMissing } from '../../../needs.ts'

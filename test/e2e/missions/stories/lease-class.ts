@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import type { setUpApp } from '../../browser.ts'
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
 import { isMissing } from '../../../needs.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import { setUpApp } from '../../browser.ts'

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { isMissing } from '../../../needs.ts'
 import { setUpApp } from '../../browser.ts'

@@ -1,5 +1,5 @@
 import type { Fault, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { createHarness } from '../../sim/probe.ts'
 import { withLinkEffect, linkScope, linksWhere, withParams, nodesOf } from './definition.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
-import { clusterInfoOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create-world.ts'
 import { integerField } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'

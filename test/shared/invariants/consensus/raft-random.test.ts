@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ActionInFact } from '#shared/missions/replicated-log/state.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { createRandomInt } from '../../sim/fuzz.ts'
 import { runInvariant } from '../contract.ts'

@@ -1,6 +1,6 @@
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Action, CapTypes, Message, Operation, Reply, Request, Self } from '#shared/missions/cap/state.ts'
-import { initialTimings } from '#shared/sim/create.ts'
+import { initialTimings } from '#shared/sim/create-world.ts'
 import type { ActionSpec } from '#shared/sim/model/mission.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 

@@ -5,7 +5,7 @@ import { buildReport } from '#shared/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/metrics.ts'
 import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
 import { missions } from '#shared/missions/index.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
 import { metrics } from '#shared/missions/logical-clocks/metrics.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import { entry } from './fixtures.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
-import { createInputController } from '#client/model/student/selection.ts'
+import { createInputController } from '#client/model/student/input-controller.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'

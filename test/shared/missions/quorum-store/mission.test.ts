@@ -8,7 +8,7 @@ import type { Coordination, QuorumStoreTypes, Self, VersionedValue } from '#shar
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Effects, Mission } from '#shared/sim/model/mission.ts'
-import { initialTimings } from '#shared/sim/create.ts'
+import { initialTimings } from '#shared/sim/create-world.ts'
 
 const store = missions['quorum-store'] as Mission
 const partition: HeadlessOptions['chaos'] = {

@@ -9,7 +9,7 @@ import type {
   ReplicatedLogTypes,
   Self,
 } from '#shared/missions/replicated-log/state.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'

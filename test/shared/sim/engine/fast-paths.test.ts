@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { highestAckedByMajority } from '#shared/missions/kit/raft.ts'
-import { countAttempt, createAttemptCounters } from '#shared/sim/network/attempts.ts'
+import { countAttempt, createAttemptCounters } from '#shared/sim/network/send-attempts.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'

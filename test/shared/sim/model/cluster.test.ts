@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createWorld, validateSettings } from '#shared/sim/create.ts'
+import { createWorld, validateSettings } from '#shared/sim/create-world.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { createHarness, probe, withOverrides } from '../probe.ts'

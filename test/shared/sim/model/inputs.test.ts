@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { createWorld, nodeIds, validateSettings } from '#shared/sim/create.ts'
+import { createWorld, nodeIds, validateSettings } from '#shared/sim/create-world.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'

@@ -1,4 +1,4 @@
-import { axisTicks } from '../../../../model/diagram/view.ts'
+import { axisTicks } from '../../../../model/diagram/axis-range.ts'
 import { paintNode } from '../../../../stage/paint-node.ts'
 import { paintTear } from '../../../../stage/paint-tear.ts'
 import type { Palette } from '../../../../stage/palette.ts'

@@ -1,5 +1,5 @@
 import type { PlacedLine } from '../../../../model/diagram/chart.ts'
-import { FADE_FRACTION } from '../../../../stage/flight.ts'
+import { FADE_FRACTION } from '../../../../stage/packet-motion.ts'
 import { paintPacket } from '../../../../stage/paint-packet.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { DiagramGeometry } from '../geometry.ts'

@@ -9,7 +9,7 @@ import { texts } from '../../../texts/instructor.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
 import { linkedSessionFragment } from '../session/session-link.ts'
-import { lastDeletedTitle } from './end.tsx'
+import { lastDeletedTitle } from './close-class.tsx'
 import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 

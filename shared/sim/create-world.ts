@@ -1,5 +1,5 @@
 import { assert } from './model/assert.ts'
-import { createAttemptCounters } from './network/attempts.ts'
+import { createAttemptCounters } from './network/send-attempts.ts'
 import { clockAt, createClock } from './engine/clock.ts'
 import { drawBetween } from './engine/random.ts'
 import { createRng } from './engine/rng.ts'
@@ -18,7 +18,7 @@ import type { Mission } from './model/mission.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
-import { findStartPosition, validateStartPosition } from './model/view/position.ts'
+import { findStartPosition, validateStartPosition } from './model/view/start-position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {
   return NODE_IDS.slice(0, nodes)

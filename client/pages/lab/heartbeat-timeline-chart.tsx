@@ -1,5 +1,5 @@
 import type { HeartbeatTimeline } from '#shared/lab/heartbeat.ts'
-import { nodeIds } from '#shared/sim/create.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
 import { texts } from '../../texts/lab.ts'
 
 const width = 1000
