@@ -2,13 +2,18 @@ import { matchMaker } from '@colyseus/core'
 import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { parseJoinOptions, parseCreateClass } from '#shared/wire/parse.ts'
+import { parseCreateClass, parseJoinOptions } from '#shared/wire/parse.ts'
 import { reachableAddresses } from '../infra/reachable-addresses.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { roundRoutes } from './class-rounds.ts'
-import { surveyRoutes } from './class-survey.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
+import { summarizeSurveys } from '#shared/lesson/survey/lifecycle.ts'
+import { recordOf } from '../class/record-store.ts'
+import type { Requester } from './bearer-keys.ts'
+import { authenticate, sendUnauthorized } from './recording-access.ts'
+import type { RouteDependencies } from './recording-access.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { FixedWindowLimiter } from '../infra/rate-limits.ts'
 import { logger } from '../infra/logger.ts'
@@ -21,16 +26,28 @@ import { sendError, TOO_MANY_ATTEMPTS } from './errors.ts'
 import { retentionRoutes } from './retention-routes.ts'
 import { isSameOrigin, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
-import { countSubmissions, isProjectorKey, buildProjectorView } from './projector.ts'
+import { buildProjectorView, countSubmissions, isProjectorKey } from './projector.ts'
 import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
-import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
+
+/** Registers the route that returns the survey totals of an open or closed class to its instructors. */
+export function surveyRoutes(router: Express, ports: RouteDependencies): void {
+  router.get('/api/classes/:code/survey', async (request, response) => {
+    response.setHeader('Cache-Control', 'no-store')
+    const code = parseClassCode(request.params.code)
+    const row = code === null ? null : await ports.store.readClass(code)
+    const requester: Requester | null = row === null ? { role: 'anyone' } : authenticate(ports, row, request, response)
+    if (requester === null) return
+    if (row !== null && requester.role === 'instructor') return void response.json(summarizeSurveys(recordOf(row)))
+    sendUnauthorized(ports, row, request, response, { code: 'instructor-only' })
+  })
+}
 
 /** Maximum size of a JSON request body. The routes for students' submitted work have their own limit. */
 const BODY_BYTES_MAX = 4_096

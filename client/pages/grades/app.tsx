@@ -4,7 +4,7 @@ import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
-import { Notice, SegmentedControl, TopBar, formatClassCode } from '../../components/index.ts'
+import { formatClassCode, Notice, SegmentedControl, TopBar } from '../../components/index.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchClassWork } from '../../link/api/work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
@@ -13,7 +13,15 @@ import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '../../texts/grades.ts'
 import { clearPieceFromUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
-import { tabs } from './tabs.ts'
+
+/** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
+export const tabs = {
+  sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
+  homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },
+  term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
+  students: { label: texts.tabs.students, load: async () => (await import('./students/students-tab.tsx')).StudentsTab },
+  survey: { label: texts.tabs.survey, load: async () => (await import('./survey/survey-tab.tsx')).SurveyTab },
+} as const satisfies Record<string, GradesTab>
 
 const POLL_INTERVAL_MS = 3_000
 

@@ -1,8 +1,8 @@
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import type { LabelContext } from '#shared/lesson/term/items.ts'
-import { sortedBy, buildTermTable } from '#shared/lesson/term/table.ts'
+import { buildTermTable, sortedBy } from '#shared/lesson/term/table.ts'
 import type { ComputedRounds, StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
@@ -12,18 +12,177 @@ import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { ROUND_MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
-import type { TermColumn, RoundMeasure } from './columns.tsx'
+import type { RoundMeasure, TermColumn } from './columns.tsx'
 import { GradebookDialog } from './gradebook-dialog.tsx'
 import { NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { SortOrder } from './grid.tsx'
-import { storeTerm, loadStoredTerm } from './term-storage.ts'
+import { loadStoredTerm, storeTerm } from './term-storage.ts'
 import type { GradingScale } from './term-storage.ts'
 import { importRosterFile } from './roster-import.ts'
 import type { RosterImport } from './roster-import.ts'
-import { PrintView } from './print-view.tsx'
+import { render } from 'preact'
 import { PointsDialog } from './points-dialog.tsx'
-import { useFinishedRounds, useTermResults } from './use-rounds.ts'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { fetchSeatings } from '../../../link/api/rounds.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
+import { fetchRecordingText } from '../../../link/api/recording-text.ts'
+import { reloadOnWorkerLoadFailure } from '../../../link/page/auto-reload.ts'
+import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 import './term.css'
+
+/** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
+const COLUMN_WIDTH: { readonly [K in TermColumn['kind']]: number } = { summary: 3, work: 4, round: 3 }
+const PAGE_WIDTH = 27
+
+function paginateColumns(columns: readonly TermColumn[]): TermColumn[][] {
+  const pages: TermColumn[][] = []
+  let remainingWidth = 0
+  for (const column of columns) {
+    if (remainingWidth < COLUMN_WIDTH[column.kind]) {
+      pages.push([])
+      remainingWidth = PAGE_WIDTH
+    }
+    pages.at(-1)?.push(column)
+    remainingWidth -= COLUMN_WIDTH[column.kind]
+  }
+  return pages
+}
+
+interface PrintViewProps {
+  title: string
+  note: string
+  columns: readonly TermColumn[]
+  rows: readonly StudentRow[]
+}
+
+/**
+ * Lays out the table for A4, with as many columns as fit on each page and the names repeated. Renders synchronously on
+ * `beforeprint`, because the browser does not wait.
+ */
+export function PrintView({ title, note, columns, rows }: PrintViewProps) {
+  const containerRef = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const draw = (): void => {
+      const pages = paginateColumns(columns).map(pageColumns => (
+        <section key={pageColumns[0]?.key}>
+          <h2>{title}</h2>
+          <p>{note}</p>
+          <TermGrid columns={pageColumns} rows={rows} />
+        </section>
+      ))
+      if (containerRef.current !== null) render(pages, containerRef.current)
+    }
+    addEventListener('beforeprint', draw)
+    return () => removeEventListener('beforeprint', draw)
+  })
+  return <div class="term-paper" data-theme="light" ref={containerRef} />
+}
+
+// Term results are computed in the instructor's browser, in web workers. A term can have hundreds of recordings, and
+// replaying them on the server would take processor time from running rounds. Results are cached in the browser, so
+// another browser computes them again.
+
+/**
+ * At most this many workers, and one core fewer than available: the instructor's laptop may also be running the class.
+ */
+const WORKERS_MAX = 4
+
+/** Results by recording id, filled in as they are computed. */
+export interface MutableTermResults {
+  metrics: Map<string, RoundMetrics | null>
+  pars: Map<string, ScoreRange | null>
+}
+
+interface Job {
+  id: string
+  want: TermRequest['want']
+}
+
+/**
+ * Computes the entries that `results` lacks for these recordings, in order: first all metrics, then the bots' reference
+ * scores, which take much longer. Calls `onStep` after each entry, and stops when `signal` aborts.
+ */
+export function computeTermResults(
+  ids: readonly string[],
+  results: MutableTermResults,
+  onStep: () => void,
+  signal: AbortSignal,
+): void {
+  const jobs: Job[] = [
+    ...ids.filter(id => !results.metrics.has(id)).map(id => ({ id, want: 'metrics' as const })),
+    ...ids.filter(id => !results.pars.has(id)).map(id => ({ id, want: 'par' as const })),
+  ]
+  const runWorker = async (): Promise<void> => {
+    const worker = reloadOnWorkerLoadFailure(
+      new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }),
+    )
+    signal.addEventListener('abort', () => worker.terminate())
+    for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
+      const response = await runJob(job, worker, signal)
+      if (signal.aborted) return
+      if (job.want === 'par') results.pars.set(job.id, response?.par ?? null)
+      else results.metrics.set(job.id, response?.metrics ?? null)
+      onStep()
+    }
+    worker.terminate()
+  }
+  const workerCount = Math.min(jobs.length, WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1 || 1))
+  for (let n = 0; n < workerCount; n++) void runWorker()
+}
+
+/** Runs one job in a worker. Resolves to null if the server does not have the data that it needs. */
+async function runJob({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermResponse | null> {
+  const postRequest = (request: TermRequest): Promise<TermResponse> =>
+    new Promise(resolve => {
+      worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => resolve(data), { once: true })
+      worker.postMessage(request)
+    })
+  const text = await fetchRecordingText(id, signal)
+  if (text === null) return null
+  const response = await postRequest({ want, text })
+  if (want === 'par' || response.metrics !== null) return response
+  const storedFacts = await fetchRecordingText(id, signal, '/facts')
+  return storedFacts === null ? null : postRequest({ want, text, storedFacts })
+}
+
+const POLL_INTERVAL_MS = 10_000
+/** Minimum interval between re-rendering and storing the results while they are being computed. */
+const FLUSH_INTERVAL_MS = 700
+
+/**
+ * Returns a class's finished rounds, or null until they have loaded. The array's identity changes only when its content
+ * does. Errors are ignored here, because the page shows them above all tabs.
+ */
+export const useFinishedRounds = (access: ClassAccess): readonly SeatedRound[] | null =>
+  usePolled(fetchSeatings, access, POLL_INTERVAL_MS).value?.rounds ?? null
+
+/** Drops the missing results before storing, so that they are tried again on the next visit. */
+const withoutNulls = <T,>(entries: ReadonlyMap<string, T | null>): { [id: string]: T } =>
+  Object.fromEntries([...entries].flatMap(([id, value]) => (value === null ? [] : [[id, value]])))
+
+/** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
+export function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
+  const results = useMemo((): MutableTermResults => {
+    const { metrics, pars } = loadStoredTerm(code)
+    return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
+  }, [code])
+  const takeSnapshot = (): ComputedRounds => ({ metrics: new Map(results.metrics), pars: new Map(results.pars) })
+  const [snapshot, setSnapshot] = useState(takeSnapshot)
+  useEffect(() => {
+    const controller = new AbortController()
+    let timer: number | undefined
+    const flush = (): void => {
+      timer = undefined
+      setSnapshot(takeSnapshot())
+      storeTerm(code, { metrics: withoutNulls(results.metrics), pars: withoutNulls(results.pars) })
+    }
+    computeTermResults(ids, results, () => (timer ??= window.setTimeout(flush, FLUSH_INTERVAL_MS)), controller.signal)
+    return () => controller.abort()
+  }, [results, ids.join()])
+  return snapshot
+}
 
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 

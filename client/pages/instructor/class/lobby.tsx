@@ -1,21 +1,74 @@
-import { Button, ConnectionBadge, TopBar, formatClassCode } from '../../../components/index.ts'
+import { Button, ConnectionBadge, formatClassCode, Icon, QrCode, TopBar } from '../../../components/index.ts'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { JoinPanel } from './join-panel.tsx'
+import { getPublicUrl, isLoopbackHost, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
+import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts } from '../../../texts/instructor.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
 import { Roster } from './roster.tsx'
 import { ProjectorCards } from '../lesson/projector-cards.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
-import type { InstructorSession } from '../state/session.ts'
 import { SessionPlansButton } from '../session/strip.tsx'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { describeFaultPlan, SetupForm } from '../setup/setup.tsx'
-import { toggleTheme, theme } from '../state/theme.ts'
+import { theme, toggleTheme } from '../state/theme.ts'
 import { ruleCardAtLevel } from '#shared/missions/resolve-text.ts'
-import { texts } from '../../../texts/instructor.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+
+/** Maximum number of alternative addresses listed, in case the first is unreachable. */
+const OTHER_ORIGINS_MAX = 2
+
+/** Shows the join address, class code and QR code, large enough to project. */
+export function JoinPanel({ session }: { session: InstructorSession }) {
+  const { code } = session
+  const projectorKey = session.links.value?.projector
+  const [primaryOrigin = getPublicUrl(), ...otherOrigins] = publicBaseUrls.value
+  const [prefix, address, suffix] = texts.join.open(stripProtocol(primaryOrigin))
+  const preflightUrl = `${stripProtocol(primaryOrigin)}/preflight`
+  return (
+    <section class="join-panel" aria-label={texts.join.label}>
+      <StorageWarning />
+      <p class="join-at">
+        {prefix} <b class="mono">{address}</b> {suffix}
+      </p>
+      <p class="join-code mono" aria-label={texts.join.code([...code].join(' '))}>
+        {formatClassCode(code)}
+      </p>
+      <QrCode text={joinUrl(code)} sizePx={216} label={texts.join.camera} />
+      {projectorKey !== undefined && (
+        <a
+          class="button button-plain"
+          href={pathTo(`/projector#${code}.${projectorKey}`)}
+          target="_blank"
+          rel="noreferrer"
+        >
+          <Icon name="expand" />
+          <span>{directTexts.share.openProjector}</span>
+        </a>
+      )}
+      {otherOrigins.length > 0 && (
+        <p class="join-local" role="note">
+          {texts.join.others(otherOrigins.slice(0, OTHER_ORIGINS_MAX).map(stripProtocol).join(', '))}
+        </p>
+      )}
+      <p class="join-local">
+        {texts.join.trouble}{' '}
+        <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">
+          {preflightUrl}
+        </a>
+      </p>
+      {isLoopbackHost(new URL(primaryOrigin).hostname) && (
+        <p class="join-local" role="note">
+          {texts.lobby.local}
+        </p>
+      )}
+    </section>
+  )
+}
 
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400

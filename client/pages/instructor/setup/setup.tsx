@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
-import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { maxRoundMinutes, minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { Button, FilePicker, SegmentedControl } from '../../../components/index.ts'
@@ -12,13 +12,13 @@ import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { texts } from '../../../texts/instructor.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
 import {
+  createRandomPlan,
   downloadPlan,
   isRandomPlan,
   loadedPlan,
-  createRandomPlan,
-  shouldAutoRunPlan,
   readPlanFile,
   setAutoRunPlan,
+  shouldAutoRunPlan,
 } from '../faults/plans.ts'
 import { ClusterParameters } from './cluster-parameters.tsx'
 import { MissionField } from './mission-field.tsx'

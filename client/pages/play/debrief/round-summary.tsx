@@ -5,19 +5,22 @@ import { texts } from '../../../texts/debrief.ts'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { ScoreTimeline } from './score-timeline.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { MomentList, replayStartMs } from './moment-list.tsx'
-import type { Debrief } from '#shared/debrief/debrief.ts'
+import type { Moment } from '#shared/debrief/moments.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import { describeMoment } from '../../../localized/debrief-text.ts'
+import type { Debrief } from '#shared/debrief/debrief.ts'
 import { isUnsound } from '#shared/debrief/moments.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { ShortcutButton } from '../../../components/controls.tsx'
 import { BeliefMap } from './belief-map.tsx'
 import type { Par } from '#shared/report/par.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { ScoreSummary } from './result.tsx'
+import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { SHORTCUT_GUARD_MS } from '../../../model/student/input-controller.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
 import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
@@ -28,6 +31,109 @@ import { findSlumps } from '#shared/debrief/slump.ts'
 import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { OwnPositionSummary } from '../../../components/position/closing.tsx'
+
+/** How long before a moment the replay starts. */
+const LEAD_IN_MS = 3_000
+export const replayStartMs = (atMs: SimMs): SimMs => Math.max(0, atMs - LEAD_IN_MS)
+
+/**
+ * Lists notable moments of the round, such as decisions and violations, with their explanations. Each one opens the
+ * replay at that time.
+ */
+export function MomentList({
+  moments,
+  mission,
+  onReplay,
+  isNumbered = false,
+}: {
+  moments: readonly Moment[]
+  mission: Mission
+  onReplay: (hash: string) => void
+  /** Numbers the items to match the timeline. Only one list may do so, or a moment would have two numbers. */
+  isNumbered?: boolean
+}) {
+  return (
+    <ol class="moment-list">
+      {moments.map((moment, index) => {
+        const [what, why] = describeMoment(moment, mission)
+        const time = formatClock(moment.atMs, 'm:ss')
+        const violatedInvariant =
+          moment.kind === 'decision' ? mission.scoring.invariants[moment.violatedInvariant ?? ''] : undefined
+        return (
+          <li key={index}>
+            <button
+              type="button"
+              title={texts.moment.watch(time)}
+              onClick={() => onReplay(`#t=${replayStartMs(moment.atMs)}`)}
+            >
+              <b class="moment-number" aria-hidden="true">
+                {isNumbered ? index + 1 : '?'}
+              </b>
+              <span>
+                <time class="mono">{time}</time> {what} <b>{why}</b>
+                {violatedInvariant !== undefined && <small>{texts.moment.promise(violatedInvariant.statement)}</small>}
+              </span>
+            </button>
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+/**
+ * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's
+ * metrics are unavailable.
+ */
+export function ScoreSummary({
+  mission,
+  debrief: {
+    node,
+    moments,
+    earned: { total, right, wrong, wrongCosts, degraded = 0, forfeited },
+  },
+  par,
+  previousScore,
+  metrics,
+}: {
+  mission: Mission
+  debrief: Debrief
+  par: Par | null
+  previousScore: number | undefined
+  metrics: MetricsUpdate['values'] | null
+}) {
+  const t = texts.number
+  const scoredMetric = mission.scoring.metrics[mission.scoring.pay.metric ?? '']
+  const ownCost = moments
+    .filter(moment => moment.kind !== 'violation' || mission.scoring.pay.payer?.(moment.violation) === node)
+    .reduce((sum, { cost }) => sum + cost, 0)
+  const missedObjectives = Object.entries(mission.scoring.metrics).flatMap(([id, metric]) =>
+    meetsObjective(metric, metrics?.[id] ?? null) === false
+      ? [
+          t.missedBy(
+            metric.title,
+            formatMetric({ unit: metric.unit, value: metrics?.[id] ?? null }, ''),
+            formatObjective(metric) ?? '',
+          ),
+        ]
+      : [],
+  )
+  return (
+    <div class="result">
+      <p class="result-par" aria-live="polite">
+        <b>{par === null ? t.computing : t.par(par.total)}</b>{' '}
+        {previousScore !== undefined && <b>{t.before(previousScore)}</b>}
+      </p>
+      <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
+      <p>
+        {scoredMetric === undefined ? t.served(right) : t.metric(scoredMetric.title, right)}{' '}
+        {wrong * wrongCosts > 0 && `${t.wrong(wrong, wrongCosts)} ${t.own(ownCost / wrongCosts)}`}{' '}
+        {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && t.forfeited(forfeited)} {t.parIs}{' '}
+        {missedObjectives.length > 0 && <b>{t.missed(missedObjectives)}</b>}
+      </p>
+    </div>
+  )
+}
 
 const DOUBTFUL_DECISIONS_MAX = 12
 
