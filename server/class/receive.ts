@@ -23,7 +23,7 @@ const betCounts = new WeakMap<Cluster, number[]>()
  * the reason for refusal. A seat may place only as many bets as the unmodified browser client could have offered by
  * now, so that bets cannot fill the disk.
  */
-export async function placeBet(
+async function placeBet(
   { log, record, round }: Pick<ClassContext, 'log' | 'record' | 'round'>,
   id: string,
   seq: number,

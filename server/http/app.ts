@@ -37,7 +37,7 @@ import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
 /** Registers the route that returns the survey totals of an open or closed class to its instructors. */
-export function surveyRoutes(router: Express, ports: RouteDependencies): void {
+function surveyRoutes(router: Express, ports: RouteDependencies): void {
   router.get('/api/classes/:code/survey', async (request, response) => {
     response.setHeader('Cache-Control', 'no-store')
     const code = parseClassCode(request.params.code)

@@ -56,7 +56,7 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
  * Returns the metadata for a share link, which is the same for every requester. It omits the class code and replaces
  * the recording's id with the link's.
  */
-export function metadataForShare(share: ShareLink, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
+function metadataForShare(share: ShareLink, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],

@@ -34,7 +34,7 @@ const MESSAGE_FRAME = Buffer.from(
  * lobby state and one message. No real room is involved, so that forty students who test their laptops do not create
  * forty classes.
  */
-export function imitateRoom(connection: WebSocket): void {
+function imitateRoom(connection: WebSocket): void {
   const end = (): void => connection.terminate()
   const timeout = setTimeout(end, TEST_JOIN_MS_MAX).unref()
   connection.once('close', () => clearTimeout(timeout))

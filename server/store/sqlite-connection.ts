@@ -17,7 +17,7 @@ import { StoreError } from './types.ts'
  * - `synchronous = FULL` makes every commit fsync.
  * - `secure_delete` overwrites deleted data, such as names.
  */
-export function openDatabase(file: string, databaseBytesMax: number | null): DatabaseSync {
+function openDatabase(file: string, databaseBytesMax: number | null): DatabaseSync {
   const db = new DatabaseSync(file, { enableForeignKeyConstraints: true, timeout: BUSY_TIMEOUT_MS })
   try {
     db.exec(

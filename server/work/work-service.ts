@@ -53,7 +53,7 @@ interface Submission {
 type CheckResult = { ok: true; summary: Json } | { ok: false; reason: ServerError }
 
 /** Validates a submission before it is stored. */
-export type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
+type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
 
 /**
  * Returns whether a worksheet's occasion (the round or homework exercise that it was filled in for) exists in the
@@ -80,7 +80,7 @@ function checkSheet({ record, item, content }: Submission): CheckResult {
 }
 
 /** The check for each kind of item. */
-export const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
+const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
   round: checkHomeworkRound,
   sheet: checkSheet,
 }

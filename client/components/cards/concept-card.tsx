@@ -11,7 +11,7 @@ import './concept-card.css'
 const toContainerWidth = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
 
 /** The table of a comparison card. The picture above it provides the visible column headings. */
-export function ComparisonTable({ columns, groups }: CardTable) {
+function ComparisonTable({ columns, groups }: CardTable) {
   const widths = [TABLE_LAYOUT.group, TABLE_LAYOUT.row, ...columns.map(() => TABLE_LAYOUT.column)]
   return (
     <table

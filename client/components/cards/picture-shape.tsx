@@ -18,7 +18,7 @@ const TEAR_SCALE = 1.5
  * Draws fog, which stands for what a node cannot know, as a dot pattern that thins out towards its edges and around its
  * clear areas. Vector dots stay sharp in a PDF.
  */
-export function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, { kind: 'fog' }>) {
+function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, { kind: 'fog' }>) {
   const paths = DOT_WIDTHS.map(() => '')
   for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
     for (let x = left + 2 + ((row % 2) * DOT_STEP) / 2; x < left + width; x += DOT_STEP) {
@@ -41,7 +41,7 @@ export function Fog({ at: [left, top], width, height, clearings }: Extract<CardS
 }
 
 /** Draws a hatched rectangle, which marks the duration of a fault. */
-export function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch' }>) {
+function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch' }>) {
   const strokes = Array.from(
     { length: Math.ceil((width + height) / HATCH_STEP) },
     (_, n) => `M${n * HATCH_STEP} 0l${-height} ${height}`,
@@ -57,7 +57,7 @@ export function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 
 }
 
 /** Draws a partition as two matching torn edges with a hatched gap. */
-export function Tear({ mark }: { mark: Extract<CardShape, { kind: 'tear' | 'tear-ring' }> }) {
+function Tear({ mark }: { mark: Extract<CardShape, { kind: 'tear' | 'tear-ring' }> }) {
   const patternId = useId()
   const toPoint = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
   const path =
@@ -127,7 +127,7 @@ export function PictureShape({ mark }: { mark: CardShape }) {
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, center: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
-function NodeShape({ at, glyph: glyph, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
+function NodeShape({ at, glyph, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
   if (glyph === '') {
     // A node without a letter uses the small glyph from the instructor view, whose outline fills the whole drawing.
     const size = radius * 2.2

@@ -19,7 +19,7 @@ import './slides.css'
 const GLOSSARY_MISSIONS = ['quorum-store', 'election']
 
 /** A slide with the glossary terms that classes ask about most. */
-export function KeyTermsSlide() {
+function KeyTermsSlide() {
   const missionGlossaries = Object.fromEntries(
     GLOSSARY_MISSIONS.map(id => [id, getMissionIfLoaded(id)?.lesson.glossary ?? {}]),
   )

@@ -13,7 +13,7 @@ import type { RequestBodies, RequestResult, RequestType } from './requests.ts'
 import { onWake } from './wake-events.ts'
 
 /** The reasons why a page cannot reconnect automatically. */
-export type RefusalCause =
+type RefusalCause =
   | 'noClass'
   | 'replaced'
   | 'removed'

@@ -147,7 +147,7 @@ export function createInputController({ now, isLive, isPaused, act, warn }: Inpu
           entry => sending.value.has(entry.id) && !known.some(({ action }) => includesFields(action, entry.action)),
         )
         // After a reload, reselect the card and ticket whose buttons are held down.
-        for (const { message: message = selection.value.message, request = selection.value.request } of outcome.waiting)
+        for (const { message = selection.value.message, request = selection.value.request } of outcome.waiting)
           selection.value = { ...selection.value, message, request }
         return setQueue([...known, ...resent])
       }

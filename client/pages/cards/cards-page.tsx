@@ -25,7 +25,7 @@ const CARD_COLUMNS_MAX = 3
  * Shows all cards, grouped by lesson part. When printed, they are the slides. `unknownId` is a URL fragment that
  * matched no card.
  */
-export function AllCards({ unknownId }: { unknownId: string | null }) {
+function AllCards({ unknownId }: { unknownId: string | null }) {
   return (
     <main class="cards-all">
       <div class="cards-head">

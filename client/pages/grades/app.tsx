@@ -15,7 +15,7 @@ import { clearPieceFromUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
-export const tabs = {
+const tabs = {
   sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
   homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },
   term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },

@@ -43,7 +43,7 @@ function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): 
  * Returns the worksheets for the selected attempt, with the student's answers. `sheets` is null if there is no attempt
  * or while it is being replayed.
  */
-export function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
+function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
   const selectedAttempt = homework.selectedAttempt.value
   const { answers } = homework.stored.value
   const blanks = useTimeSliced(

@@ -45,7 +45,7 @@ const percent = (fraction: number): string => `${fraction * 100}%`
  * Illustrates the game: the student's node surrounded by fog. Renders once the browser is idle, so that the form
  * appears first.
  */
-export function JoinIllustration() {
+function JoinIllustration() {
   const isIdle = useIdle()
   return !isIdle ? (
     <div class="art" aria-hidden="true" />

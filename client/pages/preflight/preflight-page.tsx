@@ -66,7 +66,7 @@ async function join(signal: AbortSignal): Promise<void> {
 }
 
 /** Starts a test join. Returns a getter for the result so far, and a function that stops the test. */
-export function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
+function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
   const controller = new AbortController()
   const timeoutTimer = setTimeout(() => controller.abort(), JOIN_TIMEOUT_MS)
   let measurement: JoinMeasurement = {

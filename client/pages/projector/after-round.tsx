@@ -28,7 +28,7 @@ const STACK_DISTANCE_PERCENT = 4
  * Plots all clusters on one axis relative to the bots' score, without names or ranks. The dotted band is the range of
  * correct bots across seeds.
  */
-export function ParAxis({ count, results }: { count: number; results: readonly { earned: number; par: Par }[] }) {
+function ParAxis({ count, results }: { count: number; results: readonly { earned: number; par: Par }[] }) {
   const differences = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b)
   const meanOf = (edge: 'low' | 'high'): number =>
     results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0)
@@ -79,7 +79,7 @@ export function ParAxis({ count, results }: { count: number; results: readonly {
  * Illustrates the closing question of a start position (a prepared situation that the round begins in): first the
  * picture alone, then with the answer and the clusters' outcomes.
  */
-export function PositionClosing({
+function PositionClosing({
   mission,
   closing,
   recordings,

@@ -10,7 +10,7 @@ import { RoundPage } from './round/round.tsx'
 import { currentPath } from '../../link/page/paths.ts'
 
 /** Offers to open a local recording. */
-export function OpenFilePage({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
+function OpenFilePage({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
   return (
     <div class="replay-plain">
       <TopBar left={<b>{texts.title}</b>} />

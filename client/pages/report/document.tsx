@@ -26,7 +26,7 @@ export interface ClassReports {
 }
 
 /** Loads the round's other clusters one by one while `isEnabled`. Loaded reports are retained. */
-export function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports {
+function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports {
   const [reports, setReports] = useState<ReadonlyMap<string, LoadedReport>>(
     new Map(first.id === null ? [] : [[first.id, first]]),
   )

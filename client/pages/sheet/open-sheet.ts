@@ -50,7 +50,7 @@ async function replayRecording(source: { id: string } | { text: string }): Promi
  * Creates an unanswered worksheet with data from the student's latest suitable round, or from the built-in example if
  * there is none. `rounds` is sorted newest first. Returns null if a round cannot be fetched or replayed.
  */
-export async function createSheetFromClassRound(
+async function createSheetFromClassRound(
   sheet: SheetId,
   { code, key }: ClassAccess,
   rounds: readonly PlayedRound[],
@@ -77,7 +77,7 @@ export async function createSheetFromClassRound(
 }
 
 /** Creates a blank sheet from the recording text of a solo round. Returns null if it cannot be replayed. */
-export async function createSheetFromSoloRound(sheet: SheetId, text: string): Promise<SheetWork | null> {
+async function createSheetFromSoloRound(sheet: SheetId, text: string): Promise<SheetWork | null> {
   const replayed = await replayRecording({ text })
   if (replayed === null) return null
   const { header } = replayed

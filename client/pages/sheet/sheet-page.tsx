@@ -29,7 +29,7 @@ export interface ClassState {
   untilMs: number | null
 }
 
-export function useClassState({ code, sheet, untilMs }: SheetAddress): ClassState {
+function useClassState({ code, sheet, untilMs }: SheetAddress): ClassState {
   const [status, setStatus] = useState<ClassStatus | null>(null)
   const [wasPresented, setWasPresented] = useState(untilMs !== undefined)
   const isPresented = status?.sheets.some(sheetId => sheetId === sheet) === true
@@ -48,7 +48,7 @@ interface BackToClassProps {
 }
 
 /** Offers a way back when the class needs the student, or when the sheet has been submitted during a class. */
-export function BackToClass({ code, classState: { status, hasMovedOn, untilMs }, store }: BackToClassProps) {
+function BackToClass({ code, classState: { status, hasMovedOn, untilMs }, store }: BackToClassProps) {
   const head = store.summary.value
   const isSubmitted = head !== null && head.handed !== null && !head.hasDraft && !store.isDirty.value
   const reason =

@@ -37,7 +37,7 @@ type SessionCommandContext = Pick<
  * Runs a command that starts, edits or moves through the session plan (the agenda of a lesson), or changes the slide
  * shown. Resolves to null once persisted, or to the reason for refusal.
  */
-export async function runSessionCommand(
+async function runSessionCommand(
   context: SessionCommandContext,
   commandId: CommandOrigin,
   command: SessionCommand,

@@ -32,7 +32,7 @@ import { simVersionMismatch } from '#shared/recording/header.ts'
  * Returns the recording headers that were stored when the round began. They define what was played, even if this
  * version of the server would generate different ones.
  */
-export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord): Promise<RecordingHeader[]> {
+async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord): Promise<RecordingHeader[]> {
   await createRecordings(owned, playing)
   const stored = new Map(
     (await owned.store.listRecordings(owned.id)).map(row => [row.recordingId, row.header as RecordingHeader]),
@@ -42,11 +42,11 @@ export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord)
   )
 }
 
-export const isCurrentVersion = ({ simVersion, missionId: mission, missionVersion }: RecordingHeader): boolean =>
+const isCurrentVersion = ({ simVersion, missionId: mission, missionVersion }: RecordingHeader): boolean =>
   simVersion === SIM_VERSION && missionVersion === missions[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */
-export const readRoundBatches = ({ id, store }: OwnedClass, { round }: RoundRecord): AsyncIterable<StoredRecord[]> =>
+const readRoundBatches = ({ id, store }: OwnedClass, { round }: RoundRecord): AsyncIterable<StoredRecord[]> =>
   readInBatches(part => store.read(id, { round, ...part }))
 
 /** Returns the entries that apply to one cluster of a round, in order. */
@@ -60,7 +60,7 @@ export function entriesOf(stored: readonly StoredRecord[], round: number, cluste
  * Ends a round where its log ends, without replaying it, and returns that simulated time. Rejects with `StoreError` or
  * `NotStoredError`.
  */
-export async function endStoredRound(
+async function endStoredRound(
   context: OwnedClass & Pick<ClassContext, 'log' | 'recordStore'>,
   playing: RoundRecord,
 ): Promise<SimMs> {

@@ -76,7 +76,7 @@ export function progressLine(totals: SwarmTotals, seeds: number, elapsedMs: numb
 }
 
 /** Exit status after Ctrl-C: 128 plus the signal number, by shell convention. */
-export const INTERRUPTED_STATUS = 130
+const INTERRUPTED_STATUS = 130
 
 /**
  * Signals within this interval count as one key press. The terminal sends SIGINT both to this process and to its
@@ -85,7 +85,7 @@ export const INTERRUPTED_STATUS = 130
 const SAME_PRESS_MS = 500
 
 /** Handles Ctrl-C. The first press requests a graceful stop, and the second exits immediately. */
-export class CtrlCHandler {
+class CtrlCHandler {
   #firstMs: number | null = null
   readonly #onSignal: () => void
 

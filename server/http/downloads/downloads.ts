@@ -26,7 +26,7 @@ function startWorker(): Worker {
  * Encodes a recording in the worker thread, which pulls `parts` one batch at a time. Rejects if `parts` throws or the
  * worker fails.
  */
-export async function encodeOffThread(
+async function encodeOffThread(
   job: Omit<EncodingJob, 'port'>,
   parts: AsyncIterator<RawRecord[]>,
 ): Promise<EncodedRecording> {

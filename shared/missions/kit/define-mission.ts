@@ -112,7 +112,7 @@ const mapValues = <T, R>(table: ById<T>, map: (value: T, key: string) => R): ByI
   Object.fromEntries(Object.entries(table).map(([key, value]) => [key, map(value, key)]))
 
 /** Returns the ids of the rules that run automatically at each help level, in the order of `rules`. */
-export function rulesByLevel(rules: ById<Pick<Rule<MissionTypes>, 'category'>>): Record<Level, string[]> {
+function rulesByLevel(rules: ById<Pick<Rule<MissionTypes>, 'category'>>): Record<Level, string[]> {
   const inCategories = (...categories: string[]): string[] =>
     Object.entries(rules).flatMap(([id, { category }]) => (categories.includes(category) ? [id] : []))
   return { L0: [], L1: inCategories('routine'), L2: inCategories('routine', 'handler'), L3: Object.keys(rules) }

@@ -22,8 +22,6 @@ export type Fields = { readonly [name: string]: Field }
 export const messageField = (...kinds: string[]): Field => ({ type: 'message', kinds })
 export const requestField = (): Field => ({ type: 'request' })
 export const peerField = (): Field => ({ type: 'peer' })
-/** Declares a Lamport clock and a vector clock that the student types in. */
-export const timestampField = (label: string): Field => ({ type: 'stamp', label })
 export const durableField = (): Field => ({ type: 'durable' })
 export const choiceField = (label: string, options: readonly string[]): Field => ({ type: 'choice', options, label })
 /** Declares an integer from `min` to `max`, inclusive. */

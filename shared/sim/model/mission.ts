@@ -386,7 +386,7 @@ export interface Protocol<S extends MissionTypes = MissionTypes> {
 }
 
 /** The faults that a mission injects and allows, and how fault plans find their targets. */
-export interface MissionFaults {
+interface MissionFaults {
   /** The default fault plan. */
   plan: readonly MissionStep[]
   /** Bounds random plans. If it omits power failures, they are not allowed in this mission at all. */

@@ -21,7 +21,7 @@ const CHANNEL_MS = 1_000
 const PPM_SCALE = 1_000_000
 
 /** Returns whether an unsigned 32-bit draw falls below a probability given in ppm. */
-export const isBelowPpm = (bits: number, ppm: number): boolean => bits < Math.floor((ppm * 4_294_967_296) / PPM_SCALE)
+const isBelowPpm = (bits: number, ppm: number): boolean => bits < Math.floor((ppm * 4_294_967_296) / PPM_SCALE)
 
 const secondOf = (channel: Channel, atMs: SimMs): number => Math.floor((atMs - channel.sinceMs) / CHANNEL_MS)
 const drawForSecond = (channel: Channel, second: number): number =>
@@ -33,7 +33,7 @@ const drawForSecond = (channel: Channel, second: number): number =>
  * a draw in between changes nothing. If p + r > 1, a draw in the overlap flips the state. The state thus follows from
  * the last draw outside the middle range and the flips since then.
  */
-export function isInBadState(channel: Channel, burst: BurstLoss, atMs: SimMs): boolean {
+function isInBadState(channel: Channel, burst: BurstLoss, atMs: SimMs): boolean {
   const stayBadPpm = PPM_SCALE - burst.rPpm
   let isFlipped = false
   // The state during second n follows from the draws of the seconds 1 to n.
@@ -51,7 +51,7 @@ export function isInBadState(channel: Channel, burst: BurstLoss, atMs: SimMs): b
  * `correlationPpm`, and otherwise draws afresh (a discrete autoregressive process: Jacobs and Lewis, 1978). With that
  * probability as p, draws k seconds apart have correlation p^k, and each has exactly the latency's distribution.
  */
-export function lastRedrawSecond(channel: Channel, correlationPpm: number, atMs: SimMs): number {
+function lastRedrawSecond(channel: Channel, correlationPpm: number, atMs: SimMs): number {
   let second = secondOf(channel, atMs)
   while (second > 0 && isBelowPpm(drawForSecond(channel, second), correlationPpm)) second--
   return second

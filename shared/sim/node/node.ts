@@ -16,7 +16,7 @@ import { hasFired, recordFired, rescheduleTimers } from './timers.ts'
 import type { Refusal } from '../model/refusals.ts'
 
 /** Returns the ids of the rules that run automatically at this node, given its player, help level and misconception. */
-export function activeRuleIds(run: Run, node: NodeWorld): readonly string[] {
+function activeRuleIds(run: Run, node: NodeWorld): readonly string[] {
   const {
     protocol: { rules, levels, misconceptions },
   } = run.mission
@@ -70,11 +70,11 @@ function getRuleIndex(run: Run, node: NodeWorld): RuleIndex {
 }
 
 /** Returns a seat's rules by trigger. Cached until the seat's level, misconception or player changes. */
-export function ruleIndexForSeat(run: Run, seat: number): RuleIndex {
+function ruleIndexForSeat(run: Run, seat: number): RuleIndex {
   return (run.rules[seat] ??= getRuleIndex(run, nodeAt(run, seat)))
 }
 
-export function rulesTriggeredBy(index: RuleIndex, event: NodeEvent): readonly RuleEntry[] | undefined {
+function rulesTriggeredBy(index: RuleIndex, event: NodeEvent): readonly RuleEntry[] | undefined {
   switch (event.on) {
     case 'message':
       return index.message.get(event.message.body.kind)

@@ -28,7 +28,7 @@ describe('the survey before the course', () => {
       await page.locator('h3:focus', { hasText: surveyText[id].question }).waitFor()
       const button = page.getByRole('button', { name: surveyText[id].options[CORRECT_OPTIONS[n]!]! })
       await page.keyboard.press((await button.getAttribute('aria-keyshortcuts'))!)
-      await page.getByText('your answer').waitFor()
+      await page.getByText('your answer', { exact: true }).waitFor()
       await page.keyboard.press('Enter')
     }
     await page.getByText('Your answers are counted.').waitFor()

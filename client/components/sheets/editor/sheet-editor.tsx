@@ -22,7 +22,7 @@ import { describeSubmission, SubmitButton } from './submit-button.tsx'
 import { ConflictNotice, OwnGrade } from './sheet-notices.tsx'
 
 /** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
-export function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {
+function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {
   const [isOpen, setOpen] = useState(false)
   if (sheetOf(work.value.sheet).check === undefined) return null
   if (isDirty.value || summary.value === null || !isGradeCurrent(summary.value)) return null
@@ -44,7 +44,7 @@ export function CorrectionsButton({ store: { work, summary, isDirty } }: { store
 const GRADE_POLL_INTERVAL_MS = 30_000
 
 /** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
-export function useSheetSync(store: SheetSync): void {
+function useSheetSync(store: SheetSync): void {
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller

@@ -24,7 +24,7 @@ import { PartitionGlyph } from '../../stage/partition-glyph.tsx'
 import { ExampleBadge, ReplayLink, useOwnNode } from '../parts/origin.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
-export function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionText }) {
+function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionText }) {
   const node = useOwnNode()
   const ownNode = state.isExample ? null : node
   const isNewest = (value: string | null): boolean => value !== null && value === state.newest
@@ -68,7 +68,7 @@ export function PartitionStatePicture({ state, t }: { state: ReplicaState; t: Pa
 }
 
 /** Explains how to read the pictures, and why some rows of a student's worksheet are examples. */
-export function PartitionLegend({ problem: { states }, t }: { problem: Prefill; t: PartitionText }) {
+function PartitionLegend({ problem: { states }, t }: { problem: Prefill; t: PartitionText }) {
   const ownRowCount = states.filter(({ isExample }) => !isExample).length
   return (
     <small class="pt-legend">

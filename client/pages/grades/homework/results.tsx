@@ -31,7 +31,7 @@ const submissionKey = ({ student, submission }: SubmittedPiece): string => `${st
  * Fetches and replays the submitted rounds one at a time. Returns a function that looks up a submission's result, which
  * is undefined until its replay has finished.
  */
-export function useReplayResults(
+function useReplayResults(
   access: ClassAccess,
   task: HomeworkTask,
   pieces: readonly SubmittedPiece[],

@@ -33,7 +33,7 @@ const keyOf = (piece: SubmittedPiece | null): string =>
  * Fetches the submitted worksheet that is open, and prefetches the next one. `sheet` is null until it has loaded. If
  * the request failed, `errorText` is set and `again` retries it.
  */
-export function useSubmittedSheet(
+function useSubmittedSheet(
   access: ClassAccess,
   open: SubmittedPiece | null,
   next: SubmittedPiece | null,

@@ -13,7 +13,7 @@ import './students.css'
 const t = all.students
 
 /** Confirms the removal of students, listing their names and how many submissions will be deleted. */
-export function RemoveStudentsDialog({
+function RemoveStudentsDialog({
   access,
   work,
   refresh,

@@ -32,7 +32,7 @@ interface MatchListProps {
  * Shows each student beside their match in the platform's roster. Rows keep their initial order while matches are
  * corrected.
  */
-export function MatchList({ students, people, matches, onChoose }: MatchListProps) {
+function MatchList({ students, people, matches, onChoose }: MatchListProps) {
   const [initialMatches] = useState(matches)
   const rank = ({ id }: StudentRow): number => MATCH_ORDER.indexOf(initialMatches.get(id)?.is ?? 'open')
   const matchedPeople = [...matches.values()].map(personOf)

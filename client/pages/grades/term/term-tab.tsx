@@ -61,7 +61,7 @@ interface PrintViewProps {
  * Lays out the table for A4, with as many columns as fit on each page and the names repeated. Renders synchronously on
  * `beforeprint`, because the browser does not wait.
  */
-export function PrintView({ title, note, columns, rows }: PrintViewProps) {
+function PrintView({ title, note, columns, rows }: PrintViewProps) {
   const containerRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const draw = (): void => {
@@ -90,7 +90,7 @@ export function PrintView({ title, note, columns, rows }: PrintViewProps) {
 const WORKERS_MAX = 4
 
 /** Results by recording id, filled in as they are computed. */
-export interface MutableTermResults {
+interface MutableTermResults {
   metrics: Map<string, RoundMetrics | null>
   pars: Map<string, ScoreRange | null>
 }
@@ -104,7 +104,7 @@ interface Job {
  * Computes the entries that `results` lacks for these recordings, in order: first all metrics, then the bots' reference
  * scores, which take much longer. Calls `onStep` after each entry, and stops when `signal` aborts.
  */
-export function computeTermResults(
+function computeTermResults(
   ids: readonly string[],
   results: MutableTermResults,
   onStep: () => void,
@@ -155,7 +155,7 @@ const FLUSH_INTERVAL_MS = 700
  * Returns a class's finished rounds, or null until they have loaded. The array's identity changes only when its content
  * does. Errors are ignored here, because the page shows them above all tabs.
  */
-export const useFinishedRounds = (access: ClassAccess): readonly SeatedRound[] | null =>
+const useFinishedRounds = (access: ClassAccess): readonly SeatedRound[] | null =>
   usePolled(fetchSeatings, access, POLL_INTERVAL_MS).value?.rounds ?? null
 
 /** Drops the missing results before storing, so that they are tried again on the next visit. */
@@ -163,7 +163,7 @@ const withoutNulls = <T,>(entries: ReadonlyMap<string, T | null>): { [id: string
   Object.fromEntries([...entries].flatMap(([id, value]) => (value === null ? [] : [[id, value]])))
 
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
-export function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
+function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
   const results = useMemo((): MutableTermResults => {
     const { metrics, pars } = loadStoredTerm(code)
     return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }

@@ -23,7 +23,7 @@ import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 const OTHER_ORIGINS_MAX = 2
 
 /** Shows the join address, class code and QR code, large enough to project. */
-export function JoinPanel({ session }: { session: InstructorSession }) {
+function JoinPanel({ session }: { session: InstructorSession }) {
   const { code } = session
   const projectorKey = session.links.value?.projector
   const [primaryOrigin = getPublicUrl(), ...otherOrigins] = publicBaseUrls.value

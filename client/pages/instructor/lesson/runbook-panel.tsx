@@ -23,7 +23,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /** Renders the table that accompanies an entry of the runbook (the instructor's timed notes for a round). */
-export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
+function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
   return (
     <table class="runbook-table">
       <thead>

@@ -29,7 +29,7 @@ function shortcutAction(key: string, props: SessionProps): (() => void) | undefi
  * L: shorten a step of the plan when running late. B: blank the projector. W: show the projector view on this screen.
  * Listens in the capture phase because the projector view has its own shortcuts.
  */
-export function useSessionShortcuts(props: SessionProps): void {
+function useSessionShortcuts(props: SessionProps): void {
   const latest = useRef(props)
   latest.current = props
   useLayoutEffect(() => {

@@ -34,13 +34,13 @@ import { OwnPositionSummary } from '../../../components/position/closing.tsx'
 
 /** How long before a moment the replay starts. */
 const LEAD_IN_MS = 3_000
-export const replayStartMs = (atMs: SimMs): SimMs => Math.max(0, atMs - LEAD_IN_MS)
+const replayStartMs = (atMs: SimMs): SimMs => Math.max(0, atMs - LEAD_IN_MS)
 
 /**
  * Lists notable moments of the round, such as decisions and violations, with their explanations. Each one opens the
  * replay at that time.
  */
-export function MomentList({
+function MomentList({
   moments,
   mission,
   onReplay,
@@ -85,7 +85,7 @@ export function MomentList({
  * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's
  * metrics are unavailable.
  */
-export function ScoreSummary({
+function ScoreSummary({
   mission,
   debrief: {
     node,
@@ -138,7 +138,7 @@ export function ScoreSummary({
 const DOUBTFUL_DECISIONS_MAX = 12
 
 /** Lists the outcome of each bet and the doubtful decisions with their reasons. */
-export function DebriefDetails({
+function DebriefDetails({
   debrief: { bets, moments },
   mission,
   onReplay,

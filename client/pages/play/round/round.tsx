@@ -43,7 +43,7 @@ const DEADLINE_WARNING_MS = 5_000
  * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At help level L3
  * only questions play a sound, since the node handles everything else automatically.
  */
-export function useRoundSounds(
+function useRoundSounds(
   game: StudentSession,
   controls: ActionPanel,
   clockMs: ClockMs,
@@ -85,7 +85,7 @@ export function useRoundSounds(
 /**
  * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.
  */
-export function StandInNotice({ game }: { game: StudentSession }) {
+function StandInNotice({ game }: { game: StudentSession }) {
   return (
     <div class="stand-in" role="status">
       {game.isBotPlaying.value && (

@@ -17,7 +17,7 @@ import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
 let draftInMemory: string | null = null
 
 /** Stores the chosen options, one digit each, replacing any other draft. An empty list clears the draft. */
-export function saveSurveyDraft(occasion: string, choices: readonly number[]): void {
+function saveSurveyDraft(occasion: string, choices: readonly number[]): void {
   draftInMemory = choices.length === 0 ? null : `${occasion} ${choices.join('')}`
   setTabItem('survey-draft', draftInMemory)
 }
@@ -26,7 +26,7 @@ export function saveSurveyDraft(occasion: string, choices: readonly number[]): v
  * Returns the stored choices, or an empty list if the draft is malformed or was saved for another `occasion` (a key
  * that identifies the student and the survey).
  */
-export function loadSurveyDraft(occasion: string): number[] {
+function loadSurveyDraft(occasion: string): number[] {
   const stored = draftInMemory ?? getTabItem('survey-draft') ?? ''
   const choices = stored.startsWith(`${occasion} `) ? Array.from(stored.slice(occasion.length + 1), Number) : []
   return choices.length <= SURVEY_QUESTIONS.length && choices.every(option => option <= DO_NOT_KNOW) ? choices : []

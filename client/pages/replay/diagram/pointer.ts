@@ -11,7 +11,7 @@ const EVENT_HIT_PX = 10
 const LINE_HIT_PX = 6
 
 /** Returns the fact at a point: an event, or else the nearer end of a message line. Returns null if there is none. */
-export function hitTest(
+function hitTest(
   { events, lines, chart }: DiagramScene,
   geometry: DiagramGeometry,
   px: number,

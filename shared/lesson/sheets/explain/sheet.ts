@@ -40,7 +40,7 @@ function shardingPrefill({ header, facts }: StudentRound): Prefill | null {
 }
 
 /** Summarises the benefits and costs of replication or sharding in a round. Returns null if there were no clients. */
-export const prefillFromRound = (round: StudentRound): Prefill | null =>
+const prefillFromRound = (round: StudentRound): Prefill | null =>
   round.header.missionId === 'sharding' ? shardingPrefill(round) : replicationPrefill(round)
 
 /** Stems of the two terms in both languages, because a student may not write in the page's language. */

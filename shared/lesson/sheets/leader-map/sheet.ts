@@ -17,7 +17,7 @@ import type { Answers, LeaderMoment, Leadership, Prefill, Row } from './schema.t
  * invariants. Returns at most five, in chronological order. A node counts as leader from its first heartbeat until it
  * steps down or crashes.
  */
-export function findLeaderMoments({ facts, header }: StudentRound): LeaderMoment[] {
+function findLeaderMoments({ facts, header }: StudentRound): LeaderMoment[] {
   const ids = header.nodes
   const links = watchLinks(ids)
   const roles: LeadershipState = {}

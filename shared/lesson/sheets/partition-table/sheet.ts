@@ -42,7 +42,7 @@ export const PRACTICE_STATES: readonly ReplicaState[] = [
 ]
 
 /** The states of the worked example. They differ from the practice states, so that its answers cannot be copied. */
-export const EXAMPLE_STATES: readonly ReplicaState[] = [
+const EXAMPLE_STATES: readonly ReplicaState[] = [
   example({ kind: 'under-way', atMs: 62_000, key: 'y', subject: { coordinator: 'B', value: '2' } }, [1, 2, 1, 1, 1]),
   example({ kind: 'too-few', atMs: 71_000, key: 'x', subject: { coordinator: 'C', value: '7' } }, [4, 4, 4, 7, 7]),
   example({ kind: 'done-untold', atMs: 88_000, key: 'y', subject: { coordinator: 'B', value: '2' } }, [2, 2, 2, 1, 1]),

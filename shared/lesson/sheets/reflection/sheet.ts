@@ -44,7 +44,7 @@ function nodeKnowledgeAt(
 /**
  * Selects the student's worst moment, the earliest in a tie. Returns null if there was no violation or client timeout.
  */
-export function prefillFromRound(round: StudentRound): Prefill | null {
+function prefillFromRound(round: StudentRound): Prefill | null {
   let worst: { fact: Fact; cost: number } | null = null
   for (const fact of round.facts) {
     const cost = severityRank(fact, round)

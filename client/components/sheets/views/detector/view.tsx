@@ -23,7 +23,7 @@ import { StateMachineDiagram } from './machine-drawing.tsx'
 const TICKS = 5
 
 /** Draws a timeline of the heartbeats that a node received and what it believed about a peer, above the true state. */
-export function BeliefTimeline({ problem, text }: { problem: Prefill; text: DetectorText }) {
+function BeliefTimeline({ problem, text }: { problem: Prefill; text: DetectorText }) {
   const { node, peer, fromMs, toMs, heartbeatTimesMs } = problem
   const ownNode = useOwnNode()
   const percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`

@@ -70,7 +70,7 @@ function describeMoment(moment: LeaderMoment, t: LeaderMapText) {
  * The left half of a worksheet row: one notable moment of the round, such as a leader's crash, as glyphs and one
  * sentence. Shows instructions if the row has no moment.
  */
-export function MomentSummary({ moment, t }: { moment: LeaderMoment | undefined; t: LeaderMapText }) {
+function MomentSummary({ moment, t }: { moment: LeaderMoment | undefined; t: LeaderMapText }) {
   if (moment === undefined) return <p class="leaders-moment quiet">{t.noMoment}</p>
   const { picture, sentence } = describeMoment(moment, t)
   return (

@@ -12,8 +12,7 @@ import { CorrectAnswerField } from './correct-answer-field.tsx'
 import type { CorrectAnswer } from './correct-answer-field.tsx'
 
 /** Correct answers to the missions' questions, in the page's language. Only the instructor view may import them. */
-export const missionAnswers =
-  language === 'en' ? english : (await import('#shared/lesson/questions/answers-es.ts')).answers
+const missionAnswers = language === 'en' ? english : (await import('#shared/lesson/questions/answers-es.ts')).answers
 
 const t = texts.poll
 type OptionSource = 'nodes' | 'yes-no' | 'free'

@@ -19,7 +19,7 @@ interface SkewGroup {
 }
 
 /** Plots all clock offsets on one axis, with true time in the middle. */
-export function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs: readonly number[] }) {
+function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs: readonly number[] }) {
   const spreadMs = Math.max(...offsetsMs) - Math.min(...offsetsMs)
   const markers = nodes
     .map((node, index) => ({

@@ -14,7 +14,7 @@ const PATH_OUTLINE_PX = 2
 const PATH_ALPHA = 0.4
 
 /** Highlights a causal path as a band. It has an outline so that it does not rely on colour alone. */
-export function paintCausalPath(
+function paintCausalPath(
   context: CanvasRenderingContext2D,
   hops: readonly CausalHop[],
   { lines, chart }: Pick<DiagramScene, 'lines' | 'chart'>,
