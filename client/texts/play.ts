@@ -155,9 +155,9 @@ export const english = {
   ringNow: (label: string) => `${label} now`,
   stage: (node: string) => `What ${node} knows`,
   asleep: {
-    title: (node: string) => `Node ${node} stands still, and does not know it.`,
-    fine: (node: string) => `Your page is fine. A number key that you press now acts when ${node} moves again.`,
-    pressed: (node: string, keys: string) => `You pressed: ${keys}. ${node} will do that when it moves again.`,
+    title: (node: string) => `Node ${node} is paused, and does not know it.`,
+    fine: (node: string) => `Your page is fine. A number key that you press now acts when ${node} resumes.`,
+    pressed: (node: string, keys: string) => `You pressed: ${keys}. ${node} will do that when it resumes.`,
     soFar: 'so far',
     atMost: (time: string) => `, ${time} at most for one pause`,
     question: (node: string) => `What will tell ${node} that it stood still?`,

@@ -66,8 +66,8 @@ export async function createRecordings(
 
 /**
  * Caches the facts of a finished round with its recordings, so that the round can still be shown
- * after its mission changes. The format is the gzipped JSON array that is sent to browsers. Store errors are only logged,
- * because the facts can be derived from the recording.
+ * after its mission changes. The format is the gzipped JSON array that is sent to browsers. Store errors are only
+ * logged, because the facts can be derived from the recording.
  */
 export async function cacheFacts(
   store: Store,

@@ -48,19 +48,19 @@ const extractCodeFromUrl = (typed: string): string =>
   /[?&]code=(\w+)/.exec(typed)?.[1] ?? /[.:].*[/#](\w{6})\/?(?:[?#]\S*)?\s*$/.exec(typed)?.[1] ?? typed
 
 /** Returns the partial code typed or pasted so far, without characters outside the code alphabet. */
-export const cleanCode = (typed: string): string =>
+export const extractPartialCode = (typed: string): string =>
   [...normalizeCode(extractCodeFromUrl(typed))]
     .filter(char => CODE_ALPHABET.includes(char))
     .slice(0, CODE_LENGTH)
     .join('')
 
-/** The distinct characters that `cleanCode` drops, and the reason. */
+/** The distinct characters that `extractPartialCode` drops, and the reason. */
 export interface DroppedChars {
   reason: 'lookAlike' | 'otherScript'
   chars: string
 }
 
-/** Returns the characters that the user should be warned about, or null if `cleanCode` drops no letter or digit. */
+/** Returns the characters that the user should be warned about, or null if `extractPartialCode` drops no letter or digit. */
 export function findDroppedChars(typed: string): DroppedChars | null {
   const all = [...new Set(normalizeCode(extractCodeFromUrl(typed)))].join('')
   const foreign = all.match(/(?![A-Z])[\p{L}\p{M}]/gu)

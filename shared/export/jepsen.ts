@@ -11,7 +11,8 @@ import type { ExportOptions, ExportFormat, RoundToExport } from './format.ts'
 
 /**
  * Exports Jepsen EDN with the names and values that Knossos's models expect. If there are several objects, values are
- * `[key value]`, as in `jepsenFormat.independent`. Knossos itself does not support keys, so one key must be selected for it.
+ * `[key value]`, as in `jepsenFormat.independent`. Knossos itself does not support keys, so one key must be selected
+ * for it.
  *
  * Knossos treats a nil read as an unknown result, which would hide every stale read of null. Null is therefore exported
  * as `:null`, and each register's initial value is written first. Knossos also ignores a failed compare-and-set, so one

@@ -2,7 +2,7 @@ import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
 import { ReplaySeeker } from './seek.ts'
 import { RECENT_FACTS_MAX, SeatView } from '../seat/seat-view.ts'
-import type { SeatPage } from '../seat/seat-view.ts'
+import type { SeatUpdateSink } from '../seat/seat-view.ts'
 import { adjustClock, clockAt, createClock } from '../sim/engine/clock.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { cloneJson } from '../sim/model/json.ts'
@@ -13,7 +13,7 @@ import type { VisibleFact } from '../seat/visibility.ts'
 import type { SelfSnapshot } from '../seat/messages.ts'
 
 /** A student page that is driven by simulated time. `setTime` sets the time of the messages that follow. */
-export interface TimedPage extends SeatPage {
+export interface TimedPage extends SeatUpdateSink {
   setTime(ms: SimMs): void
   /** Replaces the page's whole state after a seek. */
   reset(state: PageState): void

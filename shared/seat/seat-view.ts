@@ -22,7 +22,7 @@ export interface LiveCluster {
   readonly sim: Simulation
 }
 /** The recipient of a seat's updates. */
-export interface SeatPage {
+export interface SeatUpdateSink {
   send<K extends keyof SeatMessages>(type: K, body: SeatMessages[K]): void
 }
 
@@ -82,7 +82,7 @@ export class SeatView {
   }
 
   /** Sends the page what happened at its node since the last flush, if anything. */
-  flush(page: SeatPage | null): void {
+  flush(page: SeatUpdateSink | null): void {
     if (!this.#stepped) return
     const visibleFacts = this.#unsent
     this.#stepped = false
@@ -114,7 +114,7 @@ export class SeatView {
    * Resynchronises the page after simulated time has skipped ahead: its clock or, for a crashed node, the countdown to
    * the restart. A paused node's clock keeps its reading, but the duration of its pause is updated.
    */
-  resyncClock(page: SeatPage | null): void {
+  resyncClock(page: SeatUpdateSink | null): void {
     const node = this.#node
     if (page === null || this.#sentState === null) return
     if (!node.isUp) return page.send('crashed', { restartInMs: this.#restartInMs() })
@@ -122,14 +122,14 @@ export class SeatView {
     this.#sendStep(page, this.#sentState, [])
   }
 
-  #sendStep(page: SeatPage, sentState: Self, visibleFacts: VisibleFact[]): void {
+  #sendStep(page: SeatUpdateSink, sentState: Self, visibleFacts: VisibleFact[]): void {
     const { patch, self } = diffSelf(sentState, this.#node.self, retained => this.#selfNow(retained))
     page.send('step', { patch, visibleFacts, clockMs: self.clockMs })
     this.#sentState = self
   }
 
   /** Sends a full snapshot. Used at the start of a round, after a gap in the updates, and after the node restarts. */
-  sendSnapshot(page: SeatPage): void {
+  sendSnapshot(page: SeatUpdateSink): void {
     const snapshot = this.snapshot()
     this.#sentState = snapshot.self
     this.#sentRestartCount = this.#node.restartCount

@@ -135,7 +135,7 @@ describe.skipIf(isMissing('chromium'))('data retention and deletion', () => {
     ).toBeLessThan(300)
     for (const page of [projector, student, instructor]) {
       await page.getByText('This class and its rounds were deleted.').waitFor()
-      await expect.poll(() => page.getByText(/Replays stay|Try again|has no class|Keep or delete/).count()).toBe(0)
+      await expect.poll(() => page.getByText(/Replays remain|Try again|No class has|Keep or delete/).count()).toBe(0)
     }
     await instructor.goto(`${app.served.url}/privacy#${code}`)
     await instructor.getByText('This class and its rounds were deleted.').waitFor()

@@ -55,7 +55,7 @@ export async function tourSolo({ capture, visit }: TourContext): Promise<void> {
     }
     const [first] = pages
     if (from === 0 && first !== undefined) {
-      await first.page.getByRole('button', { name: 'End' }).click()
+      await first.page.getByRole('button', { name: 'End', exact: true }).click()
       await first.page.getByText('The round is over.').waitFor()
       await capture('solo-after', first.page)
     }

@@ -11,7 +11,7 @@ export async function tourStandalonePages({ url, capture, visit, browser }: Tour
   await join.getByRole('heading', { name: 'You are one machine' }).waitFor()
   await capture('join-empty', join)
   await join.keyboard.type('AAAAAA')
-  await join.getByText('This code has no class').first().waitFor()
+  await join.getByText('No class has this code').first().waitFor()
   await capture('join-unknown', join)
   await join.getByRole('button', { name: 'I teach: open a class' }).click()
   await capture('join-teach', join)

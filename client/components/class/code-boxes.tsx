@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { CODE_LENGTH } from '#shared/classroom/limits.ts'
-import { cleanCode, findDroppedChars } from '#shared/classroom/class-code.ts'
+import { extractPartialCode, findDroppedChars } from '#shared/classroom/class-code.ts'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
 
 /** Splits a class code into two groups of three, which are easier to read from a projector. */
@@ -33,7 +33,7 @@ export function ClassCodeInput({
   /** The text of an IME composition in progress. Changing the field meanwhile would duplicate every character. */
   const [composed, setComposed] = useState<string | null>(null)
   const handleInput = (field: HTMLInputElement, isComposing: boolean): void => {
-    const code = cleanCode(field.value)
+    const code = extractPartialCode(field.value)
     onChange(code, findDroppedChars(field.value))
     setComposed(isComposing ? field.value : null)
     if (isComposing) return

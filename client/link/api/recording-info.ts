@@ -47,7 +47,7 @@ export async function fetchRecordingInfo(id: string): Promise<RecordingInfo | nu
  * Returns the key headers for a recording. If there are more keys than the server checks, first moves the key of the
  * recording's class to the front.
  */
-export async function getKeyHeadersFor(id: string): Promise<{ [KEYS_HEADER]?: string }> {
+export async function resolveKeyHeadersFor(id: string): Promise<{ [KEYS_HEADER]?: string }> {
   if (hasKeyBatch(1)) await fetchRecordingInfo(id)
   return getKeyHeaders()
 }

@@ -1,5 +1,5 @@
 import { tryOr } from './safe-storage.ts'
-import { cleanCode, looksLikeCode } from '#shared/classroom/class-code.ts'
+import { extractPartialCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
 
 /** A student's seat as the browser stores it, by class code, so that closing the tab does not lose it. */
@@ -86,5 +86,5 @@ export function parseCodeFromUrl(address: { search: string; hash: string; pathna
   const decode = (part: string): string => tryOr(() => decodeURIComponent(part), '')
   const requested = new URLSearchParams(address.search).get('code') ?? decode(address.hash.slice(1))
   const lastSegment = decode(address.pathname.replace(/\/$/, '').split('/').pop() ?? '')
-  return cleanCode(requested !== '' ? requested : looksLikeCode(lastSegment) ? lastSegment : '')
+  return extractPartialCode(requested !== '' ? requested : looksLikeCode(lastSegment) ? lastSegment : '')
 }

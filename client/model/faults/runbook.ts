@@ -109,7 +109,7 @@ export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(t
  * Drops each entry with a fault for which `isCaused` returns false, together with the notes (entries without a fault)
  * that follow it.
  */
-export function dropUncausedEntries(
+export function filterFaultsWithTheirNotes(
   entries: readonly ScheduledEntry[],
   isCaused: (entry: RunbookEntry) => boolean,
 ): ScheduledEntry[] {

@@ -13,7 +13,7 @@ export const SAVE_INTERVAL_MS = 2_000
 export const RETRY_INTERVAL_MS = 5_000
 
 /** A worksheet on the class's server. */
-export interface RemoteSheet {
+export interface SheetEndpoint {
   fetch(): Promise<ApiResult<OwnPiece>>
   writerFrom(revision: number): PieceWriter
 }
@@ -45,7 +45,7 @@ export class SheetSync {
   })
 
   private readonly slot: DraftSlot
-  private readonly remote: RemoteSheet | null
+  private readonly remote: SheetEndpoint | null
   private baseRevision = 0
   private unacknowledged: string[] = []
   private writer: PieceWriter | null = null
@@ -57,7 +57,7 @@ export class SheetSync {
    * `initialWork` is used if nothing was saved. `server` has the freshly fetched worksheet, and is null outside a
    * class.
    */
-  constructor(initialWork: SheetWork, slot: DraftSlot, server: { remote: RemoteSheet; piece: OwnPiece } | null) {
+  constructor(initialWork: SheetWork, slot: DraftSlot, server: { remote: SheetEndpoint; piece: OwnPiece } | null) {
     this.work = signal(initialWork)
     this.slot = slot
     this.remote = server?.remote ?? null

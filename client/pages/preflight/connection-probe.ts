@@ -25,7 +25,7 @@ const RECONNECT_TIMEOUT_MS = 20_000
  * Estimates this computer's clock minus the server's from an HTTP `Date` header, to within half a second. `atMs` is the
  * local time of the measurement. Resolves to null if the server does not respond.
  */
-export async function fetchServerClock(): Promise<{ atMs: number; clockOffsetMs: number | null } | null> {
+export async function measureClockOffset(): Promise<{ atMs: number; clockOffsetMs: number | null } | null> {
   const requestedAtMs = Date.now()
   try {
     const response = await fetch(HTTP_PROBE_PATH, { cache: 'no-store', signal: AbortSignal.timeout(HTTP_TIMEOUT_MS) })
@@ -101,7 +101,7 @@ export function probeConnection(): { measurement(): ConnectionMeasurement; stop(
     openedMs = 0
     state = 'opening'
     const pollServer = (): void => {
-      void fetchServerClock().then(response => {
+      void measureClockOffset().then(response => {
         if (stopped) return
         if (response !== null) open()
         else if (performance.now() - droppedAtMs > RECONNECT_TIMEOUT_MS) end('silent')
@@ -110,7 +110,7 @@ export function probeConnection(): { measurement(): ConnectionMeasurement; stop(
     }
     reconnectTimer = setTimeout(pollServer, RECONNECT_INTERVAL_MS)
   }
-  void fetchServerClock().then(response => {
+  void measureClockOffset().then(response => {
     if (!stopped) {
       if (response === null) end('silent')
       else open()

@@ -1,4 +1,4 @@
-import { fetchServerClock } from './connection-probe.ts'
+import { measureClockOffset } from './connection-probe.ts'
 import type { ClockMeasurement, RenderingMeasurement } from './findings.ts'
 import { sampleGlobalScene } from '../../stage/sample.ts'
 import type { StageHandle, StageScene } from '../../stage/scene.ts'
@@ -16,7 +16,7 @@ export function probeClock(): { measurement(): ClockMeasurement; stop(): void } 
   let longestStallMs = 0
   let wasHidden = document.hidden
   let lastMs = performance.now()
-  void fetchServerClock().then(answer => {
+  void measureClockOffset().then(answer => {
     clockOffsetMs = answer?.clockOffsetMs ?? null
   })
   const onVisibilityChange = (): void => {

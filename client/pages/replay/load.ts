@@ -5,7 +5,7 @@ import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-fact
 import { isVerified, parseRecording, replayIncrementally, compareVersion } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { isGzip, gunzip } from '../../link/storage/gzip.ts'
-import { getKeyHeadersFor } from '../../link/api/recording-info.ts'
+import { resolveKeyHeadersFor } from '../../link/api/recording-info.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import { buildReplayRound } from '../../model/replay/replay.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
@@ -62,7 +62,7 @@ export async function loadRecordingById(
   await reportingErrors(onState, signal, async () => {
     onState({ state: 'fetching', statusText: texts.fetching(0, 0) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
-    const response = await fetch(path, { signal, headers: await getKeyHeadersFor(id) }).catch(() => {
+    const response = await fetch(path, { signal, headers: await resolveKeyHeadersFor(id) }).catch(() => {
       throw new LoadError(texts.failed.network, true)
     })
     if (response.status === 404 || response.status === 400) throw new LoadError(texts.failed.unknown)

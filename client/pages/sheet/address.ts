@@ -1,4 +1,4 @@
-import { cleanCode } from '#shared/classroom/class-code.ts'
+import { extractPartialCode } from '#shared/classroom/class-code.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ITEM_NAME_PATTERN, formatOccasion, parseOccasion } from '#shared/wire/work.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
@@ -11,7 +11,11 @@ export function parseSheetAddress(search: string): ParsedSheetAddress {
   const params = new URLSearchParams(search)
   const integerParam = (name: string): number | undefined =>
     /^\d{1,15}$/.test(params.get(name) ?? '') ? Number(params.get(name)) : undefined
-  const [code, sheet, homework] = [cleanCode(params.get('class') ?? ''), params.get('sheet'), params.get('homework')]
+  const [code, sheet, homework] = [
+    extractPartialCode(params.get('class') ?? ''),
+    params.get('sheet'),
+    params.get('homework'),
+  ]
   const occasionText = formatOccasion(homework === null ? { round: integerParam('round') ?? -1 } : { homework })
   return {
     code: code === '' ? undefined : code,

@@ -13,7 +13,7 @@ import { deleteDrafts, draftSlot } from '../../link/storage/drafts.ts'
 import { loadHandedOverRecording } from '../../link/storage/hand-over.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { SheetSync } from '../../model/sheets/sheet-sync.ts'
-import type { RemoteSheet } from '../../model/sheets/sheet-sync.ts'
+import type { SheetEndpoint } from '../../model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '../../model/sheets/occasion.ts'
 import { canPrefillFrom } from '#shared/lesson/sheets/ids.ts'
 import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
@@ -156,7 +156,7 @@ export async function openSheet(
       ? played && (await createSheetFromClassRound(sheet, access, played))
       : await createSheetFromSoloRound(sheet, soloRecording)
   const blank = createBlankWork(sheet, work, address.question)
-  const remote: RemoteSheet = {
+  const remote: SheetEndpoint = {
     fetch: () => fetchOwnPiece(access, item),
     writerFrom: base => createPieceWriter(access, item, base),
   }

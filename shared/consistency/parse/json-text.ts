@@ -31,13 +31,13 @@ export interface ParsedJson {
 
 /**
  * Parses JSON (RFC 8259) more strictly than `JSON.parse`. Rejects duplicate member names, and numbers that would lose
- * digits, since two different values could then compare equal. Numbers in the members that `longMembers` names may
+ * digits, since two different values could then compare equal. Numbers in the members that `bigNumberKeys` names may
  * exceed a double's precision, and are then kept as an `ednLiteral`. `allowsMoreValues` gets the first value and
  * returns whether more objects may follow, as in JSON Lines. Takes linear time. Throws `HistoryParseError`.
  */
 export function parseJsonStrict(
   text: string,
-  longMembers: ReadonlySet<string>,
+  bigNumberKeys: ReadonlySet<string>,
   allowsMoreValues?: (first: Json) => boolean,
 ): ParsedJson {
   const scanner: Scanner = new Scanner(text)
@@ -105,7 +105,7 @@ export function parseJsonStrict(
               )
             skipBlanks()
             if (!scanner.skip(':')) scanner.failExpected('a colon after the name')
-            members.set(name, value(depth + 1, longMembers.has(name)))
+            members.set(name, value(depth + 1, bigNumberKeys.has(name)))
             skipBlanks()
             if (scanner.skip('}')) break
             if (!scanner.skip(',')) scanner.failExpected('a comma or a closing brace')

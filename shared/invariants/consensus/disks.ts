@@ -1,9 +1,9 @@
 import type { NodeId } from '../../sim/model/types.ts'
 
 /**
- * An entry of a persisted sequence that is only truncated and appended to, such as a log. `writeNumber` numbers the node's
- * writes from 1. The counter is persisted too, so the numbers increase along the sequence and a retained entry keeps
- * its number. A checker can therefore find the new entries by scanning from the end.
+ * An entry of a persisted sequence that is only truncated and appended to, such as a log. `writeNumber` numbers the
+ * node's writes from 1. The counter is persisted too, so the numbers increase along the sequence and a retained entry
+ * keeps its number. A checker can therefore find the new entries by scanning from the end.
  */
 export interface PersistedEntry {
   writeNumber: number

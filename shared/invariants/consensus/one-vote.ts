@@ -50,7 +50,7 @@ function rivalCoverage(votes: Extractor<VoteCast>, requests: Extractor<VoteReque
  * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
-export const oneVotePerTerm = (
+export const oneVote = (
   votes: Extractor<VoteCast>,
   requests: Extractor<VoteRequestDelivered>,
   overrides: InvariantTextOverrides = {},

@@ -48,7 +48,7 @@ interface Holders {
  * Reports one violation per lock and pair of holders, and per grant if grants are numbered. Time per fact is linear in
  * the number of concurrent holders, which is one until the invariant is violated.
  */
-export const oneLockHolder = (
+export const oneHolder = (
   lockEvents: Extractor<LockEvent>,
   overrides: InvariantTextOverrides = {},
 ): Invariant<Holders> => ({
@@ -141,7 +141,7 @@ interface WritesState {
  * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
  * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
-export const noInterleavedWrites = (
+export const writesApart = (
   writes: Extractor<AppliedWrite>,
   overrides: InvariantTextOverrides = {},
 ): Invariant<WritesState> => ({

@@ -5,8 +5,8 @@
 export type ObjectVersion = number | readonly (number | string)[]
 
 /**
- * A completed operation of a session: a read of a version, or a write that created one. `session` is the client's number,
- * from 0.
+ * A completed operation of a session: a read of a version, or a write that created one. `session` is the client's
+ * number, from 0.
  *
  * A session has one pending operation at a time, so its order is the order of its replies. Failed and unanswered
  * operations produce no step: a write with an unknown outcome may or may not be visible later. If the store is reset,

@@ -2,7 +2,7 @@
 
 import type { RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
 import { canShorten, shortenedCueMinutes } from './cues.ts'
-import type { EffectivePlan } from './cues.ts'
+import type { PlanWithShortenedSteps } from './cues.ts'
 
 /** A session is late once it is this far behind its plan. */
 export const LATE_THRESHOLD_MS = 60_000
@@ -28,7 +28,7 @@ function shortenedMinutes({ minutes, cues }: SessionStep): number {
 }
 
 /** Returns a step's length, allowing for shortening. */
-export function stepMinutes({ plan, shortened }: EffectivePlan, index: number): number {
+export function stepMinutes({ plan, shortened }: PlanWithShortenedSteps, index: number): number {
   const step = plan.steps[index]
   if (step === undefined) return 0
   return shortened.includes(index) ? shortenedMinutes(step) : step.minutes

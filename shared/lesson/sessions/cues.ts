@@ -4,7 +4,7 @@
 import type { Cue, CuePosition, RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
 
 /** A plan and the indices of its shortened steps. */
-export type EffectivePlan = Pick<RunningSession, 'plan' | 'shortened'>
+export type PlanWithShortenedSteps = Pick<RunningSession, 'plan' | 'shortened'>
 
 export const isSameCue = (position: CuePosition, other: CuePosition): boolean =>
   position.step === other.step && position.cue === other.cue
@@ -15,15 +15,19 @@ export const cueAt = ({ steps }: SessionPlan, { step, cue }: CuePosition): Cue |
 export const cuePositionsOf = ({ steps }: SessionPlan): CuePosition[] =>
   steps.flatMap(({ cues }, step) => cues.map((_, cue) => ({ step, cue })))
 
-export const isSkipped = ({ plan, shortened }: EffectivePlan, position: CuePosition): boolean =>
+export const isSkipped = ({ plan, shortened }: PlanWithShortenedSteps, position: CuePosition): boolean =>
   shortened.includes(position.step) && cueAt(plan, position)?.late === 'skip'
 
 /** Returns the index of a step's first cue that is not skipped, or 0 if all are. */
-export const firstUnskippedCueIndex = (effectivePlan: EffectivePlan, step: number): number =>
+export const firstUnskippedCueIndex = (effectivePlan: PlanWithShortenedSteps, step: number): number =>
   Math.max(0, effectivePlan.plan.steps[step]?.cues.findIndex((_, cue) => !isSkipped(effectivePlan, { step, cue })) ?? 0)
 
 /** Returns the positions after (`direction` 1) or before (-1) `from`, nearest first, without skipped cues. */
-export function cuePositionsFrom(effectivePlan: EffectivePlan, from: CuePosition, direction: 1 | -1): CuePosition[] {
+export function cuePositionsFrom(
+  effectivePlan: PlanWithShortenedSteps,
+  from: CuePosition,
+  direction: 1 | -1,
+): CuePosition[] {
   const all = direction === 1 ? cuePositionsOf(effectivePlan.plan) : cuePositionsOf(effectivePlan.plan).toReversed()
   return all
     .slice(all.findIndex(position => isSameCue(position, from)) + 1)
@@ -42,7 +46,7 @@ export const canShorten = ({ cues }: SessionStep): boolean =>
   cues.some(cue => cue.late === 'skip' || (cue.late === 'short' && hasShortForm(cue)))
 
 /** Returns the worksheets that were skipped or shortened, which become homework. */
-export const unfinishedSheets = ({ plan, shortened }: EffectivePlan): string[] =>
+export const homeworkSheetIds = ({ plan, shortened }: PlanWithShortenedSteps): string[] =>
   plan.steps
     .filter((_, step) => shortened.includes(step))
     .flatMap(({ cues }) => cues.flatMap(cue => (cue.kind === 'sheet' && cue.late !== undefined ? [cue.sheet] : [])))

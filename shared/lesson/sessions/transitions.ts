@@ -21,7 +21,7 @@ import {
   cuePositionsFrom,
   nextUnplayedRound,
   shortenedCueMinutes,
-  unfinishedSheets,
+  homeworkSheetIds,
   wasPlayed,
 } from './cues.ts'
 import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
@@ -162,7 +162,7 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
     case 'sheet':
       return isShort ? { ...slide, minutes: shortenedCueMinutes(slide) } : slide
     case 'home':
-      return { kind: 'home', sheets: [...new Set([...slide.sheets, ...unfinishedSheets(running)])] }
+      return { kind: 'home', sheets: [...new Set([...slide.sheets, ...homeworkSheetIds(running)])] }
     default:
       return slide
   }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { assignBandRows } from '#client/model/timeline.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
-import { cleanCode } from '#shared/classroom/class-code.ts'
+import { extractPartialCode } from '#shared/classroom/class-code.ts'
 
 const css = readFileSync(join(REPO_ROOT, 'client/style/tokens.css'), 'utf8')
 const theme = (name: string) =>
@@ -50,9 +50,9 @@ test.each(['dark', 'light'])('%s: text and control borders have enough contrast 
 })
 
 test('reduces a pasted code to six valid characters', () => {
-  expect(cleanCode(' k7m-4qx\n')).toBe('K7M4QX')
-  expect(cleanCode('O0I1L')).toBe('')
-  expect(cleanCode('ABCDEFGH')).toBe('ABCDEF')
+  expect(extractPartialCode(' k7m-4qx\n')).toBe('K7M4QX')
+  expect(extractPartialCode('O0I1L')).toBe('')
+  expect(extractPartialCode('ABCDEFGH')).toBe('ABCDEF')
 })
 
 test('bands share a row only if they do not overlap', () => {

@@ -48,7 +48,7 @@ describe.skipIf(isMissing('chromium'))('the course map', () => {
     await page.locator('.course-chosen', { hasText: 'Heartbeat.' }).waitFor()
     await page.getByRole('button', { name: 'Start' }).click()
     isHeld = false
-    await page.getByRole('button', { name: 'End' }).click()
+    await page.getByRole('button', { name: 'End', exact: true }).click()
     await page.getByRole('button', { name: 'Another mission' }).click()
     await page.goto(`${app.served.url}/solo`)
     await page.getByRole('radio', { name: /^Heartbeat .* played/ }).waitFor()

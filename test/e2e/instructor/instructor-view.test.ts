@@ -101,7 +101,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await page.keyboard.press('Enter')
     const panel = page.getByRole('region', { name: 'Why election-safety was violated' })
     await panel
-      .getByText(/leads term \d/)
+      .getByText(/leader of term \d/)
       .first()
       .waitFor()
     await panel.getByText('What would have prevented it').waitFor()

@@ -169,7 +169,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: /^Heron.*1 violation/ }).waitFor()
     // After the round, the debrief links to that moment in the replay.
-    await page.getByRole('button', { name: 'End' }).click()
+    await page.getByRole('button', { name: 'End', exact: true }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     const [replay] = await Promise.all([
       page.context().waitForEvent('page'),

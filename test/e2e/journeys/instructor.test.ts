@@ -59,7 +59,7 @@ describe('an instructor', () => {
     await expectOk(students[0]!.act({ kind: 'become-leader' }))
     await page.locator('.feed .violation', { hasText: sentence }).waitFor()
     await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
-    await page.getByRole('button', { name: 'End' }).click()
+    await page.getByRole('button', { name: 'End', exact: true }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     const path = await page.getByRole('link', { name: 'Watch it happen' }).first().getAttribute('href')
     await page.goto(`${app.served.url}${path}`)
@@ -68,7 +68,7 @@ describe('an instructor', () => {
 
   test('ends the round, finds its replay after a reload, and briefs the same students again', async () => {
     const { page, students } = await startRound()
-    await page.getByRole('button', { name: 'End' }).click()
+    await page.getByRole('button', { name: 'End', exact: true }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     await page.getByRole('heading', { name: /^Round 1/ }).waitFor()
     const link = page.getByRole('link', { name: /^Watch / }).first()

@@ -66,7 +66,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await page.getByText('The game fails in this browser.').waitFor()
     await page.route('**/assets/index-*.js', route => route.abort())
     await page.goto(app.served.url)
-    expect(await page.locator('.trouble').innerText()).toContain('did not arrive')
+    expect(await page.locator('.trouble').innerText()).toContain('did not load')
   })
 
   test('matches the same elements with each :has() fallback as with the native rule', async () => {

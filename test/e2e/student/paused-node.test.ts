@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 25_000 }),
     )
-    await overlay.getByText('A stands still, and does not know it.').waitFor()
+    await overlay.getByText('A is paused, and does not know it.').waitFor()
     const last = await screen()
     const soFar = await overlay.locator('.asleep-time b').innerText()
     await expect.poll(() => overlay.locator('.asleep-time b').innerText()).not.toBe(soFar)

@@ -1,4 +1,4 @@
-import { oneLockHolder } from '#shared/invariants/index.ts'
+import { oneHolder } from '#shared/invariants/index.ts'
 import type { LockEvent } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { noteExtractor, runScript } from '../../shared/invariants/scripted-run.ts'
@@ -61,7 +61,7 @@ export function checkOwnership(loggers: readonly string[]): Ownership {
     note({ change: 'taken', lock, holder: server, untilMs: untilMs - firstMs })
   }
   const steps = events.map(({ atMs, holding }): Step => ({ atMs, node: 'A', note: { shows: 'lock', ...holding } }))
-  const invariant = oneLockHolder(noteExtractor<LockEvent>('lock'))
+  const invariant = oneHolder(noteExtractor<LockEvent>('lock'))
   const { violations: allViolations } = runScript({ 'one-holder': invariant as unknown as Invariant }, steps, {
     nodes: 1,
   })

@@ -63,14 +63,14 @@ afterAll(async () => {
 /** Strings that occur only in global facts and fault plans, and so must never reach a student. */
 const FORBIDDEN = [
   'released',
-  'turned',
-  'bent',
+  'toggled',
+  'clock-changed',
   'driftPpm',
   'byMs',
   'inMs',
-  'bends',
-  'parked',
-  'lanes',
+  'clockShiftsMs',
+  'heldMessages',
+  'rateLimiters',
   'durationMsMax',
   'steps',
   'when',
@@ -281,7 +281,7 @@ describe('what a student receives over the wire', () => {
     expect(types.slice(from + 1, types.indexOf('frozen', from + 1))).toEqual(['step'])
     // The same search finds all of these in the instructor's frames.
     const instructorLeaks = leaksIn(framesOf(instructor.room.sessionId), 'B', lost)
-    for (const name of ['held', 'released', 'turned', 'bent', 'driftPpm', 'byMs', 'inMs'])
+    for (const name of ['held', 'released', 'toggled', 'clock-changed', 'driftPpm', 'byMs', 'inMs'])
       expect(instructorLeaks).toContain(name)
     await expectOk(instructor.command({ kind: 'end' }))
   })

@@ -2,7 +2,7 @@ import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import { proposeRule } from '#shared/missions/paxos/protocol.ts'
+import { createProposeRule } from '#shared/missions/paxos/protocol.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 
@@ -125,7 +125,7 @@ const agreeing: typeof refusing = {
     promise: { when: isUnhandledMessage },
     accept: { when: isUnhandledMessage },
     reject: { when: () => false },
-    propose: { act: proposeRule((_highest, requested) => requested).act as Rule<MissionTypes>['act'] },
+    propose: { act: createProposeRule((_highest, requested) => requested).act as Rule<MissionTypes>['act'] },
   },
   sharding: {
     'install-shard': { when: (_self, event) => event.on === 'message' },

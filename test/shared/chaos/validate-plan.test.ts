@@ -407,7 +407,7 @@ describe('plan errors name the offending path', () => {
     [
       'an unknown invariant',
       condition({ kind: 'violation', invariant: 'honesty' }),
-      /^steps\[1\]\.when\.claim must be one of .+, or null, not "honesty"\.$/,
+      /^steps\[1\]\.when\.invariant must be one of .+, or null, not "honesty"\.$/,
     ],
     [
       'a plan as long as a book',
@@ -573,7 +573,7 @@ describe('parsing corrupted plans', () => {
           if (result.ok) return
           refused++
           const errorText = formatPlanError(result.error)
-          expect(errorText).toMatch(/^(format|title|missionId|seed|steps|[a-z]+x)\b.*\.$/s)
+          expect(errorText).toMatch(/^(format|title|missionId|seed|steps|[a-zA-Z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
           expect(errorText.startsWith(top) || errorText.startsWith('steps'), `${path.join('.')}: ${errorText}`).toBe(

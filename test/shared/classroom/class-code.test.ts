@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cleanCode, findDroppedChars, parseClassCode } from '#shared/classroom/class-code.ts'
+import { extractPartialCode, findDroppedChars, parseClassCode } from '#shared/classroom/class-code.ts'
 
 test.each([
   'ＨＴ５ＭＱＭ',
@@ -11,7 +11,11 @@ test.each([
   'HT५MQM',
   '\u200eHT5\u00a0MQM\u200f',
 ])('normalises %s to HT5MQM', typed =>
-  expect([parseClassCode(typed), cleanCode(typed), findDroppedChars(typed)]).toEqual(['HT5MQM', 'HT5MQM', null]),
+  expect([parseClassCode(typed), extractPartialCode(typed), findDroppedChars(typed)]).toEqual([
+    'HT5MQM',
+    'HT5MQM',
+    null,
+  ]),
 )
 
 test('parses the digits of every numbering system that Intl supports', () => {
@@ -28,7 +32,7 @@ test.each([
   'school.example/#HT5MQM',
   'https://school.example/HT5MQM?lang=es',
 ])('extracts the code from the URL %s', pasted =>
-  expect([cleanCode(pasted), findDroppedChars(pasted)]).toEqual(['HT5MQM', null]),
+  expect([extractPartialCode(pasted), findDroppedChars(pasted)]).toEqual(['HT5MQM', null]),
 )
 
 test.each([
@@ -36,5 +40,5 @@ test.each([
   ['aß', 'A', 'otherScript', 'ß'],
   ['a０l', 'A', 'lookAlike', '0L'],
 ])('cleans %s to %s and reports the dropped characters', (typed, code, reason, chars) =>
-  expect([cleanCode(typed), findDroppedChars(typed)]).toEqual([code, { reason, chars }]),
+  expect([extractPartialCode(typed), findDroppedChars(typed)]).toEqual([code, { reason, chars }]),
 )

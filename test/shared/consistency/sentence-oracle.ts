@@ -486,7 +486,7 @@ const sentenceRules: readonly (readonly [
     (context, [, a, side, bound]) =>
       matchClause(context, a!).some(read => {
         const [min, max] = counterBounds(context, Number(context.init), null, read)
-        return side === 'min'
+        return side === 'least'
           ? min >= Number(bound) && Number(read.result) < Number(bound)
           : max <= Number(bound) && Number(read.result) > Number(bound)
       }),
@@ -496,7 +496,7 @@ const sentenceRules: readonly (readonly [
     (context, [, a, b, side, bound]) =>
       someOrderedPair(matchClause(context, a!), matchClause(context, b!), (first, read) => {
         const [min, max] = counterBounds(context, Number(first.result), first, read)
-        return side === 'min' ? min >= Number(bound) : max <= Number(bound)
+        return side === 'least' ? min >= Number(bound) : max <= Number(bound)
       }),
   ],
   [

@@ -2,10 +2,10 @@ import {
   causalDelivery,
   clockCondition,
   fencingMonotonic,
-  oneLockHolder,
+  oneHolder,
   strongConvergence,
   vectorExactness,
-  noInterleavedWrites,
+  writesApart,
 } from '#shared/invariants/index.ts'
 import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
@@ -153,7 +153,7 @@ function generateClockEvents<E>(
 export const comparisons: readonly Comparison[] = [
   compare({
     id: 'one-holder',
-    create: oneLockHolder,
+    create: oneHolder,
     isViolated: hasTwoHolders,
     mutations: [event => (event.change === 'left' ? null : event)],
     events: rng =>
@@ -171,7 +171,7 @@ export const comparisons: readonly Comparison[] = [
   }),
   compare({
     id: 'writes-apart',
-    create: noInterleavedWrites,
+    create: writesApart,
     isViolated: hasInterleavedWrites,
     mutations: [event => (event.holder === 'x' ? null : event)],
     events: rng =>

@@ -5,10 +5,10 @@ import {
   clockCondition,
   fencingMonotonic,
   mergeLaws,
-  oneLockHolder,
+  oneHolder,
   strongConvergence,
   vectorExactness,
-  noInterleavedWrites,
+  writesApart,
 } from '#shared/invariants/index.ts'
 import { hashOf } from '#shared/consistency/json.ts'
 import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
@@ -49,7 +49,7 @@ function violationSentences<E>(
 }
 
 describe('one-holder', () => {
-  const invariant = oneLockHolder(syntheticExtractor<LockEvent>())
+  const invariant = oneHolder(syntheticExtractor<LockEvent>())
   const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): LockEvent => ({
     change: 'taken',
     lock,
@@ -89,7 +89,7 @@ describe('one-holder', () => {
 })
 
 describe('writes-apart', () => {
-  const invariant = noInterleavedWrites(syntheticExtractor<AppliedWrite>())
+  const invariant = writesApart(syntheticExtractor<AppliedWrite>())
   const write = (holder: string, grant: number, resource = 'r'): AppliedWrite => ({ resource, holder, grant })
   test('allows a stale write before or after all writes of the later holder', () => {
     expect(violationSentences(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
@@ -123,7 +123,7 @@ describe('writes-apart', () => {
     ]
     const duplicatesIn = (played: readonly Step[]): number[] => {
       const { violations, facts } = runScript(
-        { 'writes-apart': noInterleavedWrites(messageExtractor<AppliedWrite>('write')) as unknown as Invariant },
+        { 'writes-apart': writesApart(messageExtractor<AppliedWrite>('write')) as unknown as Invariant },
         played,
       )
       return violations
@@ -439,11 +439,11 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
     expect(violationSentences(invariant, eventsOf(name), { timesMs: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
   test('a lock', () =>
-    expectSameCount(oneLockHolder(syntheticExtractor<LockEvent>()), lock =>
+    expectSameCount(oneHolder(syntheticExtractor<LockEvent>()), lock =>
       ['A', 'B'].map(holder => ({ change: 'taken', lock, holder, untilMs: null })),
     ))
   test('a resource', () =>
-    expectSameCount(noInterleavedWrites(syntheticExtractor<AppliedWrite>()), resource =>
+    expectSameCount(writesApart(syntheticExtractor<AppliedWrite>()), resource =>
       [1, 2, 1].map(grant => ({ resource, holder: `h${grant}`, grant })),
     ))
   test('a store', () =>

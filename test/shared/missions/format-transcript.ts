@@ -91,7 +91,7 @@ function formatFact(mission: Mission, fact: Fact): string {
     case 'restarted':
       return 'restarts'
     case 'paused':
-      return 'stands still'
+      return 'is paused'
     case 'resumed':
       return `wakes up after ${fact.pausedMs} ms; ${fact.heldCount} things had queued`
     case 'fault-started':

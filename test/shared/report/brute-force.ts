@@ -122,11 +122,14 @@ export function longestMissed(node: string, { facts, recording: { header } }: Re
   const heartbeatKinds = Object.entries(missionOf(header).protocol.messages)
     .filter(([, spec]) => spec.family === 'beat')
     .map(([kind]) => kind)
+  const heartbeatIds = new Set(
+    facts.flatMap(fact => (fact.kind === 'sent' && heartbeatKinds.includes(fact.body.kind) ? [fact.message] : [])),
+  )
   const runs = facts
     .flatMap(fact =>
       fact.kind === 'delivered' && fact.node === node && heartbeatKinds.includes(fact.body.kind)
         ? ['|']
-        : fact.kind === 'lost' && fact.to === node && heartbeatKinds.some(kind => fact.message.includes(` ${kind} `))
+        : fact.kind === 'lost' && fact.to === node && heartbeatIds.has(fact.message)
           ? ['x']
           : [],
     )

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
-import type { SeatPage } from '#shared/seat/seat-view.ts'
+import type { SeatUpdateSink } from '#shared/seat/seat-view.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
@@ -23,7 +23,7 @@ const overTheWire = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 /** Zeroes the clock, which advances between steps. */
 const withoutClock = (self: Self): Self => ({ ...overTheWire(self), clockMs: 0 })
 
-class FakePage implements SeatPage {
+class FakePage implements SeatUpdateSink {
   readonly view: SeatView
   isOpen = false
   self: Self | null = null

@@ -5,7 +5,7 @@ import { elapsedMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
-  dropUncausedEntries,
+  filterFaultsWithTheirNotes,
   firstSentence,
   runbookEntryStatus,
   scheduleRunbook,
@@ -57,7 +57,7 @@ function filterForSessionFaults(
 ): readonly ScheduledEntry[] {
   const faults = session.runningPlan.value?.plan.mission.faults ?? 'mission'
   const hasOwnFaults = faults !== 'mission' && shouldAutoRunPlan.value && (session.plan.value?.steps.length ?? 0) > 0
-  return hasOwnFaults ? dropUncausedEntries(due, entry => findCause(entry) !== null) : due
+  return hasOwnFaults ? filterFaultsWithTheirNotes(due, entry => findCause(entry) !== null) : due
 }
 
 /**

@@ -373,7 +373,7 @@ describe('search', () => {
     const sent = facts.filter(fact => fact.kind === 'sent').filter((_, n) => n % 29 === 0)
     expect(sent.length).toBeGreaterThan(5)
     for (const fact of sent) expect(searchFacts(texts, `${fact.message} sent`)).toContain(fact.n)
-    const results = searchFacts(texts, 'customer write')
+    const results = searchFacts(texts, 'client write')
     expect(results.length).toBeGreaterThan(0)
     expect(results).toEqual(
       facts.flatMap(fact => {

@@ -4,7 +4,7 @@ import {
   runbookEntryStatus,
   scheduleRunbook,
   firstSentence,
-  dropUncausedEntries,
+  filterFaultsWithTheirNotes,
 } from '#client/model/faults/runbook.ts'
 import type { ScheduledEntry, RunbookEntry } from '#client/model/faults/runbook.ts'
 import { messageFamiliesOf } from '#client/components/stage/packet-legend.tsx'
@@ -262,7 +262,7 @@ test('drops entries for uncaused faults together with the notes that follow them
     { atMs: 3, cue: 'cut', faultType: 'partition' },
     { atMs: 4, cue: 'after the cut' },
   ]
-  const remaining = dropUncausedEntries(
+  const remaining = filterFaultsWithTheirNotes(
     entries.map(entry => ({ entry, atMs: entry.atMs })),
     ({ faultType }) => faultType === 'partition',
   )

@@ -32,7 +32,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     await instructor.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
     expect(await ada.getByText('Clients ask you').count()).toBe(0)
-    await ada.locator('.slip', { hasText: 'beats' }).first().waitFor()
+    await ada.locator('.slip', { hasText: 'Heartbeat' }).first().waitFor()
     // Select C explicitly. Otherwise the button retargets with each heartbeat and warns again.
     await ada.locator('[data-node="C"]').press('Enter')
     // The warning needs a heartbeat from the target to have arrived.

@@ -221,9 +221,9 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
     const [outcome, used] = await withMutations(
       'linearizable/search.ts',
       lowMemory,
-      (mutant: { isLinearizable: typeof checkLinearizability }) => {
+      (mutant: { checkLinearizability: typeof checkLinearizability }) => {
         const meter = new StepMeter({ steps: 1_000_000 })
-        return [mutant.isLinearizable(models['queue']!.create([]), operations, meter), meter.used] as const
+        return [mutant.checkLinearizability(models['queue']!.create([]), operations, meter), meter.used] as const
       },
     )
     expect(outcome).toBe('unknown')

@@ -9,7 +9,7 @@ import { withMutations } from './mutation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 
 interface Search {
-  isLinearizable: typeof checkLinearizability
+  checkLinearizability: typeof checkLinearizability
 }
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 1_000, soak: 300_000 })
@@ -41,11 +41,11 @@ describe('comparison with brute force detects mutations of the search', () => {
   ]
   const mutations: [string, Mutation[]][] = [
     [
-      'a write of the value already there is taken like a read',
+      'treats a write of the current value as read-only',
       [{ file: search, from: 'problem.readOnly[operation] === 1 && this', to: 'this' }],
     ],
     [
-      'an unanswered operation must happen',
+      'an indeterminate operation must take effect',
       [
         {
           file: problem,
@@ -55,11 +55,11 @@ describe('comparison with brute force detects mutations of the search', () => {
       ],
     ],
     [
-      'an unanswered operation never happens',
+      'an indeterminate operation never takes effect',
       [{ file: search, from: 'if (choice >= completedCount + groupCount)', to: 'if (choice >= completedCount)' }],
     ],
     [
-      'an unanswered operation happens before its call',
+      'an indeterminate operation takes effect before its call',
       [
         {
           file: search,
@@ -74,7 +74,7 @@ describe('comparison with brute force detects mutations of the search', () => {
       ],
     ],
     [
-      'an unanswered operation happens twice',
+      'an indeterminate operation takes effect twice',
       [
         {
           file: problem,
@@ -84,47 +84,44 @@ describe('comparison with brute force detects mutations of the search', () => {
       ],
     ],
     [
-      'a failed operation happens',
+      'a failed operation takes effect',
       [{ file: problem, from: `operation.status === 'info' && !model`, to: `operation.status !== 'ok' && !model` }],
     ],
+    ['ignores real-time order', [{ file: search, from: '&& (problem.call[operation] as number) < bound;', to: ';' }]],
     [
-      'the order in real time is dropped',
-      [{ file: search, from: '&& (problem.call[operation] as number) < bound;', to: ';' }],
-    ],
-    [
-      'configurations are remembered without their state',
+      'memoizes configurations without their state',
       [
         { file: visited, from: 'finalizeHash(mix(hash, state)) | 0', to: 'hash' },
         { file: visited, from: '|| cells[group + 1] !== state ', to: '' },
       ],
     ],
     [
-      'configurations are remembered without what is to come',
+      'memoizes configurations without their remaining operations',
       [{ file: visited, from: 'if (cells[offset] !== candidates[i]) return false', to: ';' }, ...weakHash],
     ],
     [
-      'more used ones stand in for fewer',
+      'reverses dominance between counts of consumed indeterminate operations',
       [{ file: visited, from: `if (fewer) return 'known'`, to: `if (more) return 'known'` }],
     ],
     [
-      'the one that ends last of a kind is taken',
+      'picks the equivalent operation that returns last',
       [{ file: search, from: '(problem.ret[other] as number) < ret', to: '(problem.ret[other] as number) > ret' }],
     ],
-    ['kinds are told apart without the answer', [{ file: problem, from: ' + this.valueNumber(result)', to: '' }]],
+    ['operation equivalence ignores the result', [{ file: problem, from: ' + this.valueNumber(result)', to: '' }]],
     [
-      'kinds are told apart without the argument',
+      'operation equivalence ignores the argument',
       [{ file: problem, from: 'nameIndex * this.base + this.valueNumber(arg)', to: 'nameIndex * this.base' }],
     ],
     [
-      'the read that an unanswered write made possible is forgotten',
+      'ignores a read enabled by an indeterminate write',
       [{ file: search, from: 'this.tookEagerly[depth] === 0 && this.states', to: 'this.states' }],
     ],
     [
-      'a write that is read goes first, as if it were not',
+      'treats an observed write as unobserved',
       [{ file: future, from: 'if (reader === readersStart[operation + 1]) return', to: 'return' }],
     ],
     [
-      'states of which something will be read count as spent',
+      'treats states that a later read observes as dead',
       [
         {
           file: future,
@@ -134,33 +131,33 @@ describe('comparison with brute force detects mutations of the search', () => {
       ],
     ],
     [
-      'an answer counts as out of reach though a write for it is still to come',
+      'prunes a result that a remaining write can produce',
       [{ file: future, from: 'if (isLinearized[setters[i] as number] === 0) return false', to: ';' }],
     ],
     [
-      'an answer counts as out of reach though an unanswered write for it may come',
+      'prunes a result that an indeterminate write can produce',
       [{ file: future, from: 'if (member < (indeterminate.start[group + 1] as number) &&', to: 'if (member < 0 &&' }],
     ],
     [
-      'of writes that may be the last before a read one is overlooked',
+      'misses one candidate for the last write before a read',
       [{ file: reach, from: 'if (first >= limit ||', to: 'if (first + 1 >= limit ||' }],
     ],
     [
-      'only the first of the states at the start counts',
+      'tries only the first initial state',
       [{ file: search, from: `if (outcome !== 'violated') return {`, to: 'return {' }],
     ],
   ]
   test.each(mutations)('%s', async (_, changes) => {
     expect(
       await withMutations('linearizable/search.ts', changes, (mutant: Search) =>
-        firstDisagreement(mutant.isLinearizable, COUNT),
+        firstDisagreement(mutant.checkLinearizability, COUNT),
       ),
     ).not.toBeNull()
   })
 
   const modelMutations: [string, string, Mutation][] = [
     [
-      'an unanswered dequeue takes nothing',
+      'an indeterminate dequeue removes nothing',
       'queue',
       {
         file: 'models/queue.ts',
@@ -169,22 +166,22 @@ describe('comparison with brute force detects mutations of the search', () => {
       },
     ],
     [
-      'values put in twice are told apart',
+      'treats duplicate enqueued values as unique',
       'queue',
       { file: 'models/queue.ts', from: 'enqueueCounts.get(item) !== 1 || ', to: '' },
     ],
     [
-      'values that waited at the start are forgotten',
+      'ignores items in the initial state',
       'queue',
       { file: 'models/queue.ts', from: ' || initialItems.has(item)', to: '' },
     ],
     [
-      'a cas without an answer was done',
+      'a compare-and-set without a result must succeed',
       'cas-register',
       { file: 'models/cas-register.ts', from: 'always: result === true', to: 'always: true' },
     ],
     [
-      'a cas without an answer sets nothing',
+      'a compare-and-set without a result never writes',
       'cas-register',
       {
         file: 'models/cas-register.ts',
@@ -193,7 +190,7 @@ describe('comparison with brute force detects mutations of the search', () => {
       },
     ],
     [
-      'a text does not grow',
+      'ignores that appends can extend a string',
       'kv',
       { file: 'models/kv.ts', from: '!textOf(result).startsWith(state)', to: 'textOf(result) !== state' },
     ],
@@ -208,7 +205,7 @@ describe('comparison with brute force detects mutations of the search', () => {
   test('hash collisions change no verdict', async () => {
     expect(
       await withMutations('linearizable/search.ts', weakHash, (mutant: Search) =>
-        firstDisagreement(mutant.isLinearizable, FEW_SEEDS),
+        firstDisagreement(mutant.checkLinearizability, FEW_SEEDS),
       ),
     ).toBeNull()
   })
@@ -219,7 +216,7 @@ describe('comparison with brute force detects mutations of the search', () => {
     ]
     expect(
       await withMutations('linearizable/search.ts', smallCache, (mutant: Search) =>
-        firstDisagreement(mutant.isLinearizable, FEW_SEEDS),
+        firstDisagreement(mutant.checkLinearizability, FEW_SEEDS),
       ),
     ).toBeNull()
   })

@@ -44,7 +44,7 @@ describe('operations dropped from a witness explain no response', () => {
   const mutations: [string, string, Mutation[]][] = [
     [
       'cas-register',
-      'a write helps reads only',
+      'only reads can observe a write',
       [
         { file, from: `  return f === 'cas' && result === true ?`, to: `  return f === 'cas' && result === null ?` },
         { file, from: `if (operation.f === 'cas') wildcards.push(operation)`, to: '' },
@@ -52,17 +52,17 @@ describe('operations dropped from a witness explain no response', () => {
     ],
     [
       'cas-register',
-      'a refused compare-and-set needs no help',
+      'a rejected compare-and-set observes no write',
       [{ file, from: `if (operation.f === 'cas') wildcards.push(operation)`, to: '' }],
     ],
     [
       'cas-register',
-      'an unanswered compare-and-set needs no help',
+      'an indeterminate compare-and-set observes no write',
       [{ file, from: `        addObserver(op)\n`, to: '' }],
     ],
     [
       'register',
-      'a write helps only what began after it',
+      'only operations called after a write can observe it',
       [
         {
           file,
@@ -73,17 +73,17 @@ describe('operations dropped from a witness explain no response', () => {
     ],
     [
       'kv',
-      'an append helps only a get that ends with it',
+      'a get observes an append only as a suffix',
       [{ file, from: 'get.result.includes(', to: 'get.result.endsWith(' }],
     ],
     [
       'kv',
-      'a put helps only a get of the whole text',
+      'a get observes a put only as the whole string',
       [{ file, from: 'get.result.startsWith(op.arg as string)', to: 'get.result === op.arg' }],
     ],
     [
       'mutex',
-      'a release helps nobody',
+      'a release enables no acquire',
       [
         {
           file,
@@ -94,7 +94,7 @@ describe('operations dropped from a witness explain no response', () => {
     ],
     [
       'counter',
-      'a rise helps only reads that began after it',
+      'only reads called after an increment can observe it',
       [
         {
           file,
@@ -105,13 +105,17 @@ describe('operations dropped from a witness explain no response', () => {
     ],
     [
       'queue',
-      'an enqueue does not help to dequeue what it put in',
+      'an enqueue does not explain the dequeue of its item',
       [{ file, from: ' || sameJson(other.result, op.arg)', to: '' }],
     ],
-    ['queue', 'a dequeue helps nobody', [{ file, from: `op.f === 'dequeue' || other.result`, to: 'other.result' }]],
     [
       'queue',
-      'a dequeue changes nothing',
+      'a dequeue explains no response',
+      [{ file, from: `op.f === 'dequeue' || other.result`, to: 'other.result' }],
+    ],
+    [
+      'queue',
+      'treats every dequeue as read-only',
       [{ file, from: `f === 'dequeue' && result === null`, to: `f === 'dequeue'` }],
     ],
   ]
@@ -138,12 +142,12 @@ describe('a suffix is a violation only if the whole history is', () => {
   const mutations: [string, string, Mutation[]][] = [
     [
       'register',
-      'the states are those at the start',
+      'a suffix starts only from the initial states',
       [{ file, from: 'distinct([...from, ...states])', to: 'distinct([...from])' }],
     ],
     [
       'cas-register',
-      'a compare-and-set leaves nothing',
+      'ignores values written by a compare-and-set',
       [
         {
           file,
@@ -154,7 +158,7 @@ describe('a suffix is a violation only if the whole history is', () => {
     ],
     [
       'counter',
-      'what was under way was counted before',
+      'counts operations pending at the split as completed',
       [
         {
           file,
@@ -163,15 +167,15 @@ describe('a suffix is a violation only if the whole history is', () => {
         },
       ],
     ],
-    ['mutex', 'a mutex is free', [{ file, from: '[false, true]', to: '[false]' }]],
+    ['mutex', 'assumes that the mutex is free at the split', [{ file, from: '[false, true]', to: '[false]' }]],
     [
       'kv',
-      'only whole answers were there before',
+      'ignores proper prefixes of results as start states',
       [{ file, from: 'buildablePrefixes(text, operations, from)', to: '[text]' }],
     ],
     [
       'register',
-      'what was under way must still happen',
+      'an operation pending at the split must take effect in the suffix',
       [{ file, from: '({ call }) => call < splitAt,', to: '() => false,' }],
     ],
   ]

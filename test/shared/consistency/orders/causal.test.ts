@@ -61,7 +61,7 @@ test(`causal memory agrees with per-client serializations on ${COUNT} longer his
 describe('the comparison detects mutations', () => {
   test.each<[string, Id, Mutation]>([
     [
-      'an unanswered write comes after nothing',
+      'an indeterminate write has no causal predecessor',
       'weak-causal',
       {
         file: 'causal/graph.ts',
@@ -70,7 +70,7 @@ describe('the comparison detects mutations', () => {
       },
     ],
     [
-      'a write that was overwritten before is no matter',
+      'ignores reads of causally overwritten writes',
       'weak-causal',
       {
         file: 'causal/patterns.ts',
@@ -79,7 +79,7 @@ describe('the comparison detects mutations', () => {
       },
     ],
     [
-      'the initial value may be read late',
+      'allows a read of the initial value after a write',
       'weak-causal',
       {
         file: 'causal/patterns.ts',
@@ -88,17 +88,17 @@ describe('the comparison detects mutations', () => {
       },
     ],
     [
-      'a circle of causes is no matter',
+      'ignores causal cycles',
       'weak-causal',
-      { file: 'causal/patterns.ts', from: 'blocked.length > 0', to: 'blocked.length > layout.laneOf.length' },
+      { file: 'causal/patterns.ts', from: 'blocked.length > 0', to: 'blocked.length > accessIndex.laneOf.length' },
     ],
     [
-      'overlapping writes may settle either way',
+      'ignores conflict cycles between concurrent writes',
       'causal-convergence',
       { file: 'causal/patterns.ts', from: 'cycleEdges.length === 0', to: 'cycleEdges.length >= 0' },
     ],
     [
-      'a client may see two writes in both orders',
+      'ignores cycles in the view of a client',
       'causal',
       {
         file: 'causal/views.ts',
@@ -107,7 +107,7 @@ describe('the comparison detects mutations', () => {
       },
     ],
     [
-      'all clients have to see writes in one order',
+      'causal memory requires a single order of writes',
       'causal',
       {
         file: 'causal/patterns.ts',
@@ -116,7 +116,7 @@ describe('the comparison detects mutations', () => {
       },
     ],
     [
-      'convergence asks for one view of each client',
+      'causal convergence requires a single view',
       'causal-convergence',
       {
         file: 'causal/patterns.ts',

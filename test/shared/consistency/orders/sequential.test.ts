@@ -149,7 +149,7 @@ describe('the comparison detects mutations of the search', () => {
         'sequential/search.ts',
         [change],
         (mutant: { isSequentiallyConsistent: typeof checkSequentialConsistency }) =>
-          findDisagreement(mutant.isSequentiallyConsistent),
+          findDisagreement(mutant.checkSequentialConsistency),
       ),
     ).toMatch(/^seed \d+: /)
   })

@@ -1,4 +1,4 @@
-import { oneLockHolder, noInterleavedWrites } from '#shared/invariants/index.ts'
+import { oneHolder, writesApart } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
 import { messageExtractor, noteExtractor } from '../scripted-run.ts'
 import type { Step } from '../scripted-run.ts'
@@ -42,21 +42,21 @@ export const mutualExclusion = [
   example(
     'one-holder',
     'a lock service forgets a lease in a crash',
-    oneLockHolder(noteExtractor('lock')),
+    oneHolder(noteExtractor('lock')),
     leases,
     replaceStep(leases, 3, { atMs: 35_000, node: 'C', note: acquired('B', 55_000) }),
   ),
   example(
     'one-holder',
     'a lock is given away before its holder has left it',
-    oneLockHolder(noteExtractor('lock')),
+    oneHolder(noteExtractor('lock')),
     replaceStep(plain, 3, null),
     plain,
   ),
   example(
     'writes-apart',
     'a holder that stood still writes late',
-    noInterleavedWrites(messageExtractor('write')),
+    writesApart(messageExtractor('write')),
     pausedHolder,
     replaceStep(pausedHolder, 1, {
       atMs: 2_000,

@@ -1,5 +1,5 @@
 import { paxos } from '#shared/missions/paxos/index.ts'
-import { proposeRule } from '#shared/missions/paxos/protocol.ts'
+import { createProposeRule } from '#shared/missions/paxos/protocol.ts'
 import type { PaxosTypes } from '#shared/missions/paxos/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission, Rule } from '#shared/sim/model/mission.ts'
@@ -21,7 +21,7 @@ export const withFaultyA = {
       ...paxos.protocol.rules,
       propose: wrongAtA(
         paxos.protocol.rules['propose']!,
-        proposeRule(() => 'south'),
+        createProposeRule(() => 'south'),
       ),
       accept: wrongAtA(
         paxos.protocol.rules['accept']!,

@@ -36,11 +36,11 @@ test('the diff of an insertion into a long log contains only the new entry', () 
   const log = Array.from({ length: 1_000 }, (_, n) => ({ n }))
   expect(diffDisk({ log }, { log: cloneJson([...log, { n: 9_999 }]) })).toEqual({
     set: {},
-    lists: { log: { at: 1_000, gone: 0, now: [{ n: 9_999 }] } },
+    lists: { log: { start: 1_000, deleteCount: 0, items: [{ n: 9_999 }] } },
   })
   expect(diffDisk({ log }, { log: cloneJson(log.toSpliced(500, 0, { n: -1 })) })).toEqual({
     set: {},
-    lists: { log: { at: 500, gone: 0, now: [{ n: -1 }] } },
+    lists: { log: { start: 500, deleteCount: 0, items: [{ n: -1 }] } },
   })
 })
 
