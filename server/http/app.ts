@@ -183,9 +183,9 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
     const options = parseJoinOptions(request.body)
     const session = code === null ? null : classes.find(code)
     const admission = session === null || !options.ok ? null : session.checkAdmission(options.value)
-    // Valid credentials bypass the network's limit on failed attempts. So does a newcomer on a network that the class
-    // already uses. The code is on the projector there anyway, and one student guessing codes would otherwise lock out
-    // all the others who share the address.
+    // Valid credentials bypass the network's limit on failed attempts. Newcomers on a network that the class already
+    // uses are exempt too: the code is on the projector there anyway, and one student guessing codes would otherwise
+    // lock out all the others who share the address.
     const isTrusted =
       admission?.ok === true &&
       (admission.who.role !== 'newcomer' || (code !== null && knownNetworks.has(code, network)))

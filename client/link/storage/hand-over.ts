@@ -1,4 +1,4 @@
-// Passes a recording from one page to the replay page through session storage.
+// Passes a recording to the replay or worksheet page through session storage.
 
 import { setTabItem, getTabItem } from './tab-storage.ts'
 

@@ -52,7 +52,7 @@ export async function encodeFragment(prefix: string, text: string): Promise<stri
   return fragment === '' || fragment.length > FRAGMENT_CHARS_MAX ? null : fragment
 }
 
-/** Decodes a fragment that starts with `prefix`. Returns null if it is invalid. Never rejects. */
+/** Decodes the part of a fragment after `prefix`, which the caller has checked. Returns null if it is invalid. */
 export async function decodeFragment(prefix: string, hash: string): Promise<string | null> {
   if (hash.length > FRAGMENT_CHARS_MAX) return null
   try {

@@ -90,7 +90,7 @@ export type SheetUser =
   | { kind: 'student'; access: ClassAccess; own: OwnWork }
   | { kind: 'alone'; reason: 'no-class' | 'no-seat' | 'gone' }
 
-/** The server did not respond, so the request can be retried. */
+/** A request failed, usually because the server did not respond. The page offers to retry it. */
 export interface NoResponse {
   kind: 'unanswered'
   reason: string

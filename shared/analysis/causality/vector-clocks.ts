@@ -2,9 +2,9 @@ import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 
 /**
- * Vector clocks of facts (Fidge, 1988; Mattern, 1989). Each component counts one node's facts in the causal past given
- * by `before`, including the fact itself. A fact that happens at no node merges its predecessors' clocks and increments
- * nothing. Space is one integer per node and fact.
+ * Vector clocks of facts (Fidge, 1988; Mattern, 1989). Each component counts one node's facts that are reachable
+ * through `Fact.before`, including the fact itself. A fact that happens at no node merges its predecessors' clocks and
+ * increments nothing. Space is one integer per node and fact.
  */
 export class VectorClocks {
   private readonly width: number

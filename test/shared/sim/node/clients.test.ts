@@ -80,7 +80,7 @@ test('a redirected request keeps its deadline and follows the redirect causally'
   expect(harness.sim.self(seat).requests).toEqual([])
 })
 
-test('a redirect loop ends with an `unreached` fact after the maximum number of hops', () => {
+test('a redirect loop ends with an `unreachable` fact after the maximum number of hops', () => {
   const harness = createHarness({ hasClients: true })
   harness.sim.runUntil(2_000)
   for (let n = 0; n <= REDIRECTS_MAX; n++) {
@@ -95,7 +95,7 @@ test('a redirect loop ends with an `unreached` fact after the maximum number of 
     'atMs',
     'because',
     'before',
-    'customer',
+    'client',
     'kind',
     'n',
     'node',
