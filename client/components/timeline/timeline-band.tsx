@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks'
-import type { TimeBand } from '../../model/timeline.ts'
+import type { TimeBand } from '../../model/timeline-layout.ts'
 
 export interface TimelineBand extends TimeBand {
   edit?: BandEditControls

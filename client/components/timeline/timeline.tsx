@@ -1,7 +1,7 @@
 import type { TimelineBand } from './timeline-band.tsx'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { assignBandRows, groupViolationMarkers } from '../../model/timeline.ts'
+import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layout.ts'
 import { texts } from '../../texts/common.ts'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'

@@ -9,7 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { planFileName } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '../../../texts/instructor.ts'
 import { describePlanError } from '../../../localized/plan-errors.ts'
-import { decodePlanFragment } from '../../../link/storage/plan-link.ts'
+import { decodePlanFragment } from '../../../link/storage/fault-plan-url.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
 

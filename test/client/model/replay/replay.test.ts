@@ -11,7 +11,7 @@ import {
   adjacentWitnessStep,
 } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { assignBandRows } from '#client/model/timeline.ts'
+import { assignBandRows } from '#client/model/timeline-layout.ts'
 import { describeDigest, replayWarnings } from '#client/model/replay/replay-text.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
