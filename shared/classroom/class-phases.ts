@@ -30,7 +30,13 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
   if (setup.position !== undefined) {
     const { position, clusterSize } = setup
     const required = findStartPosition(mission, position)?.nodes
-    if (required === undefined) return rejectChange({ code: 'position-not-found', mission: mission.id, position })
+    if (required === undefined)
+      return rejectChange({
+        code: 'position-not-found',
+        mission: mission.id,
+        position,
+        known: Object.keys(mission.setup.positions ?? {}),
+      })
     if (required !== clusterSize)
       return rejectChange({ code: 'position-size-mismatch', position, required, actual: clusterSize })
   }

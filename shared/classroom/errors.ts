@@ -84,7 +84,7 @@ export type ServerError =
   | { code: 'plan-locked' }
   | { code: 'cluster-size-out-of-range'; min: number; max: number }
   | { code: 'round-too-long'; level: Level; maxMinutes: number }
-  | { code: 'position-not-found'; mission: string; position: string }
+  | { code: 'position-not-found'; mission: string; position: string; known: readonly string[] }
   | { code: 'position-size-mismatch'; position: string; required: number; actual: number }
   | { code: 'parameter-not-found'; mission: string; name: string }
   | { code: 'parameter-out-of-range'; name: string; min: number; max: number }

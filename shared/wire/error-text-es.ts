@@ -82,7 +82,8 @@ export const spanish: ServerText = {
   'cluster-size-out-of-range': ({ min, max }) => `Un clúster de esta misión tiene de ${min} a ${max} nodos.`,
   'round-too-long': ({ level, maxMinutes }) =>
     `En ${level}, una ronda de esta misión dura como máximo ${maxMinutes} minutos.`,
-  'position-not-found': ({ mission, position }) => `${mission} no tiene la posición inicial ${position}.`,
+  'position-not-found': ({ mission, position, known }) =>
+    `${mission} no tiene la posición inicial ${position}. ${known.length === 0 ? 'No tiene ninguna' : `Tiene ${known.join(', ')}`}.`,
   'position-size-mismatch': ({ position, required, actual }) =>
     `La posición inicial ${position} tiene ${required} nodos, no ${actual}.`,
   'parameter-not-found': ({ mission, name }) => `${mission} no tiene el parámetro ${name}.`,

@@ -89,7 +89,8 @@ export const englishServerText: ServerText = {
   'cluster-size-out-of-range': ({ min, max }) => `A cluster of this mission has ${min} to ${max} nodes.`,
   'round-too-long': ({ level, maxMinutes }) =>
     `At ${level} a round of this mission lasts at most ${maxMinutes} minutes.`,
-  'position-not-found': ({ mission, position }) => `${mission} has no start position ${position}.`,
+  'position-not-found': ({ mission, position, known }) =>
+    `${mission} has no start position ${position}. It has ${known.join(', ') || 'none'}.`,
   'position-size-mismatch': ({ position, required, actual }) =>
     `The start position ${position} has ${required} nodes, not ${actual}.`,
   'parameter-not-found': ({ mission, name }) => `${mission} has no ${name} to choose.`,

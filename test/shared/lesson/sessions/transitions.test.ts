@@ -200,6 +200,6 @@ test('the replicated log class plays Figure 8 second with five nodes; unknown po
   expect(go(first, 4)).toMatchObject({ phase: 'briefing', setup: { position: 'figure-8', clusterSize: 5 } })
   expect(go(go(first, 4), 2).setup.position).toBeUndefined()
   expect(beginSession(fresh, { ...plan, mission: game.mission }, atMinute(0))).toMatchObject({
-    reason: { code: 'position-not-found', mission: 'election', position: 'figure-8' },
+    reason: { code: 'position-not-found', mission: 'election', position: 'figure-8', known: [] },
   })
 })
