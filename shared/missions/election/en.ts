@@ -55,7 +55,7 @@ const facts: MissionFactText<ElectionTypes> = {
           ? `${from} votes for ${to} in term ${message.term}.`
           : `${from} denies ${to} its vote in term ${message.term}.`
       case 'heartbeat':
-        return `${from} sends ${to} heartbeat ${message.seq} as leader of term ${message.term}.`
+        return `${from} sends heartbeat ${message.seq} to ${to} as leader of term ${message.term}.`
       case 'heartbeat-ack':
         return `${from}, in term ${message.term}, acknowledges ${to}'s heartbeat ${message.seq}.`
     }
