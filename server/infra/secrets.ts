@@ -28,6 +28,7 @@ export function newSecret(): string {
 export function deriveKeys(secret: string): { coInstructor: string; projector: string } {
   const derived = (use: string): string =>
     createHmac('sha256', secret).update(use).digest('base64url').slice(0, KEY_LENGTH)
+  // Changing 'netsplit wall' would invalidate existing projector keys.
   return { coInstructor: derived('netsplit co-instructor'), projector: derived('netsplit wall') }
 }
 

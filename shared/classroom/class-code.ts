@@ -60,7 +60,10 @@ export interface DroppedChars {
   chars: string
 }
 
-/** Returns the characters that the user should be warned about, or null if `extractPartialCode` drops no letter or digit. */
+/**
+ * Returns the characters that the user should be warned about, or null if `extractPartialCode` drops no letter or
+ * digit.
+ */
 export function findDroppedChars(typed: string): DroppedChars | null {
   const all = [...new Set(normalizeCode(extractCodeFromUrl(typed)))].join('')
   const foreign = all.match(/(?![A-Z])[\p{L}\p{M}]/gu)

@@ -102,6 +102,7 @@ export function reseed(run: Run): void {
     run.nodeRngs[seat] = createRng(world.seed, id)
   })
   world.clients.forEach((_, client) => {
+    // The string `customer N` only seeds the random draws. Changing it would change every seeded run.
     run.clientRngs[client] = createRng(world.seed, `customer ${client}`)
   })
   run.links = buildLinkTable(world, run.faults, ids)

@@ -27,10 +27,10 @@ describe('the server blocks each attack', () => {
 test('the harness distinguishes a successful attack from a blocked one', async () => {
   const stubAttack = (run: Attack['run']): Attack => ({ description: 'planted', run })
   const successfulAttack = stubAttack(async ({ target: { url } }) => {
-    assertBlocked((await fetch(`${url}/healthz`)).status === 404, 'the door is open')
-    return 'the door is shut'
+    assertBlocked((await fetch(`${url}/healthz`)).status === 404, 'the endpoint is exposed')
+    return 'the endpoint is not exposed'
   })
-  expect(await harness.run(successfulAttack, 1)).toMatchObject({ isBlocked: false, summary: 'the door is open' })
+  expect(await harness.run(successfulAttack, 1)).toMatchObject({ isBlocked: false, summary: 'the endpoint is exposed' })
   expect(
     await harness.run(
       stubAttack(async () => 'nothing'),

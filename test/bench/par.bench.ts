@@ -62,7 +62,7 @@ printReport(
   ]),
   [
     '',
-    `Means of ${ROUNDS} nights of five minutes, half of them under each mission's plan, half under random faults.`,
+    `Means of ${ROUNDS} runs of five minutes, half of them under each mission's plan, half under random faults.`,
     ok ? 'Only playing well pays.' : 'A wrong way pays.',
   ],
 )

@@ -6,7 +6,7 @@ import { metricGroups, seatMetricRows, formatMetricValue } from '#shared/report/
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import { reportJson } from '#shared/report/names.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
-import { reportText as words } from '#shared/report/text.ts'
+import { reportText as t } from '#shared/report/text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { replayWarnings, formatObjective } from '../replay-output.ts'
@@ -74,7 +74,7 @@ export function runReport(
   const named = { report, recordingInfo: null }
   const parts =
     outputFormat === 'csv'
-      ? reportCsv(tableName, [named], mission.title, words, csvDialectFor(locale))
+      ? reportCsv(tableName, [named], mission.title, t, csvDialectFor(locale))
       : outputFormat === 'json'
         ? [`${reportJson(named)}\n`]
         : formatReport(report, mission).map(line => `${line}\n`)
@@ -95,19 +95,19 @@ const formatValue = (line: MetricRow): string => formatMetricValue(line) ?? `- (
 const metricRow = (metric: MissionMetric): string[] => [
   metric.title,
   formatMetric(metric.value, metric.unit),
-  metric.met === null ? '' : metric.met ? words.head.met : words.head.missed.toUpperCase(),
+  metric.met === null ? '' : metric.met ? t.head.met : t.head.missed.toUpperCase(),
   metric.objective === null ? '' : `(${formatObjective(metric)})`,
 ]
 
 /** Formats a report as text tables. */
 function formatReport(report: Report, mission: Mission): string[] {
   const [first] = report.seats
-  const columns = first === undefined ? [] : seatMetricRows(first, report, words)
-  const seats = report.seats.map(seat => seatMetricRows(seat, report, words))
+  const columns = first === undefined ? [] : seatMetricRows(first, report, t)
+  const seats = report.seats.map(seat => seatMetricRows(seat, report, t))
   return [
     `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${formatCount(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not finished.']),
-    ...metricGroups([report], words).flatMap(({ title, lines }) => [
+    ...metricGroups([report], t).flatMap(({ title, lines }) => [
       '',
       title,
       ...indented(formatTable(lines.map(line => [line.label, formatValue(line)]))),
@@ -117,12 +117,12 @@ function formatReport(report: Report, mission: Mission): string[] {
     ...indented(formatTable(report.missionMetrics.map(metricRow))),
     // One column for each node, because one for each metric would be too wide for a terminal.
     '',
-    words.tables.seats,
+    t.tables.seats,
     ...indented(
       formatTable([
-        [words.seats.node, ...report.seats.map(({ node }) => node)],
-        [words.seats.playedBy, ...report.seats.map(({ playedBy }) => words.playedBy[playedBy])],
-        [words.seats.believed, ...report.seats.map(({ misconception }) => misconception ?? '-')],
+        [t.seats.node, ...report.seats.map(({ node }) => node)],
+        [t.seats.playedBy, ...report.seats.map(({ playedBy }) => t.playedBy[playedBy])],
+        [t.seats.believed, ...report.seats.map(({ misconception }) => misconception ?? '-')],
         ...columns.map(({ label }, index) => [
           label,
           ...seats.map(lines => formatMetricValue(lines[index] ?? { value: null, unit: 'count' }) ?? '-'),

@@ -17,6 +17,8 @@ import { sampleCases } from '../../sample-sizes.ts'
  * Two screenshots of the same paused stage differ by fewer pixels than this. A highlighted node differs by many more.
  */
 const NOISE_PIXELS = 100
+/** `--fault` in the dark theme. */
+const HIGHLIGHT_RGB = [0xff, 0x76, 0x57]
 const small = { width: 1024, height: 600 }
 
 describe.skipIf(isMissing('chromium'))('fault injection in the instructor view', () => {
@@ -45,22 +47,12 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
   }
   /** Counts the pixels that differ visibly. Anti-aliasing is ignored. */
   const difference = (a: PNG, b: PNG): number => pixelmatch(a.data, b.data, undefined, a.width, a.height)
-  /**
-   * Returns a screenshot once three in a row are equal. The page shows the pause before it receives the time at which
-   * the cluster stopped, so the messages on the stage can move once more.
-   */
-  async function settled(take: () => Promise<PNG>): Promise<PNG> {
-    let latest = await take()
-    let unchanged = 0
-    await expect
-      .poll(async () => {
-        const previous = latest
-        latest = await take()
-        unchanged = difference(latest, previous) < NOISE_PIXELS ? unchanged + 1 : 0
-        return unchanged
-      })
-      .toBe(2)
-    return latest
+  /** Counts the pixels in the colour of highlights, which nothing else on a stage without faults has. */
+  function highlightPixels({ data }: PNG): number {
+    let count = 0
+    for (let at = 0; at < data.length; at += 4)
+      if (HIGHLIGHT_RGB.every((value, channel) => Math.abs(data[at + channel]! - value) < 20)) count++
+    return count
   }
   const faultButton = (page: Page, type: string) => page.locator(`.palette [data-fault="${type}"]`)
   const chip = (page: Page, title: string) => page.locator('.fault-chip', { hasText: title })
@@ -69,16 +61,16 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const page = await startRoundInBrowser()
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
-    // Nothing moves while paused, so screenshots differ only by the highlights.
+    // A screenshot from before the highlight is no baseline: on a busy machine the nodes may not have been drawn yet.
     const stage = page.locator('.stage-container')
     const screenshot = (): Promise<PNG> => screenshotAfterFrames(page, () => stage.screenshot())
-    const plain = await settled(screenshot)
+    expect(highlightPixels(await screenshot())).toBe(0)
     await faultButton(page, 'partition').click()
     // The form opens with the halves marked. Starting with that preset means that the stage cannot lag behind the text.
     await page.getByRole('button', { name: 'In halves' }).hover()
     await page.getByText('In halves: touches 12 of 20 directions, 5 of 5 nodes.').waitFor()
     await expect
-      .poll(async () => difference(await screenshot(), plain), { message: 'whom it touches is marked' })
+      .poll(async () => highlightPixels(await screenshot()), { message: 'whom it touches is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     const marked = await screenshot()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
@@ -89,9 +81,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
       .poll(async () => difference(await screenshot(), marked), { message: 'another preset is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
-    await expect
-      .poll(async () => difference(await screenshot(), plain), { message: 'the stage is as it was' })
-      .toBeLessThan(NOISE_PIXELS)
+    await expect.poll(async () => highlightPixels(await screenshot()), { message: 'no highlight remains' }).toBe(0)
     await page.getByRole('button', { name: 'Go on' }).click()
 
     await faultButton(page, 'partition').click()
@@ -120,20 +110,18 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     // Capture only the nodes on the left, away from the line.
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
     const left = (): Promise<PNG> => screenshotAfterFrames(page, () => page.screenshot({ clip }))
-    const plain = await settled(left)
+    expect(highlightPixels(await left())).toBe(0)
     await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
     await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
     await page.getByText('Release to partition A E from B C D.').waitFor()
     await expect
-      .poll(async () => difference(await left(), plain), { message: 'whom it would part is marked' })
+      .poll(async () => highlightPixels(await left()), { message: 'whom it would part is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     await page.keyboard.press('Escape')
     await page.mouse.up()
     await page.getByRole('button', { name: 'Draw a partition' }).waitFor()
-    await expect
-      .poll(async () => difference(await left(), plain), { message: 'nothing is marked any more' })
-      .toBeLessThan(NOISE_PIXELS)
+    await expect.poll(async () => highlightPixels(await left()), { message: 'nothing is marked any more' }).toBe(0)
     expect(await page.locator('.fault-chip').count()).toBe(0)
   })
 

@@ -94,7 +94,7 @@ describe('invalid HTTP requests', () => {
     ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, /page not found/],
     ['a page that is not there', () => rawRequest('GET', '/nowhere'), 404, /page not found/],
     [
-      'another door into the rooms',
+      'joining a room through another matchmaking route',
       () => post('/matchmake/joinOrCreate/class', { role: 'student', name: 'x' }),
       400,
       /joined only with its code/,

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'netsplit-journal-'))
+const folder = mkdtempSync(join(tmpdir(), 'netsplit-logger-'))
 const programs = new ServerProcesses(folder)
 afterAll(() => {
   programs.killAll()

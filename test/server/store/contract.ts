@@ -27,7 +27,7 @@ export function storeContract(
     })
     afterEach(() => store.close())
 
-    contractTest('a class is kept as it was created, and its id is taken', async () => {
+    contractTest('stores a class unchanged and rejects a duplicate id', async () => {
       expect(await store.createClass(aClass('K7QX2M'))).toEqual({ ownerEpoch: 1 })
       expect(await store.readClass('K7QX2M')).toEqual({ ...aClass('K7QX2M'), open: true, closedAtMs: null })
       expect(await store.readClass('NOBODY')).toBeNull()
@@ -45,7 +45,7 @@ export function storeContract(
       expect(await store.readClass('CLOSED')).toMatchObject({ open: false, closedAtMs: 9_000 })
     })
 
-    contractTest('a closed class takes no records, but its names can be removed and its log read', async () => {
+    contractTest('a closed class rejects appends but allows removing names and reading its log', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       await store.closeClass('C', 1, 5)
@@ -59,7 +59,7 @@ export function storeContract(
       expect(await store.read('C')).toHaveLength(1)
     })
 
-    contractTest('every write with an older epoch is refused after a claim', async () => {
+    contractTest('rejects writes with a stale epoch after the class is acquired', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       expect(await store.acquire('C')).toEqual({ ownerEpoch: 2 })
@@ -77,7 +77,7 @@ export function storeContract(
       expect((await store.read('C')).map(({ body }) => body)).toEqual([{ clientSeq: 1 }, { clientSeq: 2 }])
     })
 
-    contractTest('records are numbered without gap or overlap', async () => {
+    contractTest('requires consecutive record numbers', async () => {
       await store.createClass(aClass('C'))
       expect(await store.lastSeq('C')).toBe(0)
       await expect(store.append('C', 1, 2, [anInput(1)])).rejects.toMatchObject({
@@ -98,7 +98,7 @@ export function storeContract(
       expect(await store.lastSeq('C')).toBe(2)
     })
 
-    contractTest('an input is stored once: a retry is refused, and nothing of its append is stored', async () => {
+    contractTest('deduplicates inputs: a retry is rejected and none of its records are stored', async () => {
       await store.createClass(aClass('C'))
       await store.createClass(aClass('D'))
       await store.append('C', 1, 1, [anInput(1), anInput(1, 'host'), aWatermark(250), aWatermark(250)])
@@ -109,7 +109,7 @@ export function storeContract(
       await store.append('D', 1, 1, [anInput(1)])
     })
 
-    contractTest('appends sent without waiting keep their order, and one refused leaves the others alone', async () => {
+    contractTest('concurrent appends stay in order, and a rejected one does not affect the others', async () => {
       await store.createClass(aClass('C'))
       await store.createClass(aClass('D'))
       const results = await Promise.allSettled([
@@ -126,7 +126,7 @@ export function storeContract(
       ).toEqual([1, 1, 'duplicate-input', 2, 'stale-owner', 2, 'sequence-gap'])
     })
 
-    contractTest('reading narrows by round, cluster and number', async () => {
+    contractTest('filters records by round, cluster and number', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [
         aWatermark(1, 1, 0),
@@ -146,30 +146,33 @@ export function storeContract(
       expect(await store.read('NOBODY')).toEqual([])
     })
 
-    contractTest("a recording is its header, its cluster's records, and those of no cluster", async () => {
-      await store.createClass(aClass('C'))
-      const recording = { recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }
-      await store.createRecording(recording, 1)
-      await store.createRecording({ ...recording, recordingId: 'Q', cluster: 1 }, 1)
-      await expectRefusal(store.createRecording({ ...recording, round: 2 }, 1), 'recording-taken')
-      await expectRefusal(store.createRecording({ ...recording, recordingId: 'R2' }, 1), 'recording-taken')
-      await store.append('C', 1, 1, [
-        aWatermark(1, 1, 0),
-        aWatermark(2, 1, 1),
-        aWatermark(3, 1, null),
-        aWatermark(4, 2, 0),
-      ])
-      expect([await store.readRecording('R'), await store.readFacts('R')]).toEqual([recording, null])
-      const [first, , third] = (await store.read('C')).map(({ seq, body }) => ({ seq, body: JSON.stringify(body) }))
-      expect(await store.readRecorded('R', 1, 9)).toEqual([first, third])
-      expect(await store.readRecorded('R', 1, 1)).toEqual([first])
-      expect(await store.readRecorded('R', 2, 1)).toEqual([third])
-      await expectRefusal(store.readRecorded('NONE', 1, 1), 'unknown-recording')
-      expect(await store.listRecordings('C')).toEqual([recording, { ...recording, recordingId: 'Q', cluster: 1 }])
-      expect(await store.readRecording('NONE')).toBeNull()
-    })
+    contractTest(
+      "a recording consists of its header, its cluster's records and the records without a cluster",
+      async () => {
+        await store.createClass(aClass('C'))
+        const recording = { recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }
+        await store.createRecording(recording, 1)
+        await store.createRecording({ ...recording, recordingId: 'Q', cluster: 1 }, 1)
+        await expectRefusal(store.createRecording({ ...recording, round: 2 }, 1), 'recording-taken')
+        await expectRefusal(store.createRecording({ ...recording, recordingId: 'R2' }, 1), 'recording-taken')
+        await store.append('C', 1, 1, [
+          aWatermark(1, 1, 0),
+          aWatermark(2, 1, 1),
+          aWatermark(3, 1, null),
+          aWatermark(4, 2, 0),
+        ])
+        expect([await store.readRecording('R'), await store.readFacts('R')]).toEqual([recording, null])
+        const [first, , third] = (await store.read('C')).map(({ seq, body }) => ({ seq, body: JSON.stringify(body) }))
+        expect(await store.readRecorded('R', 1, 9)).toEqual([first, third])
+        expect(await store.readRecorded('R', 1, 1)).toEqual([first])
+        expect(await store.readRecorded('R', 2, 1)).toEqual([third])
+        await expectRefusal(store.readRecorded('NONE', 1, 1), 'unknown-recording')
+        expect(await store.listRecordings('C')).toEqual([recording, { ...recording, recordingId: 'Q', cluster: 1 }])
+        expect(await store.readRecording('NONE')).toBeNull()
+      },
+    )
 
-    contractTest('facts are kept byte for byte, and can be replaced', async () => {
+    contractTest('stores facts byte for byte and allows replacing them', async () => {
       await store.createClass(aClass('C'))
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
       await store.saveFacts('R', Uint8Array.of(1, 2, 3))
@@ -178,7 +181,7 @@ export function storeContract(
       await expectRefusal(store.saveFacts('NONE', Uint8Array.of(1)), 'unknown-recording')
     })
 
-    contractTest('a deleted class leaves nothing, and its id is free', async () => {
+    contractTest('deleting a class removes all its data and frees its id', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
       await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
@@ -190,7 +193,7 @@ export function storeContract(
       await store.append('C', 1, 1, [anInput(1)])
     })
 
-    contractTest('an unknown class is refused by name', async () => {
+    contractTest('rejects an unknown class with unknown-class', async () => {
       for (const call of [
         store.acquire('X'),
         store.updateBody('X', 1, {}),
@@ -202,7 +205,7 @@ export function storeContract(
         await expectRefusal(call, 'unknown-class')
     })
 
-    contractTest('the store shares nothing with its callers', async () => {
+    contractTest('shares no mutable objects with its callers', async () => {
       const body = { names: ['Ada'], gone: undefined }
       await store.createClass({ ...aClass('C'), body })
       body.names.push('Bob')
@@ -210,13 +213,13 @@ export function storeContract(
       expect(read).toStrictEqual({ names: ['Ada'] })
     })
 
-    contractTest('a closed store refuses', async () => {
+    contractTest('a closed store rejects calls', async () => {
       await store.close()
       await expectRefusal(store.lastSeq('C'), 'store-closed')
       await store.close()
     })
 
-    contractTest('a share is kept as it was made and listed by its end, and its id is taken', async () => {
+    contractTest('stores a share unchanged, lists shares by expiry and rejects a duplicate id', async () => {
       await store.createClass(aClass('C'))
       for (const [cluster, recordingId] of ['R', 'Q'].entries())
         await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
@@ -233,7 +236,7 @@ export function storeContract(
       expect(await store.readShare('S')).toEqual(share)
     })
 
-    contractTest('a share is removed by name from its own recording alone, or when its time was over', async () => {
+    contractTest('removes a share by id only from its own recording, or after it expires', async () => {
       await store.createClass(aClass('C'))
       for (const [cluster, recordingId] of ['R', 'Q'].entries())
         await store.createRecording({ recordingId, classId: 'C', round: 1, cluster, header: {} }, 1)
@@ -253,7 +256,7 @@ export function storeContract(
     })
 
     contractTest(
-      "a closed class's recordings are shared too, and a deleted one takes its shares along and no other's",
+      'recordings of a closed class can be shared, and deleting a class deletes only its own shares',
       async () => {
         for (const [classId, recordingId, shareId] of [
           ['C', 'R', 'S'],
@@ -270,7 +273,7 @@ export function storeContract(
       },
     )
 
-    contractTest('an id with any characters whatever is merely unknown', async () => {
+    contractTest('treats an id with arbitrary characters as unknown', async () => {
       await store.createClass(aClass('C'))
       for (const id of [
         '',
@@ -296,7 +299,7 @@ export function storeContract(
     })
 
     contractTest(
-      'while the lease of a server runs, no other one claims its classes; when it is over or given up, the next one does, and the first is told',
+      'a lease blocks other servers from acquiring a class until it expires or is released, and the old owner learns of the takeover',
       async () => {
         const first = { serverId: 'first', address: 'http://10.0.0.1:2567' }
         const leaseMs = 300
@@ -323,26 +326,29 @@ export function storeContract(
       },
     )
 
-    contractTest('a class is found at the server whose lease on it runs, and is free when none does', async () => {
-      await store.renewLease({ serverId: 'first', address: 'http://10.0.0.1:2567' }, 60_000)
-      await store.createClass(aClass('YOUNG2', 3_000), 'first')
-      await store.createClass(aClass('OLDER2', 2_000), 'first')
-      await store.createClass(aClass('NOBODY', 1_000))
-      expect([
-        await store.findOwner('YOUNG2'),
-        await store.findOwner('NOBODY'),
-        await store.findOwner('NONE22'),
-      ]).toEqual([{ address: 'http://10.0.0.1:2567' }, { address: null }, null])
-      expect(await store.freeClasses()).toEqual(['NOBODY'])
-      await store.endLease('first')
-      expect(await store.findOwner('YOUNG2')).toEqual({ address: null })
-      expect(await store.freeClasses()).toEqual(['NOBODY', 'OLDER2', 'YOUNG2'])
-      await store.closeClass('OLDER2', 1, 5)
-      expect([await store.findOwner('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
-    })
+    contractTest(
+      'reports the lease holder as the owner of a class, and the class as free without an active lease',
+      async () => {
+        await store.renewLease({ serverId: 'first', address: 'http://10.0.0.1:2567' }, 60_000)
+        await store.createClass(aClass('YOUNG2', 3_000), 'first')
+        await store.createClass(aClass('OLDER2', 2_000), 'first')
+        await store.createClass(aClass('NOBODY', 1_000))
+        expect([
+          await store.findOwner('YOUNG2'),
+          await store.findOwner('NOBODY'),
+          await store.findOwner('NONE22'),
+        ]).toEqual([{ address: 'http://10.0.0.1:2567' }, { address: null }, null])
+        expect(await store.freeClasses()).toEqual(['NOBODY'])
+        await store.endLease('first')
+        expect(await store.findOwner('YOUNG2')).toEqual({ address: null })
+        expect(await store.freeClasses()).toEqual(['NOBODY', 'OLDER2', 'YOUNG2'])
+        await store.closeClass('OLDER2', 1, 5)
+        expect([await store.findOwner('OLDER2'), await store.freeClasses()]).toEqual([null, ['NOBODY', 'YOUNG2']])
+      },
+    )
 
     contractTest(
-      'a class and some of its records are written anew together, closed or not, and by its owner alone',
+      'rewrites a class and selected records atomically, open or closed, and only for its owner',
       async () => {
         await store.createClass(aClass('C'))
         await store.append('C', 1, 1, [anInput(1), anInput(2), aWatermark(250)])
@@ -370,7 +376,7 @@ export function storeContract(
     retentionContract(contractTest, () => store)
     workContract(contractTest, () => store)
 
-    contractTest('a class is deleted in parts, however much it holds, and no other loses anything', async () => {
+    contractTest('deletes a class of any size in batches without affecting other classes', async () => {
       for (const classId of ['C', 'D']) {
         await store.createClass(aClass(classId))
         await store.append(
@@ -403,7 +409,7 @@ export function storeContract(
       ]).toEqual([9_000, 9, 'D8'])
     })
 
-    contractTest('any sequence of calls answers as the model does', async () => {
+    contractTest('matches the reference model for any sequence of calls', async () => {
       let run = 0
       await fc.assert(
         fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' }), async operations => {

@@ -11,7 +11,7 @@ export function retentionContract(
   getStore: () => Store,
 ): void {
   contractTest(
-    'of the classes that were not used for long the oldest is put into the bin first, one at a time, and an open one later than a closed one',
+    'moves unused classes to the bin one at a time, oldest first, and retains open classes longer than closed ones',
     async () => {
       const store = getStore()
       const cutoffs = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 2_000 }
@@ -43,44 +43,41 @@ export function retentionContract(
     },
   )
 
-  contractTest(
-    'a class in the bin is found by nobody, with its recordings and links, and comes out of it as it was',
-    async () => {
-      const store = getStore()
-      for (const id of ['C', 'D']) {
-        await store.createClass(aClass(id))
-        await store.createRecording({ recordingId: `R-${id}`, classId: id, round: 1, cluster: 0, header: {} }, 1)
-        await store.updateBody(id, 1, { names: ['Ada'] }, 1_000)
-      }
-      const cutoffs = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 5_000 }
-      await store.createShare(aShare('S-C', 99_000, 'R-C'))
-      await store.updateBody('D', 1, { names: ['Ada'] }, 9_000)
-      expect(await store.binUnused(cutoffs)).toBe('C')
-      expect([
-        await store.readClass('C'),
-        await store.readRecording('R-C'),
-        await store.findOwner('C'),
-        (await store.openClasses()).map(({ classId }) => classId),
-        await store.freeClasses(),
-        await store.readBinned('D'),
-      ]).toEqual([null, null, null, ['D'], ['D'], null])
-      await expectRefusal(store.createClass(aClass('C')), 'class-taken')
-      const asItWas = { ...aClass('C'), open: false, closedAtMs: 10_000 }
-      expect(await store.readBinned('C')).toEqual(asItWas)
-      await expectRefusal(store.unbin('D', 11_000), 'unknown-class')
-      await store.unbin('C', 11_000)
-      expect([await store.readClass('C'), await store.readBinned('C')]).toEqual([asItWas, null])
-      expect(await store.readRetention('C')).toEqual({ usedAtMs: 11_000, keepUntilMs: null, binnedAtMs: null })
-      expect([(await store.readRecording('R-C'))?.classId, await store.readShare('S-C')]).toEqual([
-        'C',
-        aShare('S-C', 99_000, 'R-C'),
-      ])
-      await expectRefusal(store.unbin('C', 11_000), 'unknown-class')
-    },
-  )
+  contractTest('hides a binned class with its recordings and links, and restores its data unchanged', async () => {
+    const store = getStore()
+    for (const id of ['C', 'D']) {
+      await store.createClass(aClass(id))
+      await store.createRecording({ recordingId: `R-${id}`, classId: id, round: 1, cluster: 0, header: {} }, 1)
+      await store.updateBody(id, 1, { names: ['Ada'] }, 1_000)
+    }
+    const cutoffs = { nowMs: 10_000, closedBeforeMs: 5_000, openBeforeMs: 5_000 }
+    await store.createShare(aShare('S-C', 99_000, 'R-C'))
+    await store.updateBody('D', 1, { names: ['Ada'] }, 9_000)
+    expect(await store.binUnused(cutoffs)).toBe('C')
+    expect([
+      await store.readClass('C'),
+      await store.readRecording('R-C'),
+      await store.findOwner('C'),
+      (await store.openClasses()).map(({ classId }) => classId),
+      await store.freeClasses(),
+      await store.readBinned('D'),
+    ]).toEqual([null, null, null, ['D'], ['D'], null])
+    await expectRefusal(store.createClass(aClass('C')), 'class-taken')
+    const asItWas = { ...aClass('C'), open: false, closedAtMs: 10_000 }
+    expect(await store.readBinned('C')).toEqual(asItWas)
+    await expectRefusal(store.unbin('D', 11_000), 'unknown-class')
+    await store.unbin('C', 11_000)
+    expect([await store.readClass('C'), await store.readBinned('C')]).toEqual([asItWas, null])
+    expect(await store.readRetention('C')).toEqual({ usedAtMs: 11_000, keepUntilMs: null, binnedAtMs: null })
+    expect([(await store.readRecording('R-C'))?.classId, await store.readShare('S-C')]).toEqual([
+      'C',
+      aShare('S-C', 99_000, 'R-C'),
+    ])
+    await expectRefusal(store.unbin('C', 11_000), 'unknown-class')
+  })
 
   contractTest(
-    'what was in the bin for long is taken to be deleted, without names and keys, and again as long as it is there',
+    'acquires an expired binned class for deletion, erases its names and keys, and returns it again until it is deleted',
     async () => {
       const store = getStore()
       const cutoffs = { nowMs: 20_000, binnedBeforeMs: 10_000 }
@@ -107,7 +104,7 @@ export function retentionContract(
     },
   )
 
-  contractTest('the dates that were seen are kept as they were noted last', async () => {
+  contractTest('returns the most recently written dates', async () => {
     const store = getStore()
     expect(await store.readDates()).toBeNull()
     const dates = { ranMs: 1_799_999_999_999, sureMs: 2, dayMs: 3, doubtedDays: 1 }
@@ -116,7 +113,7 @@ export function retentionContract(
     expect(await store.readDates()).toEqual(dates)
   })
 
-  contractTest('a use and a bin in times to come are mended, and what somebody chose stays', async () => {
+  contractTest('repairs last-use and bin timestamps in the future, and preserves user-chosen dates', async () => {
     const store = getStore()
     for (const [id, usedAtMs, keepUntilMs] of [
       ['BINNED', 1_000, null],
@@ -144,7 +141,7 @@ export function retentionContract(
   })
 
   contractTest(
-    'a class that somebody keeps stays until that day, and as long as any other once it is kept no more',
+    'retains a class until its chosen date, and applies the default retention once that date is cleared',
     async () => {
       const store = getStore()
       const cutoffsAt = (nowMs: number) => ({ nowMs, closedBeforeMs: nowMs - 1_000, openBeforeMs: nowMs - 2_000 })
@@ -165,7 +162,7 @@ export function retentionContract(
     },
   )
 
-  contractTest('a class whose use was never noted counts as used when it is first looked at', async () => {
+  contractTest('a class without a last-use timestamp gets one at the first retention check', async () => {
     const store = getStore()
     await store.createClass(aClass('C'))
     await store.closeClass('C', 1, 5)

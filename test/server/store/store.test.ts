@@ -27,32 +27,32 @@ storeContract('SQLite', () => {
 
 // The contract can fail: each broken store fails exactly the tests whose titles start as listed.
 storeContract('without the epoch check', async () => storeWithoutEpochs(), [
-  'every write with an older epoch is refused',
-  'appends sent without waiting keep their order',
-  'any sequence of calls answers as the model does',
-  'a class and some of its records are written anew',
-  'while the lease of a server runs',
+  'rejects writes with a stale epoch',
+  'concurrent appends stay in order',
+  'matches the reference model',
+  'rewrites a class and selected records',
+  'a lease blocks other servers',
 ])
-storeContract('without the identity of inputs', async () => storeWithoutDeduplication(), [
-  'an input is stored once',
-  'appends sent without waiting keep their order',
-  'any sequence of calls answers as the model does',
+storeContract('without input deduplication', async () => storeWithoutDeduplication(), [
+  'deduplicates inputs',
+  'concurrent appends stay in order',
+  'matches the reference model',
 ])
 storeContract('with shares that outlive their class', async () => storeWithOrphanedShares(), [
-  'a share is removed by name',
-  "a closed class's recordings are shared too",
-  'a class is deleted in parts',
+  'removes a share by id',
+  'recordings of a closed class can be shared',
+  'deletes a class of any size in batches',
 ])
-storeContract('that takes every write for a use', async () => storeThatCountsWrites(), [
-  'of the classes that were not used for long',
-  'a class that somebody keeps stays',
-  'a use and a bin in times to come',
+storeContract('that counts every write as a use', async () => storeThatCountsWrites(), [
+  'moves unused classes to the bin',
+  'retains a class until its chosen date',
+  'repairs last-use and bin timestamps',
 ])
 storeContract('without a bin', async () => storeWithoutBin(), [
-  'of the classes that were not used for long',
-  'a class in the bin is found by nobody',
-  'what was in the bin for long',
-  'the dates that were seen are kept',
-  'a use and a bin in times to come',
+  'moves unused classes to the bin',
+  'hides a binned class',
+  'acquires an expired binned class',
+  'returns the most recently written dates',
+  'repairs last-use and bin timestamps',
 ])
-storeContract('without leases', async () => storeWithoutLeases(), ['while the lease of a server runs'])
+storeContract('without leases', async () => storeWithoutLeases(), ['a lease blocks other servers'])

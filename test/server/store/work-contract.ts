@@ -27,7 +27,7 @@ export function workContract(
   const writers = async (classId: string): Promise<string[]> =>
     (await getStore().listWork(classId, null)).map(({ student }) => student)
 
-  contractTest('a piece is kept as it was put, in its class alone, and lists have none of its texts', async () => {
+  contractTest('stores a piece of work unchanged in its own class only, and omits its texts from lists', async () => {
     const store = await withClasses('C', 'D')
     const draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })
     for (const row of [aPiece('ben'), aPiece('ada'), draft]) await store.putWork('C', 1, row, 5_000)
@@ -43,7 +43,7 @@ export function workContract(
     expect((await store.readRetention('C'))?.usedAtMs).toBe(5_000)
   })
 
-  contractTest('of two writes on one version of a piece the second is refused', async () => {
+  contractTest('rejects the second of two writes to the same version of a piece of work', async () => {
     const store = await withClasses('C')
     await expectRefusal(store.putWork('C', 1, aPiece('ada', { version: 2 }), 1), 'work-changed')
     for (const version of [1, 2]) {
@@ -54,20 +54,23 @@ export function workContract(
     expect((await store.readRetention('C'))?.usedAtMs).toBe(1)
   })
 
-  contractTest('an open class takes work from its owner alone, a closed one without an owner too', async () => {
-    const store = await withClasses('C')
-    await store.acquire('C')
-    await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
-    await expectRefusal(store.putWork('C', null, aPiece('ada'), 1), 'stale-owner')
-    await expectRefusal(store.putWork('NOBODY', 1, aPiece('ada'), 1), 'unknown-class')
-    await store.closeClass('C', 2, 5)
-    await store.putWork('C', null, aPiece('ada'), 6)
-    await expectRefusal(store.putWork('C', 1, aPiece('ben'), 7), 'stale-owner')
-    await expectRefusal(store.trimWork('C', 1, []), 'stale-owner')
-    expect(await writers('C')).toEqual(['ada'])
-  })
+  contractTest(
+    'an open class accepts work only from its owner; a closed class also accepts it without an owner',
+    async () => {
+      const store = await withClasses('C')
+      await store.acquire('C')
+      await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
+      await expectRefusal(store.putWork('C', null, aPiece('ada'), 1), 'stale-owner')
+      await expectRefusal(store.putWork('NOBODY', 1, aPiece('ada'), 1), 'unknown-class')
+      await store.closeClass('C', 2, 5)
+      await store.putWork('C', null, aPiece('ada'), 6)
+      await expectRefusal(store.putWork('C', 1, aPiece('ben'), 7), 'stale-owner')
+      await expectRefusal(store.trimWork('C', 1, []), 'stale-owner')
+      expect(await writers('C')).toEqual(['ada'])
+    },
+  )
 
-  contractTest('work goes with its student, with the names and with the class, and stays away', async () => {
+  contractTest('permanently deletes work along with its student, the names or the class', async () => {
     const store = await withClasses('C', 'D')
     for (const id of ['C', 'D'])
       for (const student of ['ada', 'ben', 'cy']) await store.putWork(id, 1, aPiece(student), 1)
@@ -81,7 +84,7 @@ export function workContract(
     expect(await writers('D')).toEqual([])
   })
 
-  contractTest('a hand-in keeps a class for longer, a draft does not, and the bin takes no work', async () => {
+  contractTest('a submission extends retention, a draft does not, and a binned class rejects work', async () => {
     const store = await withClasses('DRAFT', 'HANDED')
     for (const id of ['DRAFT', 'HANDED']) {
       await store.closeClass(id, 1, 1)

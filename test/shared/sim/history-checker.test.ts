@@ -51,9 +51,9 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     },
     /the fact before it/,
   ],
-  ['a fact in the past', () => replaced(delivered, { ...factAt(delivered), atMs: 1 }), /before it/],
+  ['a timestamp that goes backwards', () => replaced(delivered, { ...factAt(delivered), atMs: 1 }), /before it/],
   [
-    'half a millisecond',
+    'a fractional timestamp',
     () => replaced(delivered, { ...factAt(delivered), atMs: factAt(delivered).atMs + 0.5 }),
     /before it/,
   ],
@@ -71,17 +71,17 @@ test.each<[string, () => readonly Fact[], RegExp]>([
       const n = facts.findIndex((fact, i) => fact.kind === 'delivered' && factAt(i + 1).atMs > fact.atMs + 1)
       return replaced(n, { ...factAt(n), atMs: factAt(n).atMs + 1 })
     },
-    /nothing held it back/,
+    /nothing delayed it/,
   ],
   [
-    'a message that nobody sent',
+    'a message that was never sent',
     () =>
       replaced(delivered, {
         ...factAt(delivered),
         message: 'A>B beat 1.1 #99',
         before: factAt(delivered).before.slice(0, 1),
       }),
-    /nobody sent/,
+    /never sent/,
   ],
   [
     'a message at the wrong node',
@@ -96,7 +96,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     /./,
   ],
   [
-    'a message that changed on its way',
+    'a message that changed in transit',
     () => {
       const n = indexOfKind('delivered')
       const fact = factAt(n) as FactOf<'delivered'>
@@ -120,7 +120,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     /before/,
   ],
   [
-    'a loss across a link that is open',
+    'a partition loss on a connected link',
     () => {
       const n = indexOfKind('sent')
       const fact = factAt(n) as FactOf<'sent'>
@@ -141,7 +141,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
         } as Fact,
       ]
     },
-    /open/,
+    /not partitioned/,
   ],
   [
     'a node that acts while it is down',
@@ -186,7 +186,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     /paused/,
   ],
   [
-    'an alarm before its time',
+    'a timer that fires early',
     () => {
       const n = indexOfKind('timer')
       return replaced(n, { ...factAt(n), dueMs: (factAt(n) as FactOf<'timer'>).dueMs + 1 })
@@ -194,15 +194,15 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     /clock shows/,
   ],
   [
-    'an alarm that goes off twice',
+    'a timer that fires twice',
     () => {
       const n = indexOfKind('timer')
       return [...facts.slice(0, n + 1), { ...factAt(n), before: [n] }]
     },
-    /went off before/,
+    /already fired/,
   ],
   [
-    'a cause that is forgotten',
+    'a missing causal predecessor',
     () => {
       const n = indexOfKind('acted')
       return replaced(n, { ...factAt(n), before: [] })
@@ -210,7 +210,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     /not among its causes/,
   ],
   [
-    'a fault that orders what it touched',
+    'a fault listed as a causal predecessor',
     () => {
       const n = indexOfKind('acted', fact => fact.n > indexOfKind('fault-started'))
       return replaced(n, { ...factAt(n), before: [...factAt(n).before, indexOfKind('fault-started')] })
@@ -218,22 +218,22 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     /did not happen before/,
   ],
   [
-    'a reason from the future',
+    'a cause that is a later fact',
     () => {
       const n = indexOfKind('acted')
       return replaced(n, { ...factAt(n), because: [n + 1] })
     },
-    /no earlier one/,
+    /not an earlier fact/,
   ],
   [
-    'an answer to nobody',
+    'a response without a pending request',
     () => {
       const n = indexOfKind('replied')
       return replaced(n, { ...factAt(n), request: 'c9/9' })
     },
-    /does not wait/,
+    /not pending/,
   ],
-  ['something after the end', () => [...facts, { ...(facts.at(-1) as Fact) }], /over/],
+  ['a fact after the end of the round', () => [...facts, { ...(facts.at(-1) as Fact) }], /over/],
   [
     'a fault that ends too early',
     () => {

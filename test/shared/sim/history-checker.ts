@@ -122,7 +122,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
   /** Checks that a copy leaves the network only once, and returns its `sent` fact. */
   function consumeCopy(fact: FactOf<'delivered'> | FactOf<'lost'>): FactOf<'sent'> {
     const copy = sent.get(fact.message)
-    ensure(copy !== undefined, fact, 'nobody sent that message')
+    ensure(copy !== undefined, fact, 'the message was never sent')
     const copies = Math.max(1, copy.fact.arrivals.length)
     ensure(
       (Number.isInteger(fact.copy) && fact.copy >= 0 && fact.copy < copies) || copy.manualCopies.includes(fact.copy),
@@ -132,7 +132,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
     ensure(copy.gone[fact.copy] !== true, fact, 'that copy was delivered or lost before')
     copy.gone[fact.copy] = true
     ensure(copy.fact.node === fact.from, fact, `it was sent by ${copy.fact.node}`)
-    ensure(fact.before.includes(copy.fact.n), fact, 'its sending is not among its causes')
+    ensure(fact.before.includes(copy.fact.n), fact, 'its send event is not among its causes')
     return copy.fact
   }
 
@@ -145,44 +145,69 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         (fact.because.length === 0 &&
           (from.body === fact.body || JSON.stringify(from.body) === JSON.stringify(fact.body))),
       fact,
-      'its content changed on the way',
+      'its content changed in transit',
     )
-    ensure(fact.inboxNumber === ++atNode.messageCount, fact, `the node had counted ${atNode.messageCount - 1} letters`)
+    ensure(
+      fact.inboxNumber === ++atNode.messageCount,
+      fact,
+      `the node had received ${atNode.messageCount - 1} messages`,
+    )
     const rescheduled = sent.get(fact.message)?.dueMs[fact.copy]
-    ensure(rescheduled !== null, fact, 'it is kept back')
+    ensure(rescheduled !== null, fact, 'the message is held')
     const dueMs = rescheduled ?? from.atMs + (from.arrivals[fact.copy] ?? Infinity)
     ensure(fact.atMs >= dueMs, fact, `it was due at ${dueMs}`)
     if (fact.atMs > dueMs && atNode.resumedAtMs !== fact.atMs && isSlow(fact.node, fact.atMs)) return
     if (fact.atMs > dueMs) {
-      ensure(atNode.resumedAtMs === fact.atMs, fact, `it was due at ${dueMs} and nothing held it back`)
-      ensure(!atNode.timerFiredSinceResume, fact, 'an alarm of the waking node came before what had queued')
-      ensure(dueMs >= atNode.lastHeldDueMs, fact, 'what queued at a paused node came out of order')
+      ensure(atNode.resumedAtMs === fact.atMs, fact, `it was due at ${dueMs} and nothing delayed it`)
+      ensure(
+        !atNode.timerFiredSinceResume,
+        fact,
+        'a timer of the resumed node fired before its queued messages were delivered',
+      )
+      ensure(dueMs >= atNode.lastHeldDueMs, fact, 'messages queued at a paused node were delivered out of order')
       atNode.lastHeldDueMs = dueMs
-    } else ensure(!isPartitioned(fact.from, fact.node) || atNode.resumedAtMs === fact.atMs, fact, 'the link is cut')
+    } else
+      ensure(!isPartitioned(fact.from, fact.node) || atNode.resumedAtMs === fact.atMs, fact, 'the link is partitioned')
   }
 
   function checkLost(fact: FactOf<'lost'>): void {
     const from = consumeCopy(fact)
     const planned = from.arrivals[fact.copy] ?? sent.get(fact.message)?.dueMs[fact.copy] ?? undefined
-    if (planned === undefined) ensure(fact.atMs === from.atMs, fact, 'it was lost on sending')
+    if (planned === undefined) ensure(fact.atMs === from.atMs, fact, 'a loss on sending must have the send timestamp')
     switch (fact.reason) {
       case 'cut':
-        ensure(isPartitioned(fact.from, fact.to), fact, 'the link is open')
+        ensure(isPartitioned(fact.from, fact.to), fact, 'the link is not partitioned')
         return
       case 'loss':
-        ensure(planned === undefined && fact.because.length === 1, fact, 'a fault loses it on sending')
+        ensure(
+          planned === undefined && fact.because.length === 1,
+          fact,
+          'a loss by a fault must occur on sending and have one cause',
+        )
         return
       case 'crashed':
         ensure(!trackerOf(fact.to).up || crashing(fact.to), fact, `${fact.to} is up`)
         return
       case 'corrupted':
-        ensure(planned !== undefined && fact.because.every(n => corrupting.has(n)), fact, 'nothing damages messages')
+        ensure(
+          planned !== undefined && fact.because.every(n => corrupting.has(n)),
+          fact,
+          'no corruption fault caused the loss',
+        )
         return
       case 'caught':
-        ensure(fact.because.length === 1 && interceptions.has(fact.because[0] ?? -1), fact, 'nobody caught it')
+        ensure(
+          fact.because.length === 1 && interceptions.has(fact.because[0] ?? -1),
+          fact,
+          'the message was not intercepted',
+        )
         return
       case 'rate':
-        ensure(planned !== undefined && fact.because.length === 1, fact, 'a rate limit drops it')
+        ensure(
+          planned !== undefined && fact.because.length === 1,
+          fact,
+          'a rate-limit drop needs a scheduled message and one cause',
+        )
         return
       case 'overflow':
         ensure(
@@ -196,21 +221,21 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
   /** Checks that a copy is held on its link or released. */
   function rescheduled(fact: FactOf<'held'> | FactOf<'released'>): void {
     const copy = sent.get(fact.message)
-    ensure(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
+    ensure(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'no such copy is in flight')
     ensure(
       fact.kind === 'held' ? copy.dueMs[fact.copy] !== null : copy.dueMs[fact.copy] === null,
       fact,
-      'it is kept back already, or was not',
+      'the message is already held, or was released without being held',
     )
-    ensure(fact.kind === 'released' || fact.because.length === 1, fact, 'something keeps it back')
+    ensure(fact.kind === 'released' || fact.because.length === 1, fact, 'a hold must have exactly one cause')
     copy.dueMs[fact.copy] = fact.kind === 'held' ? null : fact.atMs + fact.inMs
   }
 
   /** Checks an interception: the copy gets a new due time or, at most once, a duplicate. */
   function checkIntercepted(fact: FactOf<'caught'>): void {
     const copy = sent.get(fact.message)
-    ensure(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
-    ensure(copy.dueMs[fact.copy] !== null, fact, 'it is kept back')
+    ensure(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'no such copy is in flight')
+    ensure(copy.dueMs[fact.copy] !== null, fact, 'the message is held')
     interceptions.add(fact.n)
     if (fact.how === 'lose') return
     const other = fact.how === 'double' ? fact.copy + COPIES_MAX : fact.copy
@@ -218,7 +243,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       ensure(
         !copy.manualCopies.includes(other) && !copy.manualCopies.includes(fact.copy),
         fact,
-        'there are two of it already',
+        'the message was already duplicated',
       )
       copy.manualCopies.push(other)
     }
@@ -230,7 +255,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
     ensure(
       !deadlines.has(fact.request) && fact.deadlineAtMs > fact.atMs,
       fact,
-      'it was asked before, or its deadline is past',
+      'the request is a duplicate, or its deadline has passed',
     )
     ensure(
       trackerOf(fact.to).up && (trackerOf(fact.to).pausedAtMs !== null || isSlow(fact.to, fact.atMs)),
@@ -267,13 +292,17 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
     }
     if (fact.kind === 'expired' && fact.node === null) {
       const began = requested.get(fact.request) ?? queuedRequests.get(fact.request)?.n
-      ensure(began === undefined || fact.before.includes(began), fact, 'nothing says what it waited for')
+      ensure(
+        began === undefined || fact.before.includes(began),
+        fact,
+        'the event it waited for is not among its causes',
+      )
       allowed.add(began)
     }
-    ensure(new Set(fact.before).size === fact.before.length, fact, 'a cause is named twice')
+    ensure(new Set(fact.before).size === fact.before.length, fact, 'a cause is listed twice')
     for (const item of fact.before) ensure(allowed.has(item), fact, `fact ${item} did not happen before it`)
     for (const item of fact.because)
-      ensure(Number.isInteger(item) && item >= 0 && item < fact.n, fact, `fact ${item} is no earlier one`)
+      ensure(Number.isInteger(item) && item >= 0 && item < fact.n, fact, `fact ${item} is not an earlier fact`)
   }
 
   function checkDisk(fact: Fact & { node: NodeId }, world: World, disk: string): void {
@@ -281,14 +310,14 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
     if (node === undefined) throw new Error(`no seat of ${fact.node}`)
     ensure(JSON.stringify(node.syncedDisk) === disk, fact, 'the disk changed although nothing was stored')
     if (fact.kind !== 'crashed' && fact.kind !== 'restarted') return
-    ensure(JSON.stringify(node.self.disk) === disk, fact, 'a write that was never stored outlived the crash')
+    ensure(JSON.stringify(node.self.disk) === disk, fact, 'a write that was never persisted survived the crash')
     if (fact.kind === 'restarted') return
     const { self, pendingSyncs, backlog } = node
     ensure(
       JSON.stringify(self.memory) === '{}' &&
         self.inbox.length + self.requests.length + pendingSyncs.length + backlog.length === 0,
       fact,
-      'something outlived the crash',
+      'volatile state survived the crash',
     )
   }
 
@@ -304,7 +333,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       ensure(
         effects(fact.node).some(({ power }) => power === 'power-cut'),
         fact,
-        'no power was cut',
+        'a write was lost without a power failure',
       )
     if (world !== undefined) checkDisk(fact, world, item.disk())
     switch (fact.kind) {
@@ -312,12 +341,12 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         checkDelivered(fact, item)
         break
       case 'sent': {
-        ensure(fact.to !== fact.node && trackers.has(fact.to), fact, 'it can reach nobody')
-        ensure(!sent.has(fact.message), fact, 'a message of this identity was sent before')
+        ensure(fact.to !== fact.node && trackers.has(fact.to), fact, 'the recipient is the sender or an unknown node')
+        ensure(!sent.has(fact.message), fact, 'a message with this id was already sent')
         ensure(
           fact.arrivals.every(ms => Number.isInteger(ms) && ms >= 0),
           fact,
-          'a travel time is a whole number of ms',
+          'latency must be a whole number of ms',
         )
         sent.set(fact.message, { fact, manualCopies: [], gone: [], dueMs: {} })
         break
@@ -325,7 +354,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       case 'timer': {
         const reading = clockAt(item.clock, fact.atMs)
         ensure(fact.dueMs <= reading, fact, `the node's clock shows ${reading}`)
-        ensure(!item.firedTimers.has(`${fact.name} ${fact.dueMs}`), fact, 'this alarm went off before')
+        ensure(!item.firedTimers.has(`${fact.name} ${fact.dueMs}`), fact, 'this timer already fired')
         item.firedTimers.add(`${fact.name} ${fact.dueMs}`)
         item.timerFiredSinceResume = true
         break
@@ -336,7 +365,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         ensure(
           offsetAt(item.clock, fact.atMs) - before === fact.byMs && offsetAt(item.clock, fact.atMs) === fact.offsetMs,
           fact,
-          'the clock is bent by another amount',
+          'the clock offset does not match',
         )
         // Timers whose due time lies in the future again may fire again.
         for (const timer of item.firedTimers)
@@ -359,7 +388,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         item.pausedAtMs = fact.atMs
         break
       case 'resumed': {
-        ensure(fact.pausedMs === fact.atMs - (item.pausedAtMs ?? -1), fact, 'it was paused for another time')
+        ensure(fact.pausedMs === fact.atMs - (item.pausedAtMs ?? -1), fact, 'the pause duration does not match')
         item.pausedAtMs = null
         item.resumedAtMs = fact.atMs
         item.timerFiredSinceResume = false
@@ -367,7 +396,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         break
       }
       case 'requested': {
-        ensure(!item.pendingRequests.has(fact.request), fact, 'it waits here already')
+        ensure(!item.pendingRequests.has(fact.request), fact, 'the request is already pending at this node')
         const before = queuedRequests.get(fact.request)
         ensure(
           fact.hop > 0 ||
@@ -377,12 +406,12 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
                 fact.because[0] === before.n &&
                 JSON.stringify(before.operation) === JSON.stringify(fact.operation)),
           fact,
-          'another thing was asked',
+          'the request does not match the original',
         )
         ensure(
           fact.atMs <= fact.deadlineAtMs && (deadlines.get(fact.request) ?? fact.deadlineAtMs) === fact.deadlineAtMs,
           fact,
-          'its deadline is past or moved',
+          'its deadline has passed or changed',
         )
         deadlines.set(fact.request, fact.deadlineAtMs)
         item.pendingRequests.add(fact.request)
@@ -391,13 +420,13 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       }
       case 'replied':
       case 'redirected': {
-        ensure(item.pendingRequests.delete(fact.request), fact, 'it does not wait here')
-        ensure(fact.atMs <= (deadlines.get(fact.request) ?? -1), fact, 'its deadline is past')
+        ensure(item.pendingRequests.delete(fact.request), fact, 'the request is not pending at this node')
+        ensure(fact.atMs <= (deadlines.get(fact.request) ?? -1), fact, 'its deadline has passed')
         session.set(fact.client, fact.n)
         break
       }
       case 'expired': {
-        ensure(fact.atMs === deadlines.get(fact.request), fact, 'this is not its deadline')
+        ensure(fact.atMs === deadlines.get(fact.request), fact, 'the timeout is not at the request deadline')
         item.pendingRequests.delete(fact.request)
         break
       }
@@ -421,7 +450,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         ensure(
           gone[copy] === true || inFlight.has(`${message} ${copy}`),
           fact,
-          `copy ${copy} was neither delivered nor lost, nor is it under way`,
+          `copy ${copy} was neither delivered nor lost, and is not in flight`,
         )
       }
     }
@@ -430,7 +459,11 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
   return {
     check(fact, world) {
       ensure(fact.n === next++, fact, `the fact before it was ${next - 2}`)
-      ensure(Number.isInteger(fact.atMs) && fact.atMs >= nowMs, fact, `it was ${nowMs} ms before it`)
+      ensure(
+        Number.isInteger(fact.atMs) && fact.atMs >= nowMs,
+        fact,
+        `the timestamp must be an integer no earlier than the ${nowMs} ms before it`,
+      )
       ensure(!ended, fact, 'the round is over')
       nowMs = fact.atMs
       checkCauses(fact)
@@ -440,7 +473,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       else if (fact.kind === 'caught') checkIntercepted(fact)
       else if (fact.kind === 'held' || fact.kind === 'released') rescheduled(fact)
       else if (fact.kind === 'fault-started') {
-        ensure(!active.has(fact.fault), fact, 'it is active already')
+        ensure(!active.has(fact.fault), fact, 'the fault is already active')
         active.set(fact.fault, {
           type: fact.type,
           params: fact.params as FaultParams,
@@ -458,16 +491,20 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         updatePartitions()
       } else if (fact.kind === 'fault-toggled') {
         const item = active.get(fact.fault)
-        ensure(item !== undefined && fact.phase === item.phase + 1, fact, 'it does not act, or turned otherwise')
+        ensure(
+          item !== undefined && fact.phase === item.phase + 1,
+          fact,
+          'the fault is inactive, or its phase is out of sequence',
+        )
         item.phase = fact.phase
         updatePartitions()
       } else if (fact.kind === 'fault-ended') {
         const item = active.get(fact.fault)
-        ensure(item !== undefined, fact, 'it was not active')
+        ensure(item !== undefined, fact, 'the fault was not active')
         ensure(
           fact.healed ? item.endsAtMs === null || fact.atMs <= item.endsAtMs : fact.atMs === item.endsAtMs,
           fact,
-          `it was to end at ${item.endsAtMs}`,
+          `the fault was scheduled to end at ${item.endsAtMs}`,
         )
         for (const id of ids) if (isSlow(id, fact.atMs)) slowUntil.set(id, fact.atMs)
         active.delete(fact.fault)

@@ -23,15 +23,15 @@ export const origins: Attack = {
         headers: { 'content-type': 'application/json', origin },
         body: '{"role":"student","name":"Eve"}',
       })
-      assertBlocked(response.status === 403, `a page of ${JSON.stringify(origin)} was given a place`)
+      assertBlocked(response.status === 403, `a page of ${JSON.stringify(origin)} was given a seat reservation`)
       assertBlocked(!response.headers.has('access-control-allow-origin'), 'other sites may read the answer')
       const socket = await RawSocket.open(url, await reserveSeat(url, code, { role: 'student', name: 'Eve' }), origin)
-      assertBlocked(socket.status === 403, `a page of ${JSON.stringify(origin)} was given a line`)
+      assertBlocked(socket.status === 403, `a page of ${JSON.stringify(origin)} was given a WebSocket connection`)
       socket.end()
     }
     const own = await RawSocket.open(url, await reserveSeat(url, code, { role: 'student', name: 'Ada' }), url)
     await until('the room to greet our own page', () => own.status === 101 && own.received.length > 0)
     own.end()
-    return `${foreign.length} origins were refused at both doors, the own one was let in`
+    return `${foreign.length} origins were rejected over both HTTP and WebSocket; the same origin was accepted`
   },
 }

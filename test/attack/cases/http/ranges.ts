@@ -24,7 +24,7 @@ export const ranges: Attack = {
       assertBlocked((await get(path, range)).body.equals(part), `${range} of ${path} gave other bytes`)
     // Pages are generated per URL and ignore ranges.
     assertBlocked((await get('/', 'bytes=9-3')).status === 200, 'a range hid a page')
-    assertBlocked(!target.output.slice(printed).includes('Error'), 'the journal has a stack')
+    assertBlocked(!target.output.slice(printed).includes('Error'), 'the log contains a stack trace')
     return '416 for what is not there, and the right bytes for what is'
   },
 }

@@ -148,7 +148,7 @@ describe('the comparison detects mutations of the search', () => {
       await withMutations(
         'sequential/search.ts',
         [change],
-        (mutant: { isSequentiallyConsistent: typeof checkSequentialConsistency }) =>
+        (mutant: { checkSequentialConsistency: typeof checkSequentialConsistency }) =>
           findDisagreement(mutant.checkSequentialConsistency),
       ),
     ).toMatch(/^seed \d+: /)

@@ -62,7 +62,7 @@ function checkReadings(
     what,
   )
   harness.sim.runUntil(end)
-  ensureReadings(harness.sim, end + 20_000, 500, seat => (seat === 1 ? remainingMs : 0), `${what} when it is over`)
+  ensureReadings(harness.sim, end + 20_000, 500, seat => (seat === 1 ? remainingMs : 0), `${what} after the fault ends`)
   harness.sim.submit({ kind: 'set-clocks', atMs: end + 20_000 })
   ensureReadings(harness.sim, end + 40_000, 100, () => 0, `${what} after all clocks were set`)
 }
@@ -82,7 +82,7 @@ function checkHealed(
     100_000,
     100,
     seat => (seat === 1 ? remainingMs : 0),
-    `${type} ${JSON.stringify(params)} undone`,
+    `${type} ${JSON.stringify(params)} after healing`,
   )
 }
 
@@ -105,7 +105,7 @@ function checkTimers(
     ensureEqual(
       harness.factsOfKind('timer').map(fact => fact.atMs),
       [atMs],
-      `when an alarm goes off with ${type} ${JSON.stringify(params)}`,
+      `timer firing time with ${type} ${JSON.stringify(params)}`,
     )
   }
 }
@@ -133,13 +133,13 @@ export const clockBump: FaultDefinition = {
   sample: { nodes: ['A', 'D'], byMs: 7_500 },
   scope: nodeScope,
   checks: {
-    'what the clock shows': {
+    'clock readings': {
       verify: registry => BUMPS_MS.forEach(byMs => checkReadings(registry, 'clock-bump', { byMs }, () => byMs, byMs)),
       mutants: {
-        'at the neighbour': wrongNode,
+        'affects the wrong node': wrongNode,
         '1% off': scaled('byMs', 1.01),
-        'the other way': scaled('byMs', -1),
-        'when it is taken back at the end': fault => ({
+        'reverses the direction': scaled('byMs', -1),
+        'reverts the offset at the end': fault => ({
           ...fault,
           clock: (params, node, context) => {
             const effect = fault.clock?.(params, node, context) ?? null
@@ -148,19 +148,19 @@ export const clockBump: FaultDefinition = {
         }),
       },
     },
-    'that it is undone': {
+    'healing reverts the offset': {
       verify: registry => BUMPS_MS.forEach(byMs => checkHealed(registry, 'clock-bump', { byMs }, 0)),
       mutants: {
-        'at a clock that drifts': fault => ({
+        'makes the clock drift': fault => ({
           ...fault,
           clock: (params, node, context) =>
             (fault.clock?.(params, node, context) ?? null) === null ? null : { driftPpm: 1_000 },
         }),
       },
     },
-    'when alarms go off': {
+    'timer firing times': {
       verify: registry => [5_000, -9_000].forEach(byMs => checkTimers(registry, 'clock-bump', { byMs }, () => byMs)),
-      mutants: { 'at the neighbour': wrongNode },
+      mutants: { 'affects the wrong node': wrongNode },
     },
   },
 }
@@ -174,22 +174,22 @@ export const clockStrobe: FaultDefinition = {
   sample: { nodes: ['B'], byMs: 5_000, everyMs: 1_000 },
   scope: nodeScope,
   checks: {
-    'what the clock shows': {
+    'clock readings': {
       verify: registry =>
         STROBES.forEach(([byMs, everyMs]) =>
           checkReadings(registry, 'clock-strobe', { byMs, everyMs }, strobing(byMs, everyMs), 0),
         ),
       mutants: {
-        'at the neighbour': wrongNode,
-        '1% too far': scaled('byMs', 1.01),
-        '2 ms late at each turn': fault => ({ ...fault, phaseMs: params => Number(params['everyMs']) + 2 }),
-        'that begins behind': fault => ({
+        'affects the wrong node': wrongNode,
+        'jumps 1% too far': scaled('byMs', 1.01),
+        'each phase is 2 ms too long': fault => ({ ...fault, phaseMs: params => Number(params['everyMs']) + 2 }),
+        'starts in the wrong phase': fault => ({
           ...fault,
           clock: (params, node, context) =>
             fault.clock?.(params, node, { ...context, phase: context.phase + 1 }) ?? null,
         }),
         // Some of the strobes end while the clock is ahead.
-        'that is not taken back': fault => ({
+        'does not revert the offset': fault => ({
           ...fault,
           clock: (params, node, context) => {
             const effect = fault.clock?.(params, node, context) ?? null
@@ -198,11 +198,11 @@ export const clockStrobe: FaultDefinition = {
         }),
       },
     },
-    'that it is undone': {
+    'healing reverts the offset': {
       verify: registry =>
         STROBES.forEach(([byMs, everyMs]) => checkHealed(registry, 'clock-strobe', { byMs, everyMs }, 0)),
       mutants: {
-        'at a clock that drifts': fault => ({
+        'makes the clock drift': fault => ({
           ...fault,
           clock: (params, node, context) =>
             (fault.clock?.(params, node, context) ?? null) === null ? null : { driftPpm: 1_000 },
@@ -221,7 +221,7 @@ export const clockDrift: FaultDefinition = {
   sample: { nodes: ['C', 'E'], msPerSecond: -100 },
   scope: nodeScope,
   checks: {
-    'what the clock shows': {
+    'clock readings': {
       verify: registry =>
         DRIFTS.forEach(msPerSecond =>
           checkReadings(
@@ -233,19 +233,19 @@ export const clockDrift: FaultDefinition = {
           ),
         ),
       mutants: {
-        'at the neighbour': wrongNode,
+        'affects the wrong node': wrongNode,
         '1% off': scaled('msPerSecond', 1.01),
-        'the other way': scaled('msPerSecond', -1),
+        'reverses the direction': scaled('msPerSecond', -1),
       },
     },
-    'what is kept when it is undone': {
+    'offset remaining after healing': {
       verify: registry =>
         DRIFTS.forEach(msPerSecond =>
           checkHealed(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond)(10_000)),
         ),
       mutants: { '1% off': scaled('msPerSecond', 1.01) },
     },
-    'when alarms go off': {
+    'timer firing times': {
       verify: registry =>
         [300, -300, 1].forEach(msPerSecond =>
           checkTimers(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond)),

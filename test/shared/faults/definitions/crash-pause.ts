@@ -55,18 +55,18 @@ const checkLostWhileDown =
       ensureEqual(
         harness.factsOfKind('lost').map(fact => [attemptOf(fact.message), fact.reason]),
         all.filter(isDown).map(n => [n, 'crashed']),
-        'what arrives at a node that is down is lost',
+        'messages to a crashed node are lost',
       )
       ensureEqual(
         harness.factsOfKind('delivered').map(fact => attemptOf(fact.message)),
         all.filter(n => !isDown(n)),
-        'all else arrives',
+        'all other messages are delivered',
       )
       const times = (kind: 'crashed' | 'restarted'): number[] => harness.factsOfKind(kind).map(fact => fact.atMs)
       ensureEqual(
         [times('crashed'), times('restarted')],
         [intervals.map(([fromMs]) => fromMs), intervals.map(([, untilMs]) => untilMs)],
-        'when it is down',
+        'crash and restart times',
       )
     }
   }
@@ -84,7 +84,7 @@ const checkSurvivingState =
       act(2_500 - value, 0, { kind: 'write', value, to: 'B', durable: value % 2 === 0 })
       fault(2_500, 'f', type, { nodes: ['A'] }, 700)
       ensureEqual(sim.self(0).disk, { value: unsyncedSurvives ? value : 99 }, `the disk after ${type}`)
-      ensureEqual([sim.self(0).memory, sim.self(0).inbox], [{}, []], 'nothing is in memory')
+      ensureEqual([sim.self(0).memory, sim.self(0).inbox], [{}, []], 'memory and inbox are empty')
       sim.runUntil(20_000)
       ensureEqual(
         sim.self(0),
@@ -93,9 +93,9 @@ const checkSurvivingState =
           disk: { value: unsyncedSurvives ? value : 99 },
           memory: { notes: [], ringAtMs: null, started: 0 },
         },
-        'it starts anew with what the disk has',
+        'the node restarts from its persisted state',
       )
-      ensure(factsOfKind('timer').length === 0, 'no alarm outlives it')
+      ensure(factsOfKind('timer').length === 0, 'no timer survives the crash')
       ensureEqual(
         factsOfKind('crashed').map(fact => fact.lostWrite),
         [!unsyncedSurvives],
@@ -128,22 +128,22 @@ const crashDefinition = (
   durationMs: Math.min(durationMs[1], 20_000),
   scope: nodeScope,
   checks: {
-    'what arrives meanwhile is lost': {
+    'messages are lost while the node is down': {
       verify: checkLostWhileDown(type, durationMs),
       mutants: {
-        'or queues up': withNodeEffect({ power: 'pause' }),
-        'at the neighbour': fault => ({
+        'queues messages instead': withNodeEffect({ power: 'pause' }),
+        'affects the wrong node': fault => ({
           ...fault,
           node: (params, node, context) => (node === 'C' ? (fault.node?.(params, 'B', context) ?? null) : null),
         }),
-        'until it is up too early': endingAfter(durationMs[0] / 2),
+        'restarts too early': endingAfter(durationMs[0] / 2),
       },
     },
-    'what is left of it': {
+    'state after the crash': {
       verify: checkSurvivingState(type, unsyncedSurvives),
       mutants: {
-        'after the other sort of blow': withNodeEffect({ power: unsyncedSurvives ? 'power-cut' : 'crash' }),
-        'when it only stands still': withNodeEffect({ power: 'pause' }),
+        'swaps process crash and power failure': withNodeEffect({ power: unsyncedSurvives ? 'power-cut' : 'crash' }),
+        'only pauses the node': withNodeEffect({ power: 'pause' }),
       },
     },
   },
@@ -169,7 +169,7 @@ function checkBacklog(registry: FaultRegistry): void {
     ensureEqual(
       harness.factsOfKind('resumed').map(fact => [fact.atMs - fact.pausedMs, fact.atMs]),
       intervals,
-      'when it stands still',
+      'pause and resume times',
     )
   }
 }
@@ -184,14 +184,14 @@ function checkDeferredTimers(registry: FaultRegistry): void {
     harness.sim.runUntil(10_000)
     const dueMs = 1_000 + inMs
     const firedAtMs = harness.factsOfKind('timer').map(fact => fact.atMs)
-    ensureEqual(firedAtMs, [dueMs > 2_000 && dueMs < 5_000 ? 5_000 : dueMs], 'when the alarm goes off')
+    ensureEqual(firedAtMs, [dueMs > 2_000 && dueMs < 5_000 ? 5_000 : dueMs], 'timer firing time')
     if (firedAtMs[0] === 5_000)
       ensureEqual(
         harness.factKindsAt('B', 4_999).slice(0, 3),
         ['resumed', 'delivered', 'timer'],
-        'letters come before alarms',
+        'messages are handled before timers',
       )
-    ensureEqual(harness.sim.self(1).memory, { ...harness.sim.self(1).memory, notes: ['A:x'] }, 'nothing is forgotten')
+    ensureEqual(harness.sim.self(1).memory, { ...harness.sim.self(1).memory, notes: ['A:x'] }, 'memory is preserved')
   }
 }
 
@@ -200,15 +200,15 @@ export const pause: FaultDefinition = {
   durationMs: 6_000,
   scope: nodeScope,
   checks: {
-    'what comes queues up': {
+    'incoming messages are queued': {
       verify: checkBacklog,
-      mutants: { 'until it ends too early': endingAfter(900), 'or is lost': withNodeEffect({ power: 'crash' }) },
+      mutants: { 'ends too early': endingAfter(900), 'drops messages instead': withNodeEffect({ power: 'crash' }) },
     },
-    'alarms wait too': {
+    'timers are deferred': {
       verify: checkDeferredTimers,
       mutants: {
-        'until it ends too early': endingAfter(2_990),
-        'or do not': fault => ({ ...fault, node: () => null }),
+        'ends too early': endingAfter(2_990),
+        'does not defer timers': fault => ({ ...fault, node: () => null }),
       },
     },
   },

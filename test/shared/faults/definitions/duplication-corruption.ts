@@ -17,18 +17,18 @@ function checkIndependentCopies(registry: FaultRegistry): void {
   const pairs = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, 0).map(copy => copy.ms))
   ensure(
     pairs.every(item => item.length === 2),
-    'of 100% each message has one copy more',
+    'at 100% every message is duplicated once',
   )
   const uniform = (k: number): number => Math.min(1, Math.max(0, (k - 99) / 800))
   const [first, second] = [pairs.map(item => item[0] ?? 0), pairs.map(item => item[1] ?? 0)]
-  ensureDistribution(first, uniform, 'the travel time of originals')
-  ensureDistribution(second, uniform, 'the travel time of copies')
+  ensureDistribution(first, uniform, 'latency of originals')
+  ensureDistribution(second, uniform, 'latency of duplicates')
   const variance = (800 ** 2 - 1) / 12
   ensureMean(
     first.reduce((sum, ms, n) => sum + ((ms - 499.5) * ((second[n] ?? 0) - 499.5)) / variance, 0) / DRAWS,
     0,
     1 / Math.sqrt(DRAWS),
-    'the correlation of the two',
+    'correlation between the latencies of original and duplicate',
   )
 }
 
@@ -50,18 +50,18 @@ export const duplicate: FaultDefinition = {
   sample: { from: ['B', 'E'], to: ['A', 'E'], share: 70 },
   scope: linkScope,
   checks: {
-    'its share': {
+    'proportion of affected messages': {
       verify: checkDuplicationRate,
       mutants: {
         'is 3% too small': lessOften,
-        'is lost': withLinkEffect(effect => ({ lossPpm: effect.duplicatePpm ?? 0 })),
+        'drops messages instead': withLinkEffect(effect => ({ lossPpm: effect.duplicatePpm ?? 0 })),
       },
     },
-    'copies travel by themselves': {
+    'duplicates have independent latency': {
       verify: checkIndependentCopies,
       mutants: {
-        'but a little later': withLinkEffect(effect => ({ ...effect, latency: { shape: 'constant', ms: 10 } })),
-        'or do not': lessOften,
+        'adds 10 ms of latency': withLinkEffect(effect => ({ ...effect, latency: { shape: 'constant', ms: 10 } })),
+        'duplicates too rarely': lessOften,
       },
     },
   },
@@ -83,29 +83,29 @@ function checkCorruptedDelivery(registry: FaultRegistry): void {
       factsOfKind('lost').every(
         fact => fact.reason === 'corrupted' && damage === DETECTED && fact.because.length === 1,
       ),
-      'only what a checksum caught is thrown away',
+      'only messages with detected corruption are dropped',
     )
     const sentAtMs = (message: string): number => 1_000 + Number(message.split('#')[1]) - 1
     for (const fact of [...factsOfKind('lost'), ...factsOfKind('delivered')])
-      ensureEqual(fact.atMs, sentAtMs(fact.message) + 100, 'damage shows on arrival')
+      ensureEqual(fact.atMs, sentAtMs(fact.message) + 100, 'corruption is detected on arrival')
     const corrupted = factsOfKind('delivered').filter(
       fact => JSON.stringify(fact.body) === '{"kind":"note","text":"not x"}',
     )
     const intact = factsOfKind('delivered').filter(fact => JSON.stringify(fact.body) === '{"kind":"note","text":"x"}')
     ensure(
       corrupted.every(fact => fact.because.length === 1) && intact.every(fact => fact.because.length === 0),
-      'a lie names the fault, a truth does not',
+      'only corrupted messages cite the fault as a cause',
     )
     ensureEqual(
       factsOfKind('lost').length + corrupted.length + intact.length,
       messages,
-      'each message is thrown away, garbled or whole',
+      'each message is dropped, corrupted or intact',
     )
     ensureProportion(
       damage === DETECTED ? factsOfKind('lost').length : corrupted.length,
       messages,
       0.4,
-      `damaged and ${damage}`,
+      `corrupted and ${damage}`,
     )
   }
 }
@@ -118,10 +118,10 @@ function checkCorruptionRate(registry: FaultRegistry): void {
   ] as const) {
     const wire = createTestNetwork(registry, [{ type: 'corrupt', params: corruptionParams(share, damage) }])
     const outcomes = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, n)[0]?.corrupted ?? null)
-    ensureProportion(outcomes.filter(item => item !== null).length, DRAWS, share / 100, `${share}% are damaged`)
+    ensureProportion(outcomes.filter(item => item !== null).length, DRAWS, share / 100, `${share}% are corrupted`)
     ensure(
       outcomes.every(item => item === null || item.detected === (damage === DETECTED)),
-      `damage is ${damage}`,
+      `corruption is ${damage}`,
     )
   }
 }
@@ -134,13 +134,16 @@ export const corrupt: FaultDefinition = {
   sample: { from: ['C'], to: ['A', 'D'], share: 80, damage: UNDETECTED },
   scope: linkScope,
   checks: {
-    'its share': { verify: checkCorruptionRate, mutants: { 'is 3% too small': lessOften, 'is lost': asLoss } },
-    'what becomes of damage': {
+    'proportion of affected messages': {
+      verify: checkCorruptionRate,
+      mutants: { 'is 3% too small': lessOften, 'drops messages instead': asLoss },
+    },
+    'handling of corrupted messages': {
       verify: checkCorruptedDelivery,
       mutants: {
-        'when it is always caught': withParams(params => ({ ...params, damage: DETECTED })),
-        'when it is never caught': withParams(params => ({ ...params, damage: UNDETECTED })),
-        'when it is lost at once': asLoss,
+        'corruption is always detected': withParams(params => ({ ...params, damage: DETECTED })),
+        'corruption is never detected': withParams(params => ({ ...params, damage: UNDETECTED })),
+        'drops messages on sending': asLoss,
       },
     },
   },

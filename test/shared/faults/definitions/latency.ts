@@ -66,7 +66,7 @@ function sampleLatencies(
 function checkConstant(registry: FaultRegistry): void {
   ensure(
     sampleLatencies(registry, paramsOf('constant', 2_500, 1_000)).every(ms => ms === 2_500),
-    'constant means always the same',
+    'constant latency does not vary',
   )
 }
 
@@ -82,8 +82,8 @@ function checkUniform(registry: FaultRegistry): void {
       `uniform ${minMs} to ${maxMs}`,
     )
     // An off-by-one bound is too small for the statistical test, so check that both bounds are reached exactly.
-    ensure(ms.reduce((min, value) => Math.min(min, value)) === minMs, `the shortest is ${minMs}`)
-    ensure(ms.reduce((max, value) => Math.max(max, value)) === maxMs, `the longest is ${maxMs}`)
+    ensure(ms.reduce((min, value) => Math.min(min, value)) === minMs, `the minimum is ${minMs}`)
+    ensure(ms.reduce((max, value) => Math.max(max, value)) === maxMs, `the maximum is ${maxMs}`)
   }
 }
 
@@ -120,8 +120,8 @@ function checkTail(registry: FaultRegistry, shape: keyof typeof TAILS): void {
 function checkShare(registry: FaultRegistry): void {
   const ms = sampleLatencies(registry, paramsOf('uniform', 500, 250, { share: 30 }))
   const late = ms.filter(value => value > 0)
-  ensureProportion(late.length, DRAWS, 0.3, 'the share of messages that are late')
-  ensureDistribution(late, k => Math.min(1, Math.max(0, (k - 249) / 501)), 'how late they are')
+  ensureProportion(late.length, DRAWS, 0.3, 'proportion of delayed messages')
+  ensureDistribution(late, k => Math.min(1, Math.max(0, (k - 249) / 501)), 'distribution of the delays')
 }
 
 const APART_MS = 200_000
@@ -134,7 +134,7 @@ function checkCorrelation(registry: FaultRegistry): void {
   const uniformCdf: Cdf = k => Math.min(1, Math.max(0, (k - 999) / 8_001))
   const deviation = Math.sqrt((8_001 ** 2 - 1) / 12)
   const first = sampleLatencies(registry, params, n => HOUR_MS + n * APART_MS)
-  ensureDistribution(first, uniformCdf, 'latency that is like that of the second before')
+  ensureDistribution(first, uniformCdf, 'distribution of correlated latency')
   for (const k of [1, 5]) {
     const later = sampleLatencies(registry, params, n => HOUR_MS + n * APART_MS + k * 1_000)
     const products = first.map((ms, n) => ((ms - 5_000) * ((later[n] ?? 0) - 5_000)) / deviation ** 2)
@@ -150,7 +150,7 @@ function checkCorrelation(registry: FaultRegistry): void {
   const within = sampleLatencies(registry, params, n => HOUR_MS + (n % 1_000), 1_000)
   ensure(
     within.every(ms => ms === within[0]),
-    'all messages of one second are as late',
+    'messages sent in the same second have the same delay',
   )
 }
 
@@ -183,11 +183,11 @@ export const latency: FaultDefinition = {
   },
   scope: linkScope,
   checks: {
-    'a constant shape': {
+    'constant latency': {
       verify: checkConstant,
       mutants: { '1 ms short': withParams(params => ({ ...params, extraMs: Number(params['extraMs']) - 1 })) },
     },
-    'a uniform shape': {
+    'uniform distribution': {
       verify: checkUniform,
       mutants: {
         'never reaches its upper end': uniformBy(0, -1),
@@ -195,26 +195,26 @@ export const latency: FaultDefinition = {
         'is normal': asShape('normal'),
       },
     },
-    'a normal shape': {
+    'normal distribution': {
       verify: registry => checkTail(registry, 'normal'),
       mutants: {
         'has a spread 5% too large': scaled('spreadMs', 1.05),
         'has a median 1% too low': scaled('extraMs', 0.99),
       },
     },
-    'an exponential shape': {
+    'exponential distribution': {
       verify: registry => checkTail(registry, 'exponential'),
       mutants: { 'has a spread 5% too small': scaled('spreadMs', 0.95) },
     },
-    'a log-normal shape': {
+    'log-normal distribution': {
       verify: registry => checkTail(registry, 'log-normal'),
-      mutants: { 'has a median 2% too high': scaled('extraMs', 1.02), "is Pareto's": asShape('pareto') },
+      mutants: { 'has a median 2% too high': scaled('extraMs', 1.02), 'is a Pareto distribution': asShape('pareto') },
     },
-    "Pareto's shape": {
+    'Pareto distribution': {
       verify: registry => checkTail(registry, 'pareto'),
       mutants: { 'has a spread 5% too large': scaled('spreadMs', 1.05), 'is log-normal': asShape('log-normal') },
     },
-    'its share': { verify: checkShare, mutants: { 'is 3% too small': scaled('share', 0.97) } },
+    'proportion of affected messages': { verify: checkShare, mutants: { 'is 3% too small': scaled('share', 0.97) } },
     'its correlation': {
       verify: checkCorrelation,
       mutants: { 'is 3% too small': scaled('correlation', 0.97), 'is missing': scaled('correlation', 0) },

@@ -19,25 +19,28 @@ function checkLossRate(registry: FaultRegistry): void {
     if (share === 1) continue
     // Losses must be independent within disjoint pairs. At 1%, double losses are too rare to test.
     const both = lost.filter((item, n) => n % 2 === 0 && item && lost[n + 1] === true).length
-    ensureProportion(both, DRAWS / 2, (share / 100) ** 2, `of ${share}%, two in a row`)
+    ensureProportion(both, DRAWS / 2, (share / 100) ** 2, `two consecutive losses at ${share}%`)
   }
 }
 
 function checkTotalLoss(registry: FaultRegistry): void {
   const wire = createTestNetwork(registry, [{ type: 'loss', params: lossParams(100) }])
-  for (let n = 0; n < DRAWS; n++) ensure('lost' in wire.outcome(`A>B note x #${n}`, n), 'of 100% nothing is left')
+  for (let n = 0; n < DRAWS; n++) ensure('lost' in wire.outcome(`A>B note x #${n}`, n), 'at 100% every message is lost')
 }
 
 export const loss: FaultDefinition = {
   sample: { from: ['A', 'C'], to: ['B', 'C', 'D'], share: 60 },
   scope: linkScope,
   checks: {
-    'its share': {
+    'proportion of affected messages': {
       verify: checkLossRate,
       mutants: {
         'is 3% too small': scaled(0.97, 'share'),
-        'is what arrives': withParams(params => ({ ...params, share: 100 - Number(params['share']) })),
-        'comes in spells': withLinkEffect(effect => ({
+        'uses the loss rate as the delivery rate': withParams(params => ({
+          ...params,
+          share: 100 - Number(params['share']),
+        })),
+        'loses messages in bursts': withLinkEffect(effect => ({
           burst: {
             pPpm: (effect.lossPpm ?? 0) / 10,
             rPpm: (1_000_000 - (effect.lossPpm ?? 0)) / 10,
@@ -47,7 +50,7 @@ export const loss: FaultDefinition = {
         })),
       },
     },
-    'a share of 100%': { verify: checkTotalLoss, mutants: { 'is a little less': scaled(0.9999, 'share') } },
+    'a loss rate of 100%': { verify: checkTotalLoss, mutants: { 'is slightly below 100%': scaled(0.9999, 'share') } },
   },
 }
 
@@ -84,7 +87,7 @@ function checkStationaryLoss(registry: FaultRegistry, p: number, r: number, loss
     lost / DRAWS,
     expected,
     Math.sqrt((expected * (1 - expected) + shared) / DRAWS),
-    `the share lost with p ${p}, r ${r}, 1-h ${lossBad}, 1-k ${lossGood}`,
+    `loss rate with p ${p}, r ${r}, 1-h ${lossBad}, 1-k ${lossGood}`,
   )
 }
 
@@ -115,13 +118,13 @@ function checkBurstLengths(registry: FaultRegistry, p: number, r: number): void 
       mean,
       1 / exitProbability,
       Math.sqrt(1 - exitProbability) / exitProbability / Math.sqrt(runs.length),
-      `the mean length in s of ${state} times with p ${p}, r ${r}`,
+      `mean duration in s of the ${state} state with p ${p}, r ${r}`,
     )
     ensureProportion(
       runs.filter(item => item === 1).length,
       runs.length,
       exitProbability,
-      `${state} times of one second with p ${p}, r ${r}`,
+      `one-second ${state} periods with p ${p}, r ${r}`,
     )
   }
 }
@@ -139,15 +142,15 @@ function checkLossPerState(registry: FaultRegistry): void {
       ).filter(Boolean).length,
   )
   for (const [what, inBurst, expected] of [
-    ['in spells', true, 0.7],
-    ['between spells', false, 0.02],
+    ['during bursts', true, 0.7],
+    ['between bursts', false, 0.02],
   ] as const) {
     const counts = seconds.filter(lost => lost > each * 0.36 === inBurst)
     ensureProportion(
       counts.reduce((sum, item) => sum + item, 0),
       counts.length * each,
       expected,
-      `the share lost ${what}`,
+      `loss rate ${what}`,
     )
   }
 }
@@ -159,7 +162,7 @@ export const burstLoss: FaultDefinition = {
   sample: { from: ['A'], to: ['D', 'E'], p: 90, r: 10, lossBad: 100, lossGood: 40 },
   scope: linkScope,
   checks: {
-    'the share lost in the long run': {
+    'long-run loss rate': {
       verify(registry) {
         checkStationaryLoss(registry, 5, 20, 100, 0)
         checkStationaryLoss(registry, 3, 6, 70, 2)
@@ -168,27 +171,27 @@ export const burstLoss: FaultDefinition = {
       mutants: {
         'with r and p swapped': swapped('r', 'p'),
         'with r 10% too small': scaled(0.9, 'r'),
-        'with half the loss in spells': scaled(0.5, 'lossBad'),
-        'with the good and the bad swapped': swapped('lossBad', 'lossGood'),
+        'with half the loss rate in bursts': scaled(0.5, 'lossBad'),
+        'with the good and bad loss rates swapped': swapped('lossBad', 'lossGood'),
       },
     },
-    'how long spells are, and how far apart': {
+    'burst duration and spacing': {
       verify(registry) {
         checkBurstLengths(registry, 5, 20)
         checkBurstLengths(registry, 70, 80)
       },
       mutants: {
         'with r and p both 10% too large': scaled(1.1, 'r', 'p'),
-        'when all is even': withLinkEffect(({ burst }) =>
+        'with uniform loss instead of bursts': withLinkEffect(({ burst }) =>
           burst === undefined
             ? null
             : { lossPpm: (burst.pPpm * burst.lossBadPpm + burst.rPpm * burst.lossGoodPpm) / (burst.pPpm + burst.rPpm) },
         ),
       },
     },
-    'the shares lost in spells and between them': {
+    'loss rates during and between bursts': {
       verify: checkLossPerState,
-      mutants: { 'doubled between them': scaled(2, 'lossGood'), 'lowered by 3% in them': scaled(0.97, 'lossBad') },
+      mutants: { 'doubled between bursts': scaled(2, 'lossGood'), '3% lower during bursts': scaled(0.97, 'lossBad') },
     },
   },
 }

@@ -72,8 +72,8 @@ export const partition: FaultDefinition = {
         }
       },
       mutants: {
-        'with one link open': oneLinkOpen,
-        'with one link more': oneLinkMore,
+        'leaves one link connected': oneLinkOpen,
+        'partitions one extra link': oneLinkMore,
         'one way only': fault => ({
           ...fault,
           link: (params, from, to, context) =>
@@ -102,7 +102,7 @@ export const oneWay: FaultDefinition = {
       },
       mutants: {
         backwards: backwards,
-        'with one link open': oneLinkOpen,
+        'leaves one link connected': oneLinkOpen,
         'both ways': fault => ({
           ...fault,
           link: (params, from, to, context) =>
@@ -133,14 +133,14 @@ export const bridge: FaultDefinition = {
         }
       },
       mutants: {
-        'that reaches one side only': fault => ({
+        'the bridge reaches only one side': fault => ({
           ...fault,
           link: (params, from, to, context) =>
             nodesOf(params, 'side').includes(from) && to === params['bridge']
               ? { partitioned: true }
               : (fault.link?.(params, from, to, context) ?? null),
         }),
-        'that is not the one asked for': withParams(params => ({
+        'uses the wrong bridge node': withParams(params => ({
           ...params,
           bridge: params['bridge'] === 'A' ? 'B' : 'A',
         })),
@@ -164,7 +164,7 @@ export const ring: FaultDefinition = {
   sample: {},
   scope: (_params, ids) => ringLinks(ids),
   checks: {
-    'who reaches whom': {
+    reachability: {
       verify(registry) {
         for (const nodes of SIZES.filter(item => item >= 4)) {
           ensurePartitioned(registry, 'ring', {}, nodes, ringLinks(nodeIds(nodes)))
@@ -178,14 +178,14 @@ export const ring: FaultDefinition = {
           ensureEqual(new Set(reached.map(item => item.join())).size, nodes, 'no two nodes reach the same majority')
           ensure(
             [...partitioned].every(link => partitioned.has(link.split('>').toReversed().join('>'))),
-            'a link is cut both ways or not at all',
+            'links are partitioned symmetrically',
           )
         }
       },
       mutants: {
-        'with one link open': oneLinkOpen,
-        'with one link more': oneLinkMore,
-        'turned into halves': fault => ({
+        'leaves one link connected': oneLinkOpen,
+        'partitions one extra link': oneLinkMore,
+        'splits the cluster into halves': fault => ({
           ...fault,
           link: (_params, from, to, { ids }) =>
             ids.indexOf(from) < ids.length / 2 === ids.indexOf(to) < ids.length / 2 ? null : { partitioned: true },
@@ -221,7 +221,7 @@ function checkFlapping(registry: FaultRegistry): void {
     ensureEqual(
       factsOfKind('lost').map(fact => Number(fact.message.split('#')[1])),
       lost,
-      `what is lost, turning every ${everyMs} ms`,
+      `messages lost when flapping every ${everyMs} ms`,
     )
   }
 }
@@ -254,14 +254,14 @@ export const flapping: FaultDefinition = {
               )
         }
       },
-      mutants: { 'with one link open': oneLinkOpen, 'that never opens': withPhase(() => 0) },
+      mutants: { 'leaves one link connected': oneLinkOpen, 'never reconnects': withPhase(() => 0) },
     },
-    'when it is cut': {
+    'partition timing': {
       verify: checkFlapping,
       mutants: {
-        'that begins open': withPhase(phase => phase + 1),
-        '2 ms late at each turn': fault => ({ ...fault, phaseMs: params => Number(params['everyMs']) + 2 }),
-        'a hold, not a cut': withLinkEffect(() => ({ hold: true })),
+        'starts connected': withPhase(phase => phase + 1),
+        'each phase is 2 ms too long': fault => ({ ...fault, phaseMs: params => Number(params['everyMs']) + 2 }),
+        'holds messages instead of dropping them': withLinkEffect(() => ({ hold: true })),
       },
     },
   },

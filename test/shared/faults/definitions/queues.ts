@@ -90,13 +90,13 @@ function checkRateLimit(registry: FaultRegistry): void {
     const actual: (number | null)[] = sentAtMs.map(() => -1)
     for (const fact of harness.factsOfKind('delivered')) actual[attemptOf(fact.message) - 1] = fact.atMs - LATENCY_MS
     for (const fact of harness.factsOfKind('lost')) {
-      ensureEqual(fact.reason, 'rate', 'why it was lost')
+      ensureEqual(fact.reason, 'rate', 'loss reason')
       actual[attemptOf(fact.message) - 1] = null
     }
     ensureEqual(
       actual,
       expected,
-      `when each message leaves, at ${perMinute} a minute, ${queue} may wait, ${drop} dropped`,
+      `departure times at ${perMinute} per minute, queue capacity ${queue}, ${drop} dropped`,
     )
   })
 }
@@ -105,14 +105,14 @@ export const rate: FaultDefinition = {
   sample: { from: ['A', 'B'], to: ['C', 'D'], perMinute: 20, queue: 2, drop: 'oldest' },
   scope: linkScope,
   checks: {
-    'a queue that leaves in its turn': {
+    'the queue drains at the configured rate': {
       verify: checkRateLimit,
       mutants: {
-        'whose turns come 3% too soon': withLinkEffect(({ rate: effect }) =>
+        'drains 3% too fast': withLinkEffect(({ rate: effect }) =>
           effect === undefined ? null : { rate: { ...effect, intervalMs: Math.floor(effect.intervalMs * 0.97) } },
         ),
-        'which holds one more': withParams(params => ({ ...params, queue: Number(params['queue']) + 1 })),
-        'which drops the other end': withParams(params => ({
+        'capacity is too large by one': withParams(params => ({ ...params, queue: Number(params['queue']) + 1 })),
+        'drops from the wrong end': withParams(params => ({
           ...params,
           drop: params['drop'] === 'oldest' ? 'newest' : 'oldest',
         })),
@@ -163,11 +163,11 @@ function checkReordering(registry: FaultRegistry): void {
       ensureEqual(
         checked.map(n => passed.get(n)),
         checked.map(n => (late.has(n) ? gap : 0)),
-        `how many passed each, of which the late ones let ${gap} pass`,
+        `overtake count per message with a gap of ${gap}`,
       )
     else
       for (const n of checked)
-        if (late.has(n)) ensure((passed.get(n) ?? -1) >= gap, `message ${n} is passed by ${gap} at least`)
+        if (late.has(n)) ensure((passed.get(n) ?? -1) >= gap, `message ${n} is overtaken by at least ${gap}`)
   }
 }
 
@@ -175,16 +175,16 @@ export const reorder: FaultDefinition = {
   sample: { from: ['D'], to: ['A', 'B'], share: 80, gap: 2 },
   scope: linkScope,
   checks: {
-    'who is overtaken, and by how many': {
+    'which messages are overtaken, and by how many': {
       verify: checkReordering,
       mutants: {
-        'by one less': withLinkEffect(({ reorder: effect }) =>
+        'gap is too small by one': withLinkEffect(({ reorder: effect }) =>
           effect === undefined || effect.gap === 1
             ? { ...(effect === undefined ? {} : { reorder: effect }) }
             : { reorder: { ...effect, gap: effect.gap - 1 } },
         ),
-        'by one more': withParams(params => ({ ...params, gap: Number(params['gap']) + 1 })),
-        'too seldom': withParams(params => ({ ...params, share: Number(params['share']) * 0.9 })),
+        'gap is too large by one': withParams(params => ({ ...params, gap: Number(params['gap']) + 1 })),
+        'reorders too rarely': withParams(params => ({ ...params, share: Number(params['share']) * 0.9 })),
         'by luck': withLinkEffect(({ reorder: effect }) => ({
           latency: { shape: 'constant', ms: 50 },
           latencyPpm: effect?.ppm ?? 0,
@@ -243,7 +243,7 @@ function checkOverflow(registry: FaultRegistry): void {
   ensureEqual(
     harness.factsOfKind('lost').map(fact => [attemptOf(fact.message), fact.reason]),
     Array.from({ length: 9 }, (_, n) => [LINK_BUFFER_MAX + n + 1, 'overflow']),
-    'what has no room is lost',
+    'messages that overflow the buffer are lost',
   )
   ensureEqual(harness.factsOfKind('delivered').length, LINK_BUFFER_MAX, 'the rest arrives')
 }
@@ -254,12 +254,12 @@ export const hold: FaultDefinition = {
   sample: { from: ['A', 'E'], to: ['B', 'E'] },
   scope: linkScope,
   checks: {
-    'all arrive at the end, in order': {
+    'held messages are delivered in order at the end': {
       verify: checkHold,
       mutants: {
-        'or are lost': dropped,
-        'or are only late': withLinkEffect(() => ({ latency: { shape: 'constant', ms: 3_000 } })),
-        'or leak every second': fault => ({
+        'drops messages instead': dropped,
+        'only delays messages': withLinkEffect(() => ({ latency: { shape: 'constant', ms: 3_000 } })),
+        'releases messages every second': fault => ({
           ...fault,
           phaseMs: () => 1_000,
           link: (params, from, to, context) =>
@@ -267,11 +267,11 @@ export const hold: FaultDefinition = {
         }),
       },
     },
-    'room for 512': {
+    'the buffer holds 512 messages': {
       verify: checkOverflow,
       mutants: {
-        'or for none': dropped,
-        'or for all': withLinkEffect(() => ({ latency: { shape: 'constant', ms: 20_000 } })),
+        'buffers nothing': dropped,
+        'has an unbounded buffer': withLinkEffect(() => ({ latency: { shape: 'constant', ms: 20_000 } })),
       },
     },
   },

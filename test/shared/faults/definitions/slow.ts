@@ -54,7 +54,7 @@ function checkSequentialProcessing(registry: FaultRegistry): void {
     ensureEqual(
       harness.factsOfKind('delivered').map(fact => [attemptOf(fact.message), fact.atMs]),
       expected.map((atMs, n) => [n + 1, atMs]),
-      `when each is handled, ${workMs} ms each`,
+      `handling times at ${workMs} ms per message`,
     )
   }
 }
@@ -75,12 +75,12 @@ function checkTimersAndActions(registry: FaultRegistry): void {
     ensureEqual(
       harness.factsOfKind('timer').map(fact => fact.atMs),
       [dueMs <= fromMs ? dueMs : Math.min(dueMs + workMs, Math.max(dueMs, untilMs))],
-      `when an alarm due at ${dueMs} goes off`,
+      `firing time of a timer due at ${dueMs}`,
     )
     ensureEqual(
       harness.factsOfKind('acted').map(fact => fact.atMs),
       [1_000, 3_700, 5_200],
-      'when clicks are done',
+      'execution times of student actions',
     )
   }
 }
@@ -92,21 +92,21 @@ export const slowNode: FaultDefinition = {
   durationMs: 10_000,
   scope: nodeScope,
   checks: {
-    'one thing after the other': {
+    'sequential processing': {
       verify: checkSequentialProcessing,
       mutants: {
-        '1 ms quicker': slower(-1),
+        '1 ms faster': slower(-1),
         '1 ms slower': slower(1),
-        'at a node that stands still': fault => ({
+        'pauses the node instead': fault => ({
           ...fault,
           node: (params, node, context) =>
             (fault.node?.(params, node, context) ?? null) === null ? null : { power: 'pause' },
         }),
       },
     },
-    'alarms and clicks': {
+    'timers and student actions': {
       verify: checkTimersAndActions,
-      mutants: { '1 ms quicker': slower(-1), 'as quick as ever': fault => ({ ...fault, node: () => null }) },
+      mutants: { '1 ms faster': slower(-1), 'does not slow the node': fault => ({ ...fault, node: () => null }) },
     },
   },
 }

@@ -58,17 +58,29 @@ describe('time', () => {
 
 describe('a student action', () => {
   test.each<[string, { [name: string]: Json }, string]>([
-    ['of no action', { kind: 'fly' }, 'There is no such action.'],
-    ['of the prototype', { kind: 'hasOwnProperty' }, 'There is no such action.'],
-    ['on a letter that is gone', { kind: 'answer', message: 'B>A note x #1' }, 'That message is gone.'],
-    ['on a request that is gone', { kind: 'serve', request: 'c0/1' }, 'That request is gone.'],
-    ['without its letter', { kind: 'answer' }, 'That message is gone.'],
-    ['to itself', { kind: 'say', to: 'A', text: 'x' }, 'to must be one of B, C.'],
-    ['with a text of its own', { kind: 'say', to: 'B', text: '<b>' }, 'text must be one of x, y, z, re.'],
-    ['with a number too large', { kind: 'wind', inMs: 60_001 }, 'inMs must be a whole number from 0 to 60000 ms.'],
-    ['with half a number', { kind: 'wind', inMs: 0.5 }, 'inMs must be a whole number from 0 to 60000 ms.'],
-    ['with a field too many', { kind: 'mark', more: 1 }, 'This action has no field "more".'],
-    ['that is durable by text', { kind: 'write', value: 1, to: 'B', durable: 'yes' }, 'durable must be true or false.'],
+    ['of an unknown kind', { kind: 'fly' }, 'There is no such action.'],
+    ['named after an Object.prototype property', { kind: 'hasOwnProperty' }, 'There is no such action.'],
+    ['on a message that no longer exists', { kind: 'answer', message: 'B>A note x #1' }, 'That message is gone.'],
+    ['on a request that no longer exists', { kind: 'serve', request: 'c0/1' }, 'That request is gone.'],
+    ['without a message id', { kind: 'answer' }, 'That message is gone.'],
+    ['addressed to its own node', { kind: 'say', to: 'A', text: 'x' }, 'to must be one of B, C.'],
+    [
+      'with a text outside the allowed values',
+      { kind: 'say', to: 'B', text: '<b>' },
+      'text must be one of x, y, z, re.',
+    ],
+    [
+      'with a number above the maximum',
+      { kind: 'wind', inMs: 60_001 },
+      'inMs must be a whole number from 0 to 60000 ms.',
+    ],
+    ['with a fractional number', { kind: 'wind', inMs: 0.5 }, 'inMs must be a whole number from 0 to 60000 ms.'],
+    ['with an unknown field', { kind: 'mark', more: 1 }, 'This action has no field "more".'],
+    [
+      'with a string for a boolean field',
+      { kind: 'write', value: 1, to: 'B', durable: 'yes' },
+      'durable must be true or false.',
+    ],
   ])('%s is refused with an error message', (_what, action, reason) => {
     const { act, factsOfKind, sim } = createHarness()
     const before = JSON.stringify(sim.world.nodes.map(node => node.self.memory))
@@ -114,15 +126,15 @@ describe('settings', () => {
   const good: Settings = createHarness().sim.world.settings
   test.each<[string, Partial<Settings>]>([
     ['too few nodes', { nodes: 1, playedBy: ['bot'], clockOffsetsMs: [0] }],
-    ['half a node', { nodes: 2.5 }],
-    ['an offset too large', { clockOffsetsMs: [0, 0, 5_001] }],
-    ['too few offsets', { clockOffsetsMs: [0] }],
+    ['a fractional node count', { nodes: 2.5 }],
+    ['a clock offset above the maximum', { clockOffsetsMs: [0, 0, 5_001] }],
+    ['too few clock offsets', { clockOffsetsMs: [0] }],
     ['too few seats', { playedBy: ['bot'] }],
-    ['a disk that is too slow', { syncMs: 10_001 }],
-    ['no time', { durationMs: 0 }],
-    ['a belief nobody knows', { beliefs: { 0: 'flat-earth' } }],
-    ['a belief of the prototype', { beliefs: { 0: 'constructor' } }],
-    ['a belief on no seat', { beliefs: { 3: 'silent' } }],
+    ['an fsync time above the maximum', { syncMs: 10_001 }],
+    ['a duration of zero', { durationMs: 0 }],
+    ['an unknown misconception', { beliefs: { 0: 'flat-earth' } }],
+    ['a misconception named after an Object.prototype property', { beliefs: { 0: 'constructor' } }],
+    ['a misconception on a nonexistent seat', { beliefs: { 3: 'silent' } }],
   ])('with %s are rejected with an error message, and createWorld throws', (_what, change) => {
     const settings = { ...good, ...change }
     expect(validateSettings(mission, 1, settings)).toMatch(/^\w.* .*\.$/)
