@@ -15,7 +15,7 @@ import {
 } from './model/limits.ts'
 import { heapPush } from './engine/event-queue.ts'
 import type { Mission } from './model/mission.ts'
-import { LEVELS, NODE_IDS } from './model/types.ts'
+import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
 import { findStartPosition, validateStartPosition } from './model/view/start-position.ts'
@@ -59,7 +59,7 @@ export function clusterInfoOf(mission: Mission, round: RoundStart): ClusterInfo 
   return {
     nodes: ids,
     timings: initialTimings(mission, level, nodes, parameters),
-    majority: (nodes >> 1) + 1,
+    majority: majorityOf(nodes),
     ...(roles === undefined ? {} : { roles }),
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { majorityOf } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
@@ -68,7 +69,7 @@ const faultPlan: readonly MissionStep[] = [
 ]
 
 /** The range of R and of W. The default is a majority. */
-const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: (nodes: number) => (nodes >> 1) + 1 }
+const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: majorityOf }
 
 export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes>(t, {

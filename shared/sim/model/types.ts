@@ -5,6 +5,9 @@ export type NodeId = string
 /** Node names by seat. H and I are skipped, because they would be read as a heartbeat and the digit 1. */
 export const NODE_IDS: readonly NodeId[] = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'J', 'K']
 
+/** Returns the smallest number of nodes that is more than half of a cluster of the given size. */
+export const majorityOf = (nodeCount: number): number => (nodeCount >> 1) + 1
+
 /** Simulated true time, in integer ms since the start of the round. Never visible to a node. */
 export type SimMs = number
 /** A reading of a node's own clock, in integer ms. */
