@@ -1,6 +1,5 @@
 import { oneHolder } from '#shared/invariants/index.ts'
 import type { LockEvent } from '#shared/invariants/locks/mutual-exclusion.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { noteExtractor, runScript } from '../../shared/invariants/scripted-run.ts'
 import type { Step } from '../../shared/invariants/scripted-run.ts'
 
@@ -62,7 +61,7 @@ export function checkOwnership(loggers: readonly string[]): Ownership {
   }
   const steps = events.map(({ atMs, holding }): Step => ({ atMs, node: 'A', note: { shows: 'lock', ...holding } }))
   const invariant = oneHolder(noteExtractor<LockEvent>('lock'))
-  const { violations: allViolations } = runScript({ 'one-holder': invariant as unknown as Invariant }, steps, {
+  const { violations: allViolations } = runScript({ 'one-holder': invariant }, steps, {
     nodes: 1,
   })
   return { transfers, violations: [...violations, ...allViolations.map(({ values }) => invariant.sentence(values))] }

@@ -119,12 +119,11 @@ const steps: Step[] = [
 
 describe('the contract detects faulty invariants', () => {
   const errorsOf = (invariant: Invariant<Notes>): string[] => {
-    const checker = invariant as unknown as Invariant
-    return contractErrors('twice', checker, runScript({ twice: checker }, steps))
+    return contractErrors('twice', invariant, runScript({ twice: invariant }, steps))
   }
   test('accepts the correct invariant, which reports a violation', () => {
     expect(errorsOf(noDuplicateNotes())).toEqual([])
-    expect(countViolations('twice', runScript({ twice: noDuplicateNotes() as unknown as Invariant }, steps))).toBe(1)
+    expect(countViolations('twice', runScript({ twice: noDuplicateNotes() }, steps))).toBe(1)
   })
   test('a witness with a missing fact', () =>
     expect(errorsOf(noDuplicateNotes({}, (_first, second) => [second]))).toEqual([

@@ -123,7 +123,7 @@ describe('writes-apart', () => {
     ]
     const duplicatesIn = (played: readonly Step[]): number[] => {
       const { violations, facts } = runScript(
-        { 'writes-apart': writesApart(messageExtractor<AppliedWrite>('write')) as unknown as Invariant },
+        { 'writes-apart': writesApart(messageExtractor<AppliedWrite>('write')) },
         played,
       )
       return violations

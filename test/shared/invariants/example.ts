@@ -25,13 +25,12 @@ export function example<T>(
   nearMiss: readonly Step[],
   options: ScriptOptions = {},
 ): Example {
-  const typedInvariant = invariant as unknown as Invariant
   return {
     name: `${id}: ${story}`,
     id,
-    invariant: typedInvariant,
-    violating: runScript({ [id]: typedInvariant }, violating, options),
-    nearMiss: runScript({ [id]: typedInvariant }, nearMiss, options),
+    invariant,
+    violating: runScript({ [id]: invariant }, violating, options),
+    nearMiss: runScript({ [id]: invariant }, nearMiss, options),
   }
 }
 

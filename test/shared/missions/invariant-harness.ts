@@ -59,7 +59,7 @@ export function createInvariantHarness(mission: Mission, id: string, nodes = 5):
       if (violations.some(item => item.key === key)) return
       violations.push({ invariant: id, key, atMs: nowMs, witness, sentence: invariant.sentence(values) })
       const [error] = violationErrors(
-        invariant as unknown as Invariant,
+        invariant,
         { cluster, facts },
         {
           ...noCauses,

@@ -4,7 +4,6 @@ import { invariants, leaderEvents, persistedLogs } from '#shared/missions/replic
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Operation, Reply } from '#shared/missions/replicated-log/state.ts'
 import { votesCast } from '#shared/missions/kit/raft.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { violationErrors } from '../contract.ts'
@@ -24,14 +23,14 @@ export const mission: Mission = {
     ...(replicatedLog as unknown as Mission).scoring,
     invariants: {
       ...raftInvariants,
-      'quorum-to-lead': quorumToLead(votesDelivered, leaderEvents, votesCast) as unknown as Invariant,
+      'quorum-to-lead': quorumToLead(votesDelivered, leaderEvents, votesCast),
       'quorum-before-ack': quorumBeforeAck(
         {
           disks: persistedLogs,
           nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)),
         },
         { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
-      ) as unknown as Invariant,
+      ),
     },
   },
 }

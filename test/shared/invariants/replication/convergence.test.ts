@@ -75,7 +75,7 @@ function expectedLateNodes(events: readonly SyntheticEvent<DeliveryEvent>[]): st
 
 describe('applied-everywhere', () => {
   const search = (withinMs: number): { error: string | null; violated: number } => {
-    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), withinMs) as unknown as Invariant
+    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), withinMs)
     let violated = 0
     for (let seed = 1; seed <= 300; seed++) {
       const events = generateEvents(createRandomInt(seed, 'spread'))
@@ -101,7 +101,7 @@ describe('applied-everywhere', () => {
   test('the comparison detects a deadline that is one second too long', () =>
     expect(search(WITHIN_MS + 1_000).error).not.toBeNull())
   test('postpones the deadline if a fault starts before it', () => {
-    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), WITHIN_MS) as unknown as Invariant
+    const invariant = appliedEverywhere(syntheticExtractor<DeliveryEvent>(), WITHIN_MS)
     const createdCount: SyntheticEvent<DeliveryEvent> = {
       atMs: 1_000,
       node: 'A',
@@ -127,7 +127,7 @@ describe('merge-laws', () => {
   const invariantOf = (op: Op): Invariant =>
     mergeLaws(syntheticExtractor<MergeEvent>(), {
       op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0,
-    }) as unknown as Invariant
+    })
   const lawsOf = (op: Op, pairs: readonly (readonly [number, number])[]): string[] =>
     violationsOf(
       syntheticRun(

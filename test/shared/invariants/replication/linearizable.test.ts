@@ -363,7 +363,7 @@ function replicatedRegister(primary: boolean): Mission {
         },
     },
     scoring: {
-      invariants: { linearizable: linearizable(history) as unknown as Invariant },
+      invariants: { linearizable: linearizable(history) },
     },
     protocol: {
       onDelivery(self, _from, message) {

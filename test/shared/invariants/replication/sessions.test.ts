@@ -20,7 +20,7 @@ const kinds: { readonly [I in Id]: readonly [first: SessionStep['kind'], then: S
   'monotonic-writes': ['wrote', 'wrote'],
   'writes-follow-reads': ['read', 'wrote'],
 }
-const invariantOf = (id: Id): Invariant => invariants[id](syntheticExtractor()) as unknown as Invariant
+const invariantOf = (id: Id): Invariant => invariants[id](syntheticExtractor())
 const step = (session: number, kind: SessionStep['kind'], version: ObjectVersion, key = 'x'): SessionStep => ({
   session,
   kind,

@@ -196,7 +196,7 @@ test('the invariant harness throws if a witness alone does not reproduce the vio
   const harness = createInvariantHarness(
     {
       ...(first as Mission),
-      scoring: { ...(first as Mission).scoring, invariants: { forgetful: forgetful as unknown as Invariant } },
+      scoring: { ...(first as Mission).scoring, invariants: { forgetful } },
     },
     'forgetful',
   )

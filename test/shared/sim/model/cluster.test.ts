@@ -18,7 +18,7 @@ const cast: NonNullable<Mission['setup']['assignRoles']> = (nodes, specialSeat) 
 describe('a cluster', () => {
   test('draws its roles from the seed; each node knows its own, and invariants know all', () => {
     let received: ClusterInfo | null = null
-    const invariant = {
+    const invariant: Invariant = {
       statement: '',
       severity: 'minor',
       concept: '',
@@ -30,7 +30,7 @@ describe('a cluster', () => {
       },
       folds: {},
       coverage: { init: () => ({ exercisedCount: 0 }), folds: {} },
-    } as unknown as Invariant
+    }
     const rolesFor = (seed: number) =>
       createHarness({
         seed,
