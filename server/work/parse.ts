@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
-import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { NAME_LENGTH_MAX } from '#shared/classroom/names.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
@@ -11,7 +11,7 @@ import type { ExerciseChange } from '#shared/wire/homework.ts'
 import { singleLineTextSchema } from '#shared/wire/single-line-text.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_NAME_PATTERN, FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
-import type { WorkImport, GradeRequest, PieceWrite } from '#shared/wire/work.ts'
+import type { WorkImport, GradeRequest, ListedPerson, PieceWrite, StudentMerge } from '#shared/wire/work.ts'
 
 function isContent(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return value !== undefined
@@ -62,8 +62,22 @@ export const parseSubmissionOnBehalf = parser<WorkImport>(
 export const parseEnrolment = parser(z.strictObject({ name }), 'expected a "name"')
 
 export const parseRemoval = parser(
-  z.strictObject({ students: z.array(identifier).max(STUDENTS_MAX) }),
-  `expected the ids of at most ${STUDENTS_MAX} "students"`,
+  z.strictObject({ students: z.array(identifier).max(ROSTER_SIZE_MAX) }),
+  `expected the ids of at most ${ROSTER_SIZE_MAX} "students"`,
+)
+
+export const parseClassList = parser<{ people: ListedPerson[] }>(
+  z.strictObject({
+    people: z.array(z.strictObject({ key: z.string().trim().min(1).max(LIST_KEY_LENGTH_MAX), name: z.string() })),
+  }),
+  `expected "people", each with a "name" and a "key" of 1 to ${LIST_KEY_LENGTH_MAX} characters`,
+)
+
+export const parseListState = parser(z.strictObject({ isClosed: z.boolean() }), 'expected "isClosed"')
+
+export const parseMerges = parser<{ merges: StudentMerge[] }>(
+  z.strictObject({ merges: z.array(z.strictObject({ from: identifier, into: identifier })).max(ROSTER_SIZE_MAX) }),
+  `expected at most ${ROSTER_SIZE_MAX} "merges", each with the student ids "from" and "into"`,
 )
 
 /** The due date in ms since 1970, no later than the start of 2100. */

@@ -61,13 +61,40 @@ export interface ClassRecord {
   session?: RunningSession
   /** Whether one browser may take several seats. */
   sharedLaptops?: boolean
+  /** Whether enrolling for work with a typed name is refused. Joining a game with a nickname is not affected. */
+  isListClosed?: boolean
 }
 
-/** `id` is public within the class. Only a hash of the student's token is stored. */
-export interface Student {
+/** How a student came onto the roster: from the class list, by joining a game, by enrolling for work, or by import. */
+export type JoinedBy = 'list' | 'game' | 'work' | 'import'
+
+/** A student as instructors see them. `id` is public within the class. Older records have only `id` and `name`. */
+export interface RosterEntry {
   id: string
   name: string
+  /**
+   * The key of the student's row in the class list: their id, user name or e-mail address, or else their name. A student
+   * with a key is verified, and any other name is unverified. Only instructors may see it.
+   */
+  listKey?: string
+  joinedBy?: JoinedBy
+  /** Unix ms. */
+  joinedAtMs?: number
+  /** The id of the student who this one says they are. It grants nothing until an instructor merges the two. */
+  claims?: string
+}
+
+/** The hash of a token, and the student id with which the token begins. Tokens themselves are never stored. */
+export interface StoredToken {
+  id: string
   tokenHash: string
+}
+
+export interface Student extends RosterEntry, StoredToken {
+  /** Further valid tokens, oldest first, such as those of students who were merged into this one. */
+  otherTokens?: readonly StoredToken[]
+  /** How often the student's personal link was renewed. Absent means 0. */
+  renewals?: number
 }
 
 /**

@@ -71,6 +71,7 @@ export type ServerError =
   | { code: 'connection-too-slow' }
   // Students and seats
   | { code: 'student-not-found' }
+  | { code: 'merge-with-self' }
   | { code: 'student-not-connected' }
   | { code: 'no-students-connected' }
   | { code: 'student-not-playing' }

@@ -8,8 +8,20 @@ export const CODE_LENGTH = 6
 /** Maximum length of a class title, in characters. */
 export const TITLE_LENGTH_MAX = 60
 
-/** Maximum number of students in a class: twelve clusters of seven. */
+/** Maximum number of students with a typed name in a class: twelve clusters of seven. */
 export const STUDENTS_MAX = 84
+
+/** Maximum number of students on the class list. They do not count towards `STUDENTS_MAX`. */
+export const LISTED_STUDENTS_MAX = 500
+
+/** Maximum number of students of both kinds. */
+export const ROSTER_SIZE_MAX = STUDENTS_MAX + LISTED_STUDENTS_MAX
+
+/** Maximum length of a name on the class list, in user-perceived characters. */
+export const LISTED_NAME_LENGTH_MAX = 120
+
+/** Maximum length of a key on the class list, in UTF-16 code units. The longest e-mail address has 254. */
+export const LIST_KEY_LENGTH_MAX = 254
 
 /**
  * Maximum number of open instructor pages, and separately of co-instructor pages. Each one receives every fact of every

@@ -118,3 +118,16 @@ export function nextSoloRoleSeat(
   if (next === undefined) return 0
   return seats.indexOf(students.length === 1 && holders.at(-1)?.includes(next) === true ? null : next)
 }
+
+/** Attributes the seats that `from` had in all past rounds to `into`. */
+export function reassignSeatings<R extends SeatingFields>(record: R, from: string, into: string): R {
+  const { seatings, earlierSeatings: earlier } = record
+  const reassign = <T extends string | null>(student: T): T | string => (student === from ? into : student)
+  return {
+    ...record,
+    ...(seatings && {
+      seatings: seatings.map(seating => ({ ...seating, clusters: seating.clusters.map(seats => seats.map(reassign)) })),
+    }),
+    ...(earlier && { earlierSeatings: { ...earlier, students: earlier.students.map(reassign) } }),
+  }
+}

@@ -68,6 +68,7 @@ export const spanish: ServerText = {
   'connection-too-slow': () => 'Tu red es demasiado lenta para esta página.',
   // Students and seats
   'student-not-found': () => 'Ese estudiante no está en esta clase.',
+  'merge-with-self': () => 'Elige a dos estudiantes distintos para fusionarlos.',
   'student-not-connected': () => 'Ese estudiante no está conectado.',
   'no-students-connected': () => 'No hay ningún estudiante conectado.',
   'student-not-playing': () => 'Ese estudiante no tiene puesto en ninguna ronda en curso.',

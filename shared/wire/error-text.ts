@@ -75,6 +75,7 @@ export const englishServerText: ServerText = {
   'connection-too-slow': () => 'Your network is too slow for this page.',
   // Students and seats
   'student-not-found': () => 'That student is not in this class.',
+  'merge-with-self': () => 'Choose two different students to merge.',
   'student-not-connected': () => 'That student is not connected.',
   'no-students-connected': () => 'No student is connected.',
   'student-not-playing': () => 'That student has no seat in a running round.',

@@ -1,8 +1,11 @@
 // HTTP types for submitted work and its grades. A piece of work ("piece") is one student's answer to one assigned item,
 // a worksheet or a homework round. Only `shared/lesson` interprets its content; here it is JSON of bounded size.
 
+import type { RosterEntry } from '../classroom/class-record.ts'
 import type { Exercise } from '../classroom/exercises.ts'
 import type { Json } from '../sim/model/types.ts'
+
+export type { RosterEntry }
 
 /** A worksheet, or a round played as homework. */
 const ITEM_KINDS = ['sheet', 'round'] as const
@@ -103,7 +106,9 @@ export interface ClassWork {
   title: string
   /** False once the class has ended. Work can still be submitted and graded. */
   open: boolean
-  students: readonly { id: string; name: string }[]
+  students: readonly RosterEntry[]
+  /** Whether enrolling for work with a typed name is refused. */
+  isListClosed: boolean
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
@@ -186,4 +191,27 @@ export interface WorkImport {
 export interface StudentCredentials {
   student: { id: string; name: string }
   token: string
+}
+
+/** A row of the class list. `key` identifies it across uploads: an id, user name or e-mail address, or else the name. */
+export interface ListedPerson {
+  key: string
+  name: string
+}
+
+/** How many people of an uploaded list were new, and how many known ones had a different name. */
+export interface ListResult {
+  added: number
+  renamed: number
+}
+
+/** The credentials for the personal link of each student on the class list, in roster order. */
+export interface PersonalLinks {
+  links: readonly StudentCredentials[]
+}
+
+/** Two records of one student, by id. `from` is removed, and `into` takes over its work, seats and tokens. */
+export interface StudentMerge {
+  from: string
+  into: string
 }

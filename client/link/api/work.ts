@@ -5,6 +5,10 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type {
   ClassWork,
+  ListedPerson,
+  ListResult,
+  PersonalLinks,
+  StudentMerge,
   StudentCredentials,
   SubmittedPiece,
   WorkItem,
@@ -135,3 +139,19 @@ export const renewSeatToken = (access: ClassAccess, student: string): Promise<Ap
 /** Removes students from the roster, with all their work. Ignores students who are already gone. */
 export const removeStudents = (access: ClassAccess, students: readonly string[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/students', { method: 'DELETE', body: { students } })
+
+/** Adds people to the class list, and updates the names of those whose key is known. Removes and merges nobody. */
+export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<ListResult>> =>
+  fetchWorkJson(access, '/list', { method: 'POST', body: { people } })
+
+/** Sets whether enrolling for work with a typed name is refused. */
+export const setListClosed = (access: ClassAccess, isClosed: boolean): Promise<ApiResult<object>> =>
+  fetchWorkJson(access, '/list', { method: 'PUT', body: { isClosed } })
+
+/** Fetches the tokens of all listed students. `personalUrl` turns one into a link, and `renewSeatToken` replaces one. */
+export const fetchPersonalLinks = (access: ClassAccess): Promise<ApiResult<PersonalLinks>> =>
+  fetchWorkJson(access, '/links')
+
+/** Merges pairs of records that each belong to one student, in the given order. */
+export const mergeStudents = (access: ClassAccess, merges: readonly StudentMerge[]): Promise<ApiResult<object>> =>
+  fetchWorkJson(access, '/students/merge', { method: 'POST', body: { merges } })

@@ -1,5 +1,6 @@
 import type { Express } from 'express'
 import { hasHomework } from '#shared/classroom/class-record.ts'
+import { toRosterEntry } from '#shared/classroom/students.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseEnrolment, parseGrade, parseSubmissionOnBehalf, parseRemoval, parsePieceWrite } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
@@ -67,11 +68,12 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
   router.get(
     WORK_PATH,
     requireRole('instructor', async ({ context: { code, open, record } }): Promise<ClassWork> => {
-      const students = record.students.map(({ id, name }) => ({ id, name }))
+      const students = record.students.map(toRosterEntry)
       const rosterIds = new Set(students.map(({ id }) => id))
       const rows = (await store.listWork(code, null)).filter(({ student }) => rosterIds.has(student))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
-      return { title: record.title, open, students, pieces, exercises: record.exercises ?? [] }
+      const { title, exercises = [], isListClosed = false } = record
+      return { title, open, students, isListClosed, pieces, exercises }
     }),
   )
 
