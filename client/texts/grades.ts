@@ -42,6 +42,7 @@ export const english = {
     again: 'This sheet was handed in again just now.',
     readNew: 'Read the new one',
     changedSince: (level: string): string => `Handed in again. You gave the one before it: ${level}.`,
+    changedLate: (time: string): string => `First handed in on time, ${time}. Changed after the due date.`,
     tryAgain: 'Try again',
     back: 'Back',
     backKey: 'Left arrow',

@@ -42,6 +42,7 @@ export const english = {
     online: (when: string) => `Online, ${when}`,
     putIn: (when: string) => `By code, imported ${when}`,
     inTime: 'In time',
+    firstInTime: (time: string) => `First handed in on time, ${time}`,
     late: (hours: number) => (hours > 48 ? `${Math.ceil(hours / 24)} days late` : `${hours} h late`),
     reportedTime: (when: string) =>
       `Created ${when} by the student's clock. Check your mail to see whether it was on time.`,

@@ -82,6 +82,14 @@ export const english = {
     corrections: 'Corrections',
     earlier: 'for what you handed in before',
   },
+  history: {
+    title: 'Earlier hand-ins',
+    which: 'Version',
+    draft: 'draft, not handed in',
+    onTime: 'on time',
+    late: 'late',
+    none: 'No earlier hand-in is stored.',
+  },
   rival: {
     title: 'This sheet was also changed on another laptop, or in another tab.',
     what: 'Nothing was overwritten. Which version do you want to keep? The other is discarded.',

@@ -25,6 +25,10 @@ export const storeErrors = {
   shareTaken: () => new StoreError('share-taken', 'There is a share with this id already.'),
   workChanged: (classId: string) =>
     new StoreError('work-changed', `A piece of work of class ${classId} was modified concurrently.`),
+  classChanged: (classId: string) =>
+    new StoreError('stale-owner', `Class ${classId} was modified after the write was authorised.`),
+  tooManyItems: () => new StoreError('too-many-items', 'The student has the maximum number of work items.'),
+  quotaExceeded: () => new StoreError('quota-exceeded', "The student's work would exceed their quota."),
   unknownClass: (classId: string) => new StoreError('unknown-class', `There is no class ${classId}.`),
   unknownRecording: (recordingId: string) =>
     new StoreError('unknown-recording', `There is no recording ${recordingId}.`),

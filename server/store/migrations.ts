@@ -55,6 +55,12 @@ const migrations: readonly Migration[] = [
      draft TEXT, content TEXT, PRIMARY KEY (class_id, student, item)
    ) STRICT;`,
   renameStoredFields,
+  // Earlier submissions of a piece of work. The latest one is in `work`.
+  `CREATE TABLE submissions (
+     class_id TEXT NOT NULL, student TEXT NOT NULL, item TEXT NOT NULL, ordinal INTEGER NOT NULL,
+     bytes INTEGER NOT NULL, head TEXT NOT NULL, content TEXT NOT NULL, PRIMARY KEY (class_id, student, item, ordinal),
+     FOREIGN KEY (class_id, student, item) REFERENCES work ON DELETE CASCADE
+   ) STRICT;`,
 ]
 
 /**

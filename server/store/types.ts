@@ -138,6 +138,8 @@ export type StoreErrorCode =
   | 'recording-taken'
   | 'share-taken'
   | 'work-changed' // a concurrent write to the same work item came first: read it again
+  | 'too-many-items' // the student has the maximum number of work items
+  | 'quota-exceeded' // the student's work would exceed their storage quota
   | 'leased' // another server holds a valid lease on the class
   | 'unknown-class'
   | 'unknown-recording'

@@ -4,6 +4,7 @@
 import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type {
+  EarlierVersion,
   Submission,
   SubmittedPiece,
   WorkItem,
@@ -12,7 +13,7 @@ import type {
   OwnPiece,
   PieceWrite,
 } from '#shared/wire/work.ts'
-import type { WorkHead, WorkRow } from '../store/work/types.ts'
+import type { HistoryRow, WorkHead, WorkRow } from '../store/work/types.ts'
 
 /** The contents of a row's `head` column. `last` identifies the write that produced this revision. */
 interface Head extends OwnPieceSummary {
@@ -26,8 +27,12 @@ export interface Piece extends Omit<Head, 'hasDraft'> {
   student: string
   /** The version of the row that it was read from, or 0 if there is no row. */
   version: number
+  /** The stored size of that row. */
+  bytes: number
   draft: string | null
   content: string | null
+  /** The versions that were replaced since the piece was read. They are added to its history when it is written. */
+  replaced: readonly HistoryRow[]
 }
 
 /** Storage overhead of a row: its other columns and its index entry. */
@@ -39,27 +44,19 @@ export const parseContent = (text: string | null): Json => JSON.parse(text ?? 'n
 
 /** Converts a row to a piece of work. Returns an empty piece if `row` is null. */
 export function pieceOf(student: string, item: WorkItem, row: WorkRow | null): Piece {
-  if (row === null)
-    return { student, item, version: 0, revision: 0, last: null, handed: null, mark: null, draft: null, content: null }
-  const { revision, last, handed: submission, mark: grade } = headOf(row)
-  return {
-    student,
-    item,
-    version: row.version,
-    revision,
-    last,
-    handed: submission,
-    mark: grade,
-    draft: row.draft,
-    content: row.content,
-  }
+  const { version, bytes, draft, content } = row ?? { version: 0, bytes: 0, draft: null, content: null }
+  const head = row === null ? { revision: 0, last: null, handed: null, mark: null } : headOf(row)
+  return { ...head, student, item, version, bytes, draft, content, replaced: [] }
 }
+
+const bytesOf = (...texts: (string | null)[]): number =>
+  texts.reduce((sum, text) => sum + Buffer.byteLength(text ?? ''), ROW_BYTES)
 
 /** Converts a piece of work to the next version of its row. */
 export function nextRow(piece: Piece): WorkRow {
   const { student, item, version, last, handed: submission, draft, content } = piece
   const head = JSON.stringify({ ...toOwnPieceSummary(piece), last } satisfies Head)
-  const bytes = [head, draft, content].reduce((sum, text) => sum + Buffer.byteLength(text ?? ''), ROW_BYTES)
+  const bytes = bytesOf(head, draft, content)
   return {
     student,
     item: itemKey(item),
@@ -72,8 +69,9 @@ export function nextRow(piece: Piece): WorkRow {
   }
 }
 
-export function toOwnPieceSummary({ item, revision, draft, handed: submission, mark: grade }: Piece): OwnPieceSummary {
-  return { item, revision, hasDraft: draft !== null, handed: submission, mark: grade }
+export function toOwnPieceSummary({ item, revision, draft, handed, mark, hasHistory, replaced }: Piece): OwnPieceSummary {
+  const summary = { item, revision, hasDraft: draft !== null, handed, mark }
+  return hasHistory === true || replaced.length > 0 ? { ...summary, hasHistory: true } : summary
 }
 
 export const toOwnPiece = (piece: Piece): OwnPiece => ({
@@ -115,13 +113,69 @@ export function withDraft(piece: Piece, { writer, count }: PieceWrite, text: str
   }
 }
 
+type HistoryHead = Omit<EarlierVersion, 'ordinal'>
+
+function historyRow(version: HistoryHead, content: string): HistoryRow {
+  const head = JSON.stringify(version)
+  return { bytes: bytesOf(head, content), head, content }
+}
+
+// The cast is safe because only this program writes the store.
+export const toEarlierVersion = (ordinal: number, head: string): EarlierVersion => ({
+  ...(JSON.parse(head) as HistoryHead),
+  ordinal,
+})
+
+/** Returns the history row for a piece's submission, or no row if it has none. */
+function archiveSubmission({ handed: submission, mark: grade, content }: Piece): HistoryRow[] {
+  if (submission === null || content === null) return []
+  return [historyRow({ atMs: submission.atMs, submission, grade: grade?.of === submission.n ? grade : null }, content)]
+}
+
 /**
- * Returns the piece with `text` as a new submission. An existing grade is retained and still refers to the submission
- * that it was given for.
+ * Returns the piece with `text` as a new submission, and the previous one in its history. An existing grade is retained
+ * and still refers to the submission that it was given for.
  */
 export function withSubmission(piece: Piece, text: string, details: Pick<Submission, 'atMs' | 'by' | 'found'>): Piece {
   const submission = { ...details, n: (piece.handed?.n ?? 0) + 1, firstAtMs: piece.handed?.firstAtMs ?? details.atMs }
-  return { ...piece, handed: submission, content: text, draft: piece.draft === text ? null : piece.draft }
+  const draft = piece.draft === text ? null : piece.draft
+  return { ...piece, handed: submission, content: text, draft, replaced: archiveSubmission(piece) }
+}
+
+/**
+ * Combines two students' pieces for one item into the piece of `into`, without losing any text. The later submission
+ * becomes the current one, with its grade or else the other's. A draft of `from` takes precedence, because that record
+ * is usually the one in use. Whatever is not current goes to the history.
+ */
+export function mergePieces(from: Piece, into: Piece, nowMs: number): Piece {
+  const { student, version, bytes } = into
+  if (version === 0) return { ...from, student, version, bytes }
+  const isFromLater = (from.handed?.atMs ?? -1) > (into.handed?.atMs ?? -1)
+  const [later, earlier] = isFromLater ? [from, into] : [into, from]
+  const handed = later.handed && {
+    ...later.handed,
+    n: later.handed.n + (earlier.handed?.n ?? 0),
+    firstAtMs: Math.min(later.handed.firstAtMs, earlier.handed?.firstAtMs ?? Infinity),
+  }
+  const grade = later.mark ?? earlier.mark
+  const isGradeCurrent = later.mark !== null && later.mark.of === later.handed?.n
+  const draft = from.draft ?? (isFromLater ? null : into.draft)
+  const replacedDraft = into.draft === null || into.draft === draft ? [] : [into.draft]
+  return {
+    ...into,
+    ...(from.hasHistory === true && { hasHistory: true }),
+    // No open page has seen this revision, so none of them can overwrite it without being shown the conflict.
+    revision: from.revision + into.revision + 1,
+    last: null,
+    handed,
+    mark: grade && { ...grade, of: isGradeCurrent ? (handed?.n ?? 0) : 0 },
+    content: later.content,
+    draft: draft === later.content ? null : draft,
+    replaced: [
+      ...archiveSubmission(earlier),
+      ...replacedDraft.map(text => historyRow({ atMs: nowMs, submission: null, grade: null }, text)),
+    ],
+  }
 }
 
 export const withGrade = (piece: Piece, grade: Grade | null): Piece => ({ ...piece, mark: grade })

@@ -1,46 +1,44 @@
-import { PIECES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
-import { FixedWindowLimiter } from '../infra/rate-limits.ts'
-import type { Store } from '../store/types.ts'
-import type { WorkRow } from '../store/work/types.ts'
+// Limits how fast students' work can fill the disk. Each class has an hourly allowance that no other class can use.
+// Growth beyond it is charged to the writer's network, which bounds a sender who invents many names. The limit on one
+// student's total is checked by the store, in the transaction that writes.
 
-const MB = 1_000_000
-/** Hourly limit on the growth of work in all classes of one network, in whole MB. Forty worksheets take 0.2 MB. */
-const NETWORK_MB_MAX = 100
-const HOUR_MS = 3_600_000
-/**
- * Storage per class that is exempt from the network limit. Otherwise one student who created many classes could block
- * the submissions of a whole school.
- */
-const CLASS_BYTES_FREE = MB
+import { RateLimiterMemory } from 'rate-limiter-flexible'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { WorkRefused } from './refusal.ts'
 
-/** Disk quota for students' work. Each student's usage is read from the store, so a restart does not reset it. */
-export class WorkQuota {
-  readonly #store: Store
-  readonly #growthMb: FixedWindowLimiter
+const HOUR_S = 3_600
+/** Net growth per hour, in bytes. Forty worksheets take 0.2 MB. */
+const GROWTH_MAX = { classBytes: 3_000_000, networkBytes: 100_000_000 }
 
-  constructor(store: Store, networkMbMax = NETWORK_MB_MAX) {
-    this.#store = store
-    this.#growthMb = new FixedWindowLimiter(networkMbMax, HOUR_MS)
+export class GrowthQuota {
+  readonly #classes: RateLimiterMemory
+  readonly #networks: RateLimiterMemory
+
+  constructor({ classBytes, networkBytes } = GROWTH_MAX) {
+    this.#classes = new RateLimiterMemory({ points: classBytes, duration: HOUR_S })
+    this.#networks = new RateLimiterMemory({ points: networkBytes, duration: HOUR_S })
   }
 
   /**
-   * Counts a row that is about to be written and returns null, or returns the reason for refusing it. A row that does
-   * not grow is always admitted.
+   * Counts `addedBytes`, which is negative if the work shrinks, and runs `write`. The count is undone if the write fails.
+   * Throws `WorkRefused` if the growth fits in neither allowance.
    */
-  async admit(code: string, row: WorkRow, network: string): Promise<ServerError | null> {
-    const [own, classUsage] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
-    const before = own.find(({ item }) => item === row.item)
-    const addedBytes = row.bytes - (before?.bytes ?? 0)
-    const nowMs = performance.now()
-    if (addedBytes <= 0) return null
-    if (before === undefined && own.length >= PIECES_MAX) return { code: 'too-many-work-items', max: PIECES_MAX }
-    if (own.reduce((sum, { bytes }) => sum + bytes, addedBytes) > STUDENT_BYTES_MAX)
-      return { code: 'student-quota-exceeded', maxMb: STUDENT_BYTES_MAX / MB }
-    const afterBytes = classUsage.bytes + addedBytes
-    if (afterBytes > CLASS_BYTES_FREE && this.#growthMb.isLimitReached(network, nowMs))
-      return { code: 'network-quota-exceeded' }
-    if (Math.floor(afterBytes / MB) > Math.floor(classUsage.bytes / MB)) this.#growthMb.record(network, nowMs)
-    return null
+  async charge(
+    { code, network }: { code: string; network: string },
+    addedBytes: number,
+    write: () => Promise<void>,
+  ): Promise<void> {
+    const { consumedPoints: classBytes } = await this.#classes.penalty(code, addedBytes)
+    const excessOf = (bytes: number): number => Math.max(0, bytes - this.#classes.points)
+    const excessBytes = excessOf(classBytes) - excessOf(classBytes - addedBytes)
+    const { consumedPoints: networkBytes } = await this.#networks.penalty(network, excessBytes)
+    try {
+      if (excessBytes > 0 && networkBytes > this.#networks.points)
+        throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'network-quota-exceeded' })
+      await write()
+    } catch (error) {
+      await Promise.all([this.#classes.reward(code, addedBytes), this.#networks.reward(network, excessBytes)])
+      throw error
+    }
   }
 }

@@ -1,18 +1,22 @@
 import type { Json } from '#shared/sim/model/types.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { CONTENT_BYTES_MAX, itemKey, parseOccasion } from '#shared/wire/work.ts'
+import { CONTENT_BYTES_MAX, itemKey, parseItemKey, parseOccasion, PIECES_MAX, STUDENT_BYTES_MAX, SUBMISSIONS_MAX } from '#shared/wire/work.ts'
 import type {
+  EarlierVersion,
+  EarlierVersionWithContent,
   GradeRequest,
   GradeResult,
   ItemKind,
   PieceWrite,
   PieceWriteResult,
+  StudentMerge,
   SubmittedPiece,
   WorkImport,
   WorkItem,
 } from '#shared/wire/work.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
+import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -20,6 +24,9 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { checkHomeworkRound } from './homework.ts'
 import {
   classifyWrite,
+  mergePieces,
+  parseContent,
+  toEarlierVersion,
   toSubmittedPiece,
   nextRow,
   toOwnPieceSummary,
@@ -30,12 +37,12 @@ import {
   withSubmission,
 } from './piece.ts'
 import type { Piece } from './piece.ts'
-import { WorkQuota } from './quota.ts'
+import { GrowthQuota } from './quota.ts'
 import { notInClassError, tooManyRequestsError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { WorkContext } from './roster.ts'
-import { findStudentByName, Roster } from './roster.ts'
+import { applyMerge, findStudentByName, Roster } from './roster.ts'
 
 /** A submission to validate. Its size and depth have been checked, but not its content. */
 interface Submission {
@@ -110,6 +117,22 @@ export class ReplayQueue {
 /** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
 const QUEUED_WRITES_MAX = 8
 
+type Reader = 'student' | 'instructor'
+
+const canRead = (reader: Reader, { submission }: EarlierVersion): boolean => reader === 'student' || submission !== null
+
+const STUDENT_QUOTA = { itemsMax: PIECES_MAX, bytesMax: STUDENT_BYTES_MAX }
+
+/** Converts the store's refusals over a student's quota to `WorkRefused`, and rethrows any other error. */
+function throwQuotaRefusal(error: unknown): never {
+  const code = error instanceof StoreError ? error.code : null
+  if (code === 'too-many-items')
+    throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'too-many-work-items', max: PIECES_MAX })
+  if (code === 'quota-exceeded')
+    throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'student-quota-exceeded', maxMb: STUDENT_BYTES_MAX / 1e6 })
+  throw error
+}
+
 /** Serialises content for storage. Throws `WorkRefused` (413) if it exceeds the limit for its kind of item. */
 function serializeContent({ kind }: WorkItem, content: Json): string {
   const text = JSON.stringify(content)
@@ -136,7 +159,7 @@ export class WorkService {
   readonly roster: Roster
   readonly #classes: ClassRegistry
   readonly #store: Store
-  readonly #quota: WorkQuota
+  readonly #quota: GrowthQuota
   /**
    * One queue per class and student, so that writes of different students can share a commit and do not wait for each
    * other's replays.
@@ -144,7 +167,7 @@ export class WorkService {
   readonly #studentQueues = new KeyedQueues()
   readonly #replays = new ReplayQueue()
 
-  constructor(classes: ClassRegistry, store: Store, quota = new WorkQuota(store)) {
+  constructor(classes: ClassRegistry, store: Store, quota = new GrowthQuota()) {
     this.roster = new Roster(classes, store)
     this.#classes = classes
     this.#store = store
@@ -153,6 +176,23 @@ export class WorkService {
 
   async read(code: string, student: string, item: WorkItem): Promise<Piece> {
     return pieceOf(student, item, await this.#store.readWork(code, student, itemKey(item)))
+  }
+
+  /** Lists the earlier versions of a piece, newest first. Replaced drafts are listed only for the student. */
+  async listHistory(code: string, student: string, item: WorkItem, reader: Reader): Promise<EarlierVersion[]> {
+    const rows = await this.#store.listHistory(code, student, itemKey(item))
+    return rows
+      .map(({ ordinal, head }) => toEarlierVersion(ordinal, head))
+      .filter(version => canRead(reader, version))
+      .toSorted((a, b) => b.atMs - a.atMs || b.ordinal - a.ordinal)
+  }
+
+  /** Returns an earlier version of a piece. Throws `WorkRefused` if there is none that `reader` may see. */
+  async readHistory(code: string, student: string, item: WorkItem, ordinal: number, reader: Reader): Promise<EarlierVersionWithContent> {
+    const row = await this.#store.readHistory(code, student, itemKey(item), ordinal)
+    const version = row && { ...toEarlierVersion(ordinal, row.head), content: parseContent(row.content) }
+    if (version === null || !canRead(reader, version)) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })
+    return version
   }
 
   /** Stores a student's draft or submission. On a conflict, returns the newer stored version instead. */
@@ -164,10 +204,14 @@ export class WorkService {
     return this.#enqueue(code, student, async () => {
       const before = await this.read(code, student, item)
       const writeKind = classifyWrite(before, write, text)
+      // These responses reveal the piece without writing, so they need their own check of the key.
+      if (writeKind !== 'next') await this.roster.requireAuthorized(context)
       if (writeKind === 'behind') return { outcome: 'newer', piece: toOwnPiece(before) }
       if (writeKind === 'repeated') return { outcome: 'kept', piece: toOwnPieceSummary(before) }
       let piece = withDraft(before, write, text)
       if (write.submit && text !== before.content) {
+        if ((before.handed?.n ?? 0) >= SUBMISSIONS_MAX)
+          throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'too-many-submissions', max: SUBMISSIONS_MAX })
         const nowMs = this.#nowMs
         const summary = await this.#check(context, item, content)
         piece = withSubmission(piece, text, { atMs: nowMs, by: 'student', found: summary })
@@ -218,17 +262,64 @@ export class WorkService {
     })
   }
 
+  /**
+   * Merges pairs of records that each belong to one student, with all their work. If any pair is invalid, nothing
+   * changes. The work moves before the roster changes, so a failure in between loses nothing, and repeating the request
+   * completes it.
+   */
+  async mergeAll(context: WorkContext, merges: readonly StudentMerge[]): Promise<void> {
+    let { record } = context
+    for (const merge of merges) {
+      const dryRun = applyMerge(context, record, merge)
+      if (!dryRun.ok) throw new WorkRefused(UNPROCESSABLE, dryRun.reason)
+      record = dryRun.record
+    }
+    for (const merge of merges) await this.#merge(context, merge)
+  }
+
+  async #merge(context: WorkContext, merge: StudentMerge): Promise<void> {
+    const { code } = context
+    // Both students' writes wait. The fixed order prevents a deadlock with the opposite merge.
+    const [first = '', second = ''] = [merge.from, merge.into].toSorted()
+    await this.#enqueue(code, first, () =>
+      this.#enqueue(code, second, async () => {
+        await this.#moveWork(context, merge)
+        await this.roster.merge(context, merge)
+        // In a closed class, another server may have accepted a write in the meantime.
+        await this.#moveWork(context, merge)
+      }),
+    )
+  }
+
   get #nowMs(): number {
     return this.#classes.clock.nowMs()
   }
 
   async #persist(context: WorkContext, piece: Piece, quotaMode: 'counted' | 'free'): Promise<void> {
     const row = nextRow(piece)
-    const refusal = quotaMode === 'free' ? null : await this.#quota.admit(context.code, row, context.network)
-    if (refusal !== null) throw new WorkRefused(JOIN_ERROR_CODES.full, refusal)
-    await this.roster.writeIfOnRoster(context, piece.student, ownerEpoch =>
-      this.#store.putWork(context.code, ownerEpoch, row, this.#nowMs),
-    )
+    const archive = piece.replaced
+    const addedBytes = archive.reduce((sum, { bytes }) => sum + bytes, row.bytes - piece.bytes)
+    const quota = quotaMode === 'counted' && addedBytes > 0 && { quota: STUDENT_QUOTA }
+    const write = (): Promise<void> =>
+      this.roster.writeIfAuthorized(context, piece.student, fence =>
+        this.#store.putWork(context.code, fence, row, this.#nowMs, { archive, ...quota }),
+      )
+    await (quotaMode === 'free' ? write() : this.#quota.charge(context, addedBytes, write).catch(throwQuotaRefusal))
+  }
+
+  /** Moves all work of `from` to `into`, one item per transaction. It adds no data, so no quota applies. */
+  async #moveWork(context: WorkContext, { from, into }: StudentMerge): Promise<void> {
+    const { code } = context
+    for (const head of await this.#store.listWork(code, from)) {
+      const item = parseItemKey(head.item)
+      if (item === null) continue
+      const [source, target] = await Promise.all([this.read(code, from, item), this.read(code, into, item)])
+      const piece = mergePieces(source, target, this.#nowMs)
+      const options = { archive: piece.replaced, replaces: { student: from, version: source.version } }
+      await this.roster.writeIfAuthorized(context, into, fence =>
+        this.#store.putWork(code, fence, nextRow(piece), this.#nowMs, options),
+      )
+    }
   }
 
   #enqueue<T>(code: string, student: string, work: () => Promise<T>): Promise<T> {

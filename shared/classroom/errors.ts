@@ -72,6 +72,7 @@ export type ServerError =
   // Students and seats
   | { code: 'student-not-found' }
   | { code: 'merge-with-self' }
+  | { code: 'merge-during-round' }
   | { code: 'student-not-connected' }
   | { code: 'no-students-connected' }
   | { code: 'student-not-playing' }
@@ -152,6 +153,7 @@ export type ServerError =
   | { code: 'no-submission' }
   | { code: 'work-too-large'; maxKb: number }
   | { code: 'too-many-work-items'; max: number }
+  | { code: 'too-many-submissions'; max: number }
   | { code: 'student-quota-exceeded'; maxMb: number }
   | { code: 'network-quota-exceeded' }
   // Recordings

@@ -68,6 +68,7 @@ export const spanish: ServerText = {
   'connection-too-slow': () => 'Tu red es demasiado lenta para esta página.',
   // Students and seats
   'student-not-found': () => 'Ese estudiante no está en esta clase.',
+  'merge-during-round': () => 'Este estudiante está jugando. Fusiona sus registros después de la ronda.',
   'merge-with-self': () => 'Elige a dos estudiantes distintos para fusionarlos.',
   'student-not-connected': () => 'Ese estudiante no está conectado.',
   'no-students-connected': () => 'No hay ningún estudiante conectado.',
@@ -156,6 +157,7 @@ export const spanish: ServerText = {
   'no-submission': () => 'No hay ninguna entrega para esto.',
   'work-too-large': ({ maxKb }) => `Es demasiado largo para guardarlo. El límite es de ${maxKb} KB.`,
   'too-many-work-items': ({ max }) => `Cada estudiante tiene como máximo ${max} trabajos en una clase.`,
+  'too-many-submissions': ({ max }) => `Un trabajo se puede entregar como máximo ${max} veces.`,
   'student-quota-exceeded': ({ maxMb }) => `Cada estudiante tiene como máximo ${maxMb} MB de trabajos en una clase.`,
   'network-quota-exceeded': () => 'Llegaron demasiados trabajos desde esta red. Inténtalo en una hora.',
   // Recordings

@@ -75,6 +75,7 @@ export const englishServerText: ServerText = {
   'connection-too-slow': () => 'Your network is too slow for this page.',
   // Students and seats
   'student-not-found': () => 'That student is not in this class.',
+  'merge-during-round': () => 'This student is playing. Merge their records after the round.',
   'merge-with-self': () => 'Choose two different students to merge.',
   'student-not-connected': () => 'That student is not connected.',
   'no-students-connected': () => 'No student is connected.',
@@ -162,6 +163,7 @@ export const englishServerText: ServerText = {
   'no-submission': () => 'Nothing was submitted for this.',
   'work-too-large': ({ maxKb }) => `This is too long to save. The limit is ${maxKb} KB.`,
   'too-many-work-items': ({ max }) => `One student has at most ${max} pieces of work in a class.`,
+  'too-many-submissions': ({ max }) => `One piece of work can be handed in at most ${max} times.`,
   'student-quota-exceeded': ({ maxMb }) => `One student has at most ${maxMb} MB of work in a class.`,
   'network-quota-exceeded': () => 'Too much work came from this network. Try again in an hour.',
   // Recordings

@@ -362,6 +362,8 @@ export const CLOSE_CODES = {
   removed: 4101,
   /** The roster was full, and this student was removed to make room for another. */
   evicted: 4104,
+  /** The student was merged into another. This is Colyseus's code that tells the browser to reconnect. */
+  merged: 4010,
   /** Too many messages, or malformed data. */
   flood: 4102,
   /** The class has ended. */

@@ -50,9 +50,11 @@ export function parseOccasion(occasion: string): Occasion | null {
 export const CONTENT_BYTES_MAX = { sheet: 48_000, round: 256_000 } as const satisfies Record<ItemKind, number>
 /** Maximum nesting depth of arrays and objects in a piece's content. */
 export const CONTENT_DEPTH_MAX = 16
-/** Limits for one student in one class: the number of pieces, and the total bytes of drafts and submissions. */
+/** Limits for one student in one class: the number of pieces, and the total bytes of drafts and all submissions. */
 export const PIECES_MAX = 100
-export const STUDENT_BYTES_MAX = 1_000_000
+export const STUDENT_BYTES_MAX = 2_000_000
+/** Maximum number of times that a student can submit one piece. */
+export const SUBMISSIONS_MAX = 100
 /** Maximum length of an instructor's feedback, in characters. */
 export const FEEDBACK_LENGTH_MAX = 300
 
@@ -85,6 +87,21 @@ export interface Submission {
    * it.
    */
   found: Json
+}
+
+/**
+ * An earlier version of a piece, with the grade that it had when it was replaced. `ordinal` identifies it within the
+ * piece. `submission` is null for a draft that a merge of two students replaced, which only the student can read.
+ */
+export interface EarlierVersion {
+  ordinal: number
+  atMs: number
+  submission: Submission | null
+  grade: Grade | null
+}
+
+export interface EarlierVersionWithContent extends EarlierVersion {
+  content: Json
 }
 
 /** A submitted piece without its content, for lists. `student` is the student's id in the class. */
@@ -126,6 +143,8 @@ export interface OwnPieceSummary {
   revision: number
   /** Whether there are changes that have not been submitted. */
   hasDraft: boolean
+  /** Present if earlier versions are stored. */
+  hasHistory?: true
   handed: Submission | null
   mark: Grade | null
 }

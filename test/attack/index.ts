@@ -46,6 +46,8 @@ import { stolenToken } from './cases/class/stolen-token.ts'
 import { expansionBomb } from './cases/socket/expansion-bomb.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
 import { othersWork } from './cases/work/others-work.ts'
+import { replacedToken } from './cases/work/replaced-token.ts'
+import { sharedQuota } from './cases/work/shared-quota.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
@@ -92,6 +94,8 @@ export const attacks: { readonly [name: string]: Attack } = {
   ranks: coInstructor,
   'others-work': othersWork,
   'own-mark': selfGrading,
+  'replaced-token': replacedToken,
+  'shared-quota': sharedQuota,
   'much-work': draftQuota,
   'many-cockpits': manyInstructorViews,
   'coming-back': reconnectQuota,

@@ -5,6 +5,8 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type {
   ClassWork,
+  EarlierVersion,
+  EarlierVersionWithContent,
   ListedPerson,
   ListResult,
   PersonalLinks,
@@ -115,6 +117,25 @@ export const fetchSubmission = (
   access: ClassAccess,
   piece: Pick<SubmittedPiece, 'student' | 'item'>,
 ): Promise<ApiResult<SubmittedPieceWithContent>> => fetchWorkJson(access, submissionPath(piece))
+
+/** A piece of work. Without `student`, it is the piece of the student whose token is sent. */
+export interface PieceAddress {
+  item: WorkItem
+  student?: string
+}
+
+const historyPath = ({ item, student }: PieceAddress): string =>
+  `${student === undefined ? `/own/${itemKey(item)}` : submissionPath({ item, student })}/history`
+
+/** Lists the earlier versions of a piece, newest first. */
+export const fetchHistory = (access: ClassAccess, piece: PieceAddress): Promise<ApiResult<EarlierVersion[]>> =>
+  fetchWorkJson(access, historyPath(piece))
+
+export const fetchEarlierVersion = (
+  access: ClassAccess,
+  piece: PieceAddress,
+  ordinal: number,
+): Promise<ApiResult<EarlierVersionWithContent>> => fetchWorkJson(access, `${historyPath(piece)}/${ordinal}`)
 
 /** Grades a submission. Retries for a minute while the server is unreachable. */
 export const gradeSubmission = (

@@ -86,7 +86,7 @@ export function SubmitBar({
         ? texts.notSubmitted
         : texts.arrived
       : texts.submitted(formatDateTime(submitted.atMs), result.earned),
-    result?.lateness.is === 'late' && texts.wasLate,
+    result !== null && 'byMs' in result.lateness && texts.wasLate,
     sentContent !== null && sentContent !== content && texts.changedSince,
     result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
     blankCount > 0 && texts.blankSheets(blankCount),

@@ -40,6 +40,7 @@ export const texts: Translation<typeof english> = {
     belowMinimum: 'No llega al mínimo.',
     again: 'Esta hoja se acaba de entregar otra vez.',
     readNew: 'Leer la nueva',
+    changedLate: time => `Primera entrega a tiempo, ${time}. Modificada después del plazo.`,
     changedSince: level => `Entregada otra vez. A la anterior le pusiste: ${level}.`,
     tryAgain: 'Intentarlo otra vez',
     back: 'Atrás',

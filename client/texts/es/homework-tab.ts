@@ -42,6 +42,7 @@ export const texts: Translation<typeof english> = {
     online: when => `En línea, ${when}`,
     putIn: when => `Por código, añadido el ${when}`,
     inTime: 'A tiempo',
+    firstInTime: time => `Primera entrega a tiempo, ${time}`,
     late: hours => (hours > 48 ? `${Math.ceil(hours / 24)} días tarde` : `${hours} h tarde`),
     reportedTime: when => `Hecho el ${when}, según su reloj. Solo tu correo sabe si llegó a tiempo.`,
     lateSheets: count => `${count} tarde`,

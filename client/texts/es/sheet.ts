@@ -81,6 +81,14 @@ export const texts: Translation<typeof english> = {
     corrections: 'Correcciones',
     earlier: 'de lo que entregaste antes',
   },
+  history: {
+    title: 'Entregas anteriores',
+    which: 'Versión',
+    draft: 'borrador, sin entregar',
+    onTime: 'a tiempo',
+    late: 'tarde',
+    none: 'No hay ninguna entrega anterior guardada.',
+  },
   rival: {
     title: 'Esta ficha también se cambió en otro portátil, o en otra pestaña.',
     what: 'No se ha borrado nada. ¿Con qué versión sigues? La otra se descarta.',

@@ -8,6 +8,7 @@ import type { Page } from '../../round/page.ts'
 const BUFFERED_NOTICES_MAX = 5
 /** Close reasons shown to a student who is removed from the roster. */
 export const REMOVAL_REASONS = {
+  merged: { code: 'unavailable' },
   removed: { code: 'removed' },
   evicted: { code: 'evicted' },
 } as const

@@ -9,7 +9,8 @@ import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { FixedWindowLimiter } from '../../infra/rate-limits.ts'
 import { tooManyRequestsError, WorkRefused } from '../../work/refusal.ts'
-import type { WorkContext } from '../../work/roster.ts'
+import type { ClassState, WorkContext } from '../../work/roster.ts'
+import { identifyRequester, readBearerKeys } from '../bearer-keys.ts'
 import type { Requester } from '../bearer-keys.ts'
 import { sendError, TOO_MANY_ATTEMPTS } from '../errors.ts'
 import { authenticate, sendUnauthorized } from '../recording-access.ts'
@@ -33,6 +34,8 @@ interface AuthorizedRequest<A extends Requester> {
   /** The path parameters `:student` and `:exercise`. */
   student: string
   exercise: string
+  /** The path parameter `:ordinal`, or 0 if it is not a whole number. */
+  ordinal: number
   item: () => WorkItem
   body: <T>(parse: (body: unknown) => ParseResult<T>) => Promise<T>
 }
@@ -82,8 +85,17 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
     if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequestsError()
     limiters[requester.role].record(key, nowMs)
+    const keys = readBearerKeys(request.headers) ?? []
+    const requireAuthorized = (state: ClassState): void => {
+      if (role === 'anyone') return
+      const current = identifyRequester({ ...row, ...state }, keys).requester
+      if (current.role !== role) throw new WorkRefused(JOIN_ERROR_CODES.badSecret, ROLE_ERRORS[role])
+      // The student was merged into another. The page retries, and is then the other student.
+      if (current.role === 'student' && requester.role === 'student' && current.id !== requester.id)
+        throw new WorkRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
+    }
     return {
-      context: { code: row.classId, open: row.open, record, network },
+      context: { code: row.classId, open: row.open, record, network, requireAuthorized },
       requester: role === 'anyone' ? { role } : requester,
     }
   }
@@ -99,6 +111,7 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
         requester: authorized.requester as Extract<Requester, { role: typeof role }>,
         student: String(request.params['student']),
         exercise: String(request.params['exercise']),
+        ordinal: Number(/^\d{1,6}$/.exec(String(request.params['ordinal']))?.[0] ?? 0),
         item: () => itemOf(request),
         body: parse => bodyOf(request, response, parse),
       })

@@ -2,7 +2,7 @@ import type { Express } from 'express'
 import { hasHomework } from '#shared/classroom/class-record.ts'
 import { toRosterEntry } from '#shared/classroom/students.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { parseEnrolment, parseGrade, parseSubmissionOnBehalf, parseRemoval, parsePieceWrite } from '../../work/parse.ts'
+import { parseEnrolment, parseGrade, parseSubmissionOnBehalf, parseMerges, parseRemoval, parsePieceWrite } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
@@ -58,6 +58,20 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
     ),
   )
 
+  router.get(
+    `${WORK_PATH}/own/:item/history`,
+    requireRole('student', ({ context, requester, item }) =>
+      workService.listHistory(context.code, requester.id, item(), 'student'),
+    ),
+  )
+
+  router.get(
+    `${WORK_PATH}/own/:item/history/:ordinal`,
+    requireRole('student', ({ context, requester, item, ordinal }) =>
+      workService.readHistory(context.code, requester.id, item(), ordinal, 'student'),
+    ),
+  )
+
   router.put(
     `${WORK_PATH}/own/:item`,
     requireRole('student', async ({ context, requester, item, body }) =>
@@ -85,6 +99,20 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
     }),
   )
 
+  router.get(
+    `${WORK_PATH}/handed/:item/:student/history`,
+    requireRole('instructor', ({ context, student, item }) =>
+      workService.listHistory(context.code, student, item(), 'instructor'),
+    ),
+  )
+
+  router.get(
+    `${WORK_PATH}/handed/:item/:student/history/:ordinal`,
+    requireRole('instructor', ({ context, student, item, ordinal }) =>
+      workService.readHistory(context.code, student, item(), ordinal, 'instructor'),
+    ),
+  )
+
   router.put(
     `${WORK_PATH}/handed/:item/:student/mark`,
     requireRole('instructor', async ({ context, student, item, body }) =>
@@ -97,6 +125,14 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
     requireRole('instructor', async ({ context, item, body }) =>
       workService.submitOnBehalf(context, item(), await body(parseSubmissionOnBehalf)),
     ),
+  )
+
+  router.post(
+    `${WORK_PATH}/students/merge`,
+    requireRole('instructor', async ({ context, body }) => {
+      await workService.mergeAll(context, (await body(parseMerges)).merges)
+      return {}
+    }),
   )
 
   router.post(

@@ -1,10 +1,12 @@
+import { isDeepStrictEqual } from 'node:util'
 import { storeErrors } from '../errors.ts'
-import type { WorkHead, WorkRow, WorkSize, WorkStore } from '../work/types.ts'
+import type { HistoryRow, WorkFence, WorkHead, WorkRow, WorkStore } from '../work/types.ts'
 import { requireOwner } from './fence.ts'
 import { queryAll, executeWrite, queryOne } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
 
 const HEAD_COLUMNS = 'student, item, version, bytes, handed_in AS "handedIn", head'
+const OF_ITEM = 'class_id = ? AND student = ? AND item = ?'
 
 /** Deletes the work of one student who is not in `retainedIds`. Returns false if there is no such student. */
 export function* deleteOneStudentsWork(classId: string, retainedIds: readonly string[]): SqlProgram<boolean> {
@@ -15,16 +17,44 @@ export function* deleteOneStudentsWork(classId: string, retainedIds: readonly st
   return removed !== undefined
 }
 
+function* requireFence(classId: string, fence: WorkFence): SqlProgram<void> {
+  const isOwner = typeof fence === 'number'
+  const stored = yield* queryOne<{ epoch: number; closedAtMs: number | null; secretHash: string; body: string }>(
+    `SELECT owner_epoch AS epoch, closed_at_ms AS "closedAtMs", host_secret_hash AS "secretHash"${isOwner ? '' : ', body'}
+    FROM classes WHERE class_id = ? AND binned_at_ms IS NULL AND body <> 'null'`,
+    classId,
+  )
+  if (stored === null) throw storeErrors.unknownClass(classId)
+  if (isOwner) {
+    if (fence !== stored.epoch) throw storeErrors.staleOwner(classId, fence, stored.epoch)
+  } else if (
+    stored.closedAtMs === null ||
+    stored.secretHash !== fence.instructorSecretHash ||
+    !isDeepStrictEqual(JSON.parse(stored.body), fence.body)
+  )
+    throw storeErrors.classChanged(classId)
+}
+
+function* lastOrdinalOf(classId: string, student: string, item: string): SqlProgram<number> {
+  const sql = `SELECT max(ordinal) AS ordinal FROM submissions WHERE ${OF_ITEM}`
+  return (yield* queryOne<{ ordinal: number | null }>(sql, classId, student, item))?.ordinal ?? 0
+}
+
+/** Sums the bytes of the rows of `work` and `submissions` that match an SQL condition. */
+function* sumBytes(condition: string, ...values: string[]): SqlProgram<number> {
+  const sumOf = (table: string): string => `(SELECT COALESCE(sum(bytes), 0) FROM ${table} WHERE ${condition})`
+  const sql = `SELECT CAST(${sumOf('work')} + ${sumOf('submissions')} AS BIGINT) AS bytes`
+  return (yield* queryOne<{ bytes: number }>(sql, ...values, ...values))?.bytes ?? 0
+}
+
+function* countItems(condition: string, ...values: string[]): SqlProgram<number> {
+  return (yield* queryOne<{ n: number }>(`SELECT count(*) AS n FROM work WHERE ${condition}`, ...values))?.n ?? 0
+}
+
 export const workCalls: SqlCallsOf<keyof WorkStore> = {
-  *putWork(classId, ownerEpoch, { student, item, version, bytes, handedIn, head, draft, content }, usedAtMs) {
-    const owner = yield* queryOne<{ epoch: number; closedAtMs: number | null }>(
-      `SELECT owner_epoch AS epoch, closed_at_ms AS "closedAtMs" FROM classes
-      WHERE class_id = ? AND binned_at_ms IS NULL AND body <> 'null'`,
-      classId,
-    )
-    if (owner === null) throw storeErrors.unknownClass(classId)
-    if (ownerEpoch === null ? owner.closedAtMs === null : ownerEpoch !== owner.epoch)
-      throw storeErrors.staleOwner(classId, ownerEpoch ?? 0, owner.epoch)
+  *putWork(classId, fence, row, usedAtMs, { archive = [], quota, replaces } = {}) {
+    const { student, item, version, bytes, handedIn, head, draft, content } = row
+    yield* requireFence(classId, fence)
     const values = [version, bytes, handedIn, head, draft, content, classId, student, item]
     const isStored =
       version === 1
@@ -40,8 +70,37 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
             version - 1,
           )
     if (!isStored) throw storeErrors.workChanged(classId)
+    if (replaces !== undefined) {
+      const source = [classId, replaces.student, item]
+      const offset = yield* lastOrdinalOf(classId, student, item)
+      yield* queryAll(`UPDATE submissions SET student = ?, ordinal = ordinal + ? WHERE ${OF_ITEM}`, student, offset, ...source)
+      if (!(yield* executeWrite(`DELETE FROM work WHERE ${OF_ITEM} AND version = ? RETURNING 1`, ...source, replaces.version)))
+        throw storeErrors.workChanged(classId)
+    }
+    for (const earlier of archive) {
+      const ordinal = (yield* lastOrdinalOf(classId, student, item)) + 1
+      yield {
+        text: 'INSERT INTO submissions (class_id, student, item, ordinal, bytes, head, content) VALUES (?, ?, ?, ?, ?, ?, ?)',
+        runs: [[classId, student, item, ordinal, earlier.bytes, earlier.head, earlier.content]],
+      }
+    }
+    if (quota !== undefined) {
+      const ofStudent = ['class_id = ? AND student = ?', classId, student] as const
+      if (version === 1 && (yield* countItems(...ofStudent)) > quota.itemsMax) throw storeErrors.tooManyItems()
+      if ((yield* sumBytes(...ofStudent)) > quota.bytesMax) throw storeErrors.quotaExceeded()
+    }
     yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE class_id = ?', usedAtMs, classId)
   },
+  listHistory: (classId, student, item) =>
+    queryAll(`SELECT ordinal, head FROM submissions WHERE ${OF_ITEM} ORDER BY ordinal`, classId, student, item),
+  readHistory: (classId, student, item, ordinal) =>
+    queryOne<HistoryRow>(
+      `SELECT bytes, head, content FROM submissions WHERE ${OF_ITEM} AND ordinal = ?`,
+      classId,
+      student,
+      item,
+      ordinal,
+    ),
   readWork: (classId, student, item) =>
     queryOne<WorkRow>(
       `SELECT ${HEAD_COLUMNS}, draft, content FROM work WHERE class_id = ? AND student = ? AND item = ?`,
@@ -58,12 +117,10 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
           student,
         ),
   *sizeOfWork(classId) {
-    const size = yield* queryOne<WorkSize>(
-      `SELECT CAST(COALESCE(sum(bytes), 0) AS BIGINT) AS bytes, count(NULLIF(handed_in, 0)) AS "handedIn"
-      FROM work WHERE class_id = ?`,
-      classId,
-    )
-    return size ?? { bytes: 0, handedIn: 0 }
+    return {
+      bytes: yield* sumBytes('class_id = ?', classId),
+      handedIn: yield* countItems('class_id = ? AND handed_in > 0', classId),
+    }
   },
   *trimWork(classId, ownerEpoch, retainedIds) {
     yield* requireOwner(classId, ownerEpoch)

@@ -19,6 +19,29 @@ export interface WorkRow extends WorkHead {
   readonly content: string | null
 }
 
+/** An earlier version of a work item. Such rows are only ever added. */
+export interface HistoryRow {
+  readonly bytes: number
+  readonly head: string
+  readonly content: string
+}
+
+/**
+ * What authorises a write. The owner of a class passes its epoch. A closed class has no owner, so the writer passes the
+ * stored values against which it checked the request's key, and the write succeeds only if they are still the same.
+ */
+export type WorkFence = number | { readonly body: unknown; readonly instructorSecretHash: string }
+
+/** Further effects and conditions of `putWork`, all in its transaction. */
+export interface WorkWriteOptions {
+  /** Versions to add to the item's history. */
+  readonly archive?: readonly HistoryRow[]
+  /** Limits on the student's totals, history included. Pass them only for a write that adds data. */
+  readonly quota?: { readonly itemsMax: number; readonly bytesMax: number }
+  /** Another student's row for the same item, which is deleted. Its history moves to the written row. */
+  readonly replaces?: Pick<WorkHead, 'student' | 'version'>
+}
+
 /** Totals for a class: the size of its work, and the number of submitted items. */
 export interface WorkSize {
   readonly bytes: number
@@ -28,12 +51,16 @@ export interface WorkSize {
 /** The store's calls for students' work. */
 export interface WorkStore {
   /**
-   * Stores a work item, also in a closed class, and marks the class as used at `usedAtMs`. Pass a null `ownerEpoch` for
-   * a closed class, which has no owner; if the class is in fact open, the call rejects with 'stale-owner'. Rejects with
-   * 'work-changed' unless `version` is the stored version plus one. Rejects with 'unknown-class' if the class is in the
-   * bin or its body was erased, so that personal data cannot reappear.
+   * Stores a work item, also in a closed class, and marks the class as used at `usedAtMs`. Rejects with:
+   * - 'stale-owner' if the fence does not hold,
+   * - 'work-changed' unless `version` is the stored version plus one,
+   * - 'too-many-items' or 'quota-exceeded' if the student would exceed `options.quota`,
+   * - 'unknown-class' if the class is in the bin or its body was erased, so that personal data cannot reappear.
    */
-  putWork(classId: string, ownerEpoch: number | null, row: WorkRow, usedAtMs: number): Promise<void>
+  putWork(classId: string, fence: WorkFence, row: WorkRow, usedAtMs: number, options?: WorkWriteOptions): Promise<void>
+  /** Lists the history of a work item without its content, by `ordinal`, which counts from 1. */
+  listHistory(classId: string, student: string, item: string): Promise<{ ordinal: number; head: string }[]>
+  readHistory(classId: string, student: string, item: string, ordinal: number): Promise<HistoryRow | null>
   readWork(classId: string, student: string, item: string): Promise<WorkRow | null>
   /** Lists the work of one student, or of all if `student` is null, by student and item. Empty for an unknown class. */
   listWork(classId: string, student: string | null): Promise<WorkHead[]>

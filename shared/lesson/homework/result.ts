@@ -19,27 +19,32 @@ export type VerifiedResult = {
 
 /**
  * `in-time` and `late` are certain. `said-in-time` means that the code was imported after the due date but states an
- * earlier creation time. Only the instructor knows when it actually arrived.
+ * earlier creation time. Only the instructor knows when it actually arrived. `changed-late` means that an earlier
+ * submission was in time.
  */
-export type Lateness = { is: 'in-time' } | { is: 'said-in-time' } | { is: 'late'; byMs: number }
+export type Lateness = { is: 'in-time' } | { is: 'said-in-time' } | { is: 'late' | 'changed-late'; byMs: number }
 
 export interface HomeworkResult extends VerifiedResult {
   par: Exercise['par']
   lateness: Lateness
 }
 
-function latenessOf(dueAtMs: number, { by, atMs }: Pick<Submission, 'by' | 'atMs'>, createdAtMs: number): Lateness {
+type SubmissionTimes = Pick<Submission, 'by' | 'atMs' | 'firstAtMs'>
+
+/** Compares a submission with its due date. `createdAtMs` is the time that an imported code states. */
+export function latenessAt(dueAtMs: number, { by, atMs, firstAtMs }: SubmissionTimes, createdAtMs = atMs): Lateness {
   if (atMs <= dueAtMs) return { is: 'in-time' }
-  if (by === 'student') return { is: 'late', byMs: atMs - dueAtMs }
-  return createdAtMs <= dueAtMs ? { is: 'said-in-time' } : { is: 'late', byMs: Math.min(atMs, createdAtMs) - dueAtMs }
+  const doneAtMs = by === 'student' ? atMs : Math.min(atMs, createdAtMs)
+  if (doneAtMs <= dueAtMs) return { is: 'said-in-time' }
+  return { is: firstAtMs <= dueAtMs ? 'changed-late' : 'late', byMs: doneAtMs - dueAtMs }
 }
 
 /** Returns the result of the latest submission of an exercise's round (`roundItemOf`). */
 export function homeworkResultOf(
   { dueAtMs, par }: Exercise,
-  handed: Pick<Submission, 'by' | 'atMs' | 'found'>,
+  handed: SubmissionTimes & Pick<Submission, 'found'>,
 ): HomeworkResult {
   // The server stores a `VerifiedResult` in `found` for every submitted round, so the cast is safe.
   const verified = handed.found as VerifiedResult
-  return { ...verified, par, lateness: latenessOf(dueAtMs, handed, verified.madeAtMs) }
+  return { ...verified, par, lateness: latenessAt(dueAtMs, handed, verified.madeAtMs) }
 }

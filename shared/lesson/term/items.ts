@@ -5,7 +5,7 @@ import type { Exercise } from '../../classroom/exercises.ts'
 import { courseEntries } from '../../missions/registry.ts'
 import { parseOccasion } from '../../wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
-import { homeworkResultOf } from '../homework/result.ts'
+import { homeworkResultOf, latenessAt } from '../homework/result.ts'
 import type { HomeworkResult, Lateness } from '../homework/result.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
 import type { TermText } from './text.ts'
@@ -60,6 +60,6 @@ export function latenessOf(piece: SubmittedPiece, context: LabelContext): Latene
   const exercise = exerciseOf(item, context)
   if (exercise === undefined) return null
   if (item.kind === 'round') return homeworkResultOf(exercise, submission).lateness.is
-  if (submission.atMs <= exercise.dueAtMs) return 'in-time'
-  return submission.by === 'student' ? 'late' : null
+  const { is } = latenessAt(exercise.dueAtMs, submission)
+  return is === 'in-time' || submission.by === 'student' ? is : null
 }

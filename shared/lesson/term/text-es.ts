@@ -22,7 +22,7 @@ export const termText: TermText = {
     marked: 'calificado',
     changed: 'cambiado tras la calificación',
   },
-  lateness: { 'in-time': 'a tiempo', 'said-in-time': 'a tiempo, según el reloj del dispositivo', late: 'tarde' },
+  lateness: { 'in-time': 'a tiempo', 'said-in-time': 'a tiempo, según el reloj del dispositivo', late: 'tarde', 'changed-late': 'a tiempo, modificado tarde' },
   head: {
     round: 'Ronda',
     mission: 'Misión',

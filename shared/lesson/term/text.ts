@@ -24,7 +24,7 @@ export const termText = {
     marked: 'graded',
     changed: 'changed since grading',
   },
-  lateness: { 'in-time': 'on time', 'said-in-time': 'on time, by the device’s clock', late: 'late' },
+  lateness: { 'in-time': 'on time', 'said-in-time': 'on time, by the device’s clock', late: 'late', 'changed-late': 'on time, changed late' },
   head: {
     round: 'Round',
     mission: 'Mission',

@@ -60,15 +60,54 @@ export function workContract(
       const store = await withClasses('C')
       await store.acquire('C')
       await expectRefusal(store.putWork('C', 1, aPiece('ada'), 1), 'stale-owner')
-      await expectRefusal(store.putWork('C', null, aPiece('ada'), 1), 'stale-owner')
+      await expectRefusal(store.putWork('C', aClass('C'), aPiece('ada'), 1), 'stale-owner')
       await expectRefusal(store.putWork('NOBODY', 1, aPiece('ada'), 1), 'unknown-class')
       await store.closeClass('C', 2, 5)
-      await store.putWork('C', null, aPiece('ada'), 6)
+      await store.putWork('C', aClass('C'), aPiece('ada'), 6)
       await expectRefusal(store.putWork('C', 1, aPiece('ben'), 7), 'stale-owner')
       await expectRefusal(store.trimWork('C', 1, []), 'stale-owner')
       expect(await writers('C')).toEqual(['ada'])
     },
   )
+
+  contractTest('a closed class rejects work that was authorised before its keys changed', async () => {
+    const store = await withClasses('C')
+    await store.closeClass('C', 1, 5)
+    const oldKey = { ...aClass('C'), instructorSecretHash: 'replaced' }
+    await expectRefusal(store.putWork('C', oldKey, aPiece('ada'), 6), 'stale-owner')
+    await store.updateBody('C', 1, { students: [] })
+    await expectRefusal(store.putWork('C', aClass('C'), aPiece('ada'), 6), 'stale-owner')
+    expect(await writers('C')).toEqual([])
+  })
+
+  contractTest("parallel writes cannot exceed a student's quota, which includes the history", async () => {
+    const store = await withClasses('C')
+    const quota = { itemsMax: 3, bytesMax: 1_000 }
+    const putAll = async (student: string, bytes: number): Promise<number> => {
+      const items = ['a', 'b', 'c', 'd', 'e']
+      await Promise.allSettled(items.map(item => store.putWork('C', 1, aPiece(student, { item, bytes }), 1, { quota })))
+      return (await store.listWork('C', student)).length
+    }
+    expect([await putAll('ada', 1), await putAll('ben', 400)]).toEqual([3, 2])
+    const archive = [{ bytes: 701, head: '{}', content: '1' }]
+    await expectRefusal(store.putWork('C', 1, aPiece('cy'), 1, { quota, archive }), 'quota-exceeded')
+    expect(await store.listHistory('C', 'cy', aPiece('cy').item)).toEqual([])
+  })
+
+  contractTest('moves the history of a replaced row, and deletes it with the student', async () => {
+    const store = await withClasses('C')
+    const { item } = aPiece('ada')
+    const archiveOf = (content: string) => [{ bytes: 10, head: content, content }]
+    for (const student of ['ada', 'ben']) await store.putWork('C', 1, aPiece(student), 1, { archive: archiveOf(student) })
+    const merge = (version: number): Promise<void> =>
+      store.putWork('C', 1, aPiece('ada', { version: 2 }), 1, { archive: archiveOf('new'), replaces: { student: 'ben', version } })
+    await expectRefusal(merge(2), 'work-changed')
+    await merge(1)
+    expect((await store.listHistory('C', 'ada', item)).map(({ head }) => head)).toEqual(['ada', 'ben', 'new'])
+    expect([await writers('C'), await store.readHistory('C', 'ada', item, 2)]).toEqual([['ada'], ...archiveOf('ben')])
+    await store.trimWork('C', 1, [])
+    expect(await store.sizeOfWork('C')).toEqual({ bytes: 0, handedIn: 0 })
+  })
 
   contractTest('permanently deletes work along with its student, the names or the class', async () => {
     const store = await withClasses('C', 'D')
@@ -88,11 +127,11 @@ export function workContract(
     const store = await withClasses('DRAFT', 'HANDED')
     for (const id of ['DRAFT', 'HANDED']) {
       await store.closeClass(id, 1, 1)
-      await store.putWork(id, null, aPiece('ada', { handedIn: id === 'DRAFT' ? 0 : 1 }), 1_000)
+      await store.putWork(id, aClass(id), aPiece('ada', { handedIn: id === 'DRAFT' ? 0 : 1 }), 1_000)
     }
     const bin = (closedBeforeMs: number): Promise<string | null> =>
       store.binUnused({ nowMs: 9_000, closedBeforeMs, openBeforeMs: 0, withWorkLongerMs: 4_000 })
     expect([await bin(5_000), await bin(5_000), await bin(5_001)]).toEqual(['DRAFT', null, 'HANDED'])
-    await expectRefusal(store.putWork('HANDED', null, aPiece('ben'), 9_000), 'unknown-class')
+    await expectRefusal(store.putWork('HANDED', aClass('HANDED'), aPiece('ben'), 9_000), 'unknown-class')
   })
 }

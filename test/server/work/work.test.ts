@@ -4,16 +4,13 @@ import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { Store } from '#server/store/types.ts'
-import { WorkQuota } from '#server/work/quota.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
-import { PIECES_MAX, gradingStatusOf } from '#shared/wire/work.ts'
+import { gradingStatusOf } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
-import { aClass } from '../store/samples.ts'
-import { aPiece } from '../store/work-contract.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const memory = memoryStore()
@@ -180,18 +177,3 @@ test("the first submission extends a class's retention to 180 days", async () =>
   expect(await days()).toBe(180)
 })
 
-test("limits pieces per student and growth per network, exempting each class's first MB", async () => {
-  const own = memoryStore()
-  const quota = new WorkQuota(own, 2)
-  for (const id of ['BIG', 'SMALL']) await own.createClass(aClass(id))
-  const put = async (code: string, ...piece: Parameters<typeof aPiece>): Promise<string | null> => {
-    const refusal = await quota.admit(code, aPiece(...piece), 'school')
-    if (refusal === null) await own.putWork(code, 1, aPiece(...piece), 1)
-    return refusal?.code ?? null
-  }
-  for (const student of ['a', 'b', 'c']) expect(await put('BIG', student, { bytes: 900_000 })).toBeNull()
-  expect(await put('BIG', 'd')).toBe('network-quota-exceeded')
-  expect(await put('BIG', 'a', { version: 2 })).toBeNull()
-  for (let n = 0; n < PIECES_MAX; n++) expect(await put('SMALL', 'a', { item: `${n}` })).toBeNull()
-  expect(await put('SMALL', 'a')).toBe('too-many-work-items')
-})

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import { qualityPercent } from '#shared/analysis/decisions/decision-quality.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
@@ -7,9 +8,11 @@ import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { belongsToExercise } from '#shared/wire/homework.ts'
+import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
+import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
+import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
@@ -123,7 +126,18 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                     {duplicateNames.length > 0 && <Flag text={texts.sameAs(duplicateNames.join(', '))} />}
                   </th>
                   <ScoreCells result={result} />
-                  <SubmittedAtCell result={result} submission={submission} />
+                  <SubmittedAtCell result={result} submission={submission}>
+                    {submission.n > 1 && (
+                      <EarlierVersionsButton
+                        access={access}
+                        piece={{ item: roundItemOf(exercise), student: student.id }}
+                        dueAtMs={exercise.dueAtMs}
+                        renderRound={(code, earlier) => (
+                          <EarlierRound code={code} submission={earlier} task={task} name={student.name} onWatch={accepted => void watch(accepted)} />
+                        )}
+                      />
+                    )}
+                  </SubmittedAtCell>
                   <td>
                     {exercise.sheets.length === 0 ? '–' : texts.countOf(sheets.length, exercise.sheets.length)}
                     {lateSheets.length > 0 && <Flag text={texts.lateSheets(lateSheets.length)} />}
@@ -175,9 +189,11 @@ function ScoreCells({ result }: { result: HomeworkResult }) {
 function SubmittedAtCell({
   result: { lateness, madeAtMs },
   submission,
+  children,
 }: {
   result: HomeworkResult
   submission: Submission
+  children: ComponentChildren
 }) {
   return (
     <td>
@@ -187,13 +203,43 @@ function SubmittedAtCell({
       ) : (
         <Flag
           text={
-            lateness.is === 'late'
-              ? texts.late(Math.ceil(lateness.byMs / HOUR_MS))
-              : texts.reportedTime(formatDateTime(madeAtMs))
+            lateness.is === 'said-in-time'
+              ? texts.reportedTime(formatDateTime(madeAtMs))
+              : texts.late(Math.ceil(lateness.byMs / HOUR_MS))
           }
         />
       )}
+      {lateness.is === 'changed-late' && <small>{texts.firstInTime(formatDateTime(submission.firstAtMs))}</small>}
+      {children}
     </td>
+  )
+}
+
+interface EarlierRoundProps extends Omit<ReplayCellProps, 'checked'> {
+  code: string
+  submission: Submission
+  task: HomeworkTask
+}
+
+/** Shows the result of a round that a later submission replaced, and a link to its replay. */
+function EarlierRound({ code, submission, task, name, onWatch }: EarlierRoundProps) {
+  const checked = useTimeSliced(() => verifyCodeInSteps(code, [task]), [code])
+  return (
+    <table class="homework-table">
+      <thead>
+        <tr>
+          {[texts.earned, texts.quality, texts.replay].map(head => (
+            <th scope="col">{head}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        <tr>
+          <ScoreCells result={homeworkResultOf(task.exercise, submission)} />
+          <ReplayCell name={name} checked={checked ?? undefined} onWatch={onWatch} />
+        </tr>
+      </tbody>
+    </table>
   )
 }
 

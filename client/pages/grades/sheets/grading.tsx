@@ -1,9 +1,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { latenessAt } from '#shared/lesson/homework/result.ts'
+import { belongsToExercise } from '#shared/wire/homework.ts'
 import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { ClassWork, GradeLevel, GradeRequest, SubmittedPiece } from '#shared/wire/work.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { ExampleSheetButton } from '../../../components/sheets/editor/example.tsx'
+import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { FilledSheet } from '../../../components/sheets/filled-sheet.tsx'
 import { RubricChecklist } from '../../../components/sheets/rubric.tsx'
 import type { ClassAccess } from '../../../link/api/access.ts'
@@ -70,11 +73,12 @@ interface GradingProps {
   access: ClassAccess
   pile: GradingQueue
   students: ClassWork['students']
+  exercises: ClassWork['exercises']
   saveGrade: (piece: SubmittedPiece, grade: GradeRequest) => void
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
-export function GradingView({ access, pile: { submissions, sheet: sheetId }, students, saveGrade }: GradingProps) {
+export function GradingView({ access, pile: { submissions, sheet: sheetId }, students, exercises, saveGrade }: GradingProps) {
   // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(
     () => findPieceInUrl(submissions) ?? nextUngraded(submissions, null) ?? submissions[0] ?? null,
@@ -132,6 +136,7 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
     <SubmissionList pieces={submissions} students={students} openStudent={piece?.student ?? null} onOpen={open} />
   )
   if (piece === undefined) return list
+  const dueAtMs = exercises.find(exercise => belongsToExercise(exercise, piece.item))?.dueAtMs
   const isGraded = gradingStatusOf(piece) === 'marked'
   return (
     <>
@@ -169,6 +174,10 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
         {isCurrent && piece.grade !== null && !isGraded && (
           <Notice>{texts.changedSince(texts.levels[piece.grade.level])}</Notice>
         )}
+        {dueAtMs !== undefined && latenessAt(dueAtMs, piece.submission).is === 'changed-late' && (
+          <Notice>{texts.changedLate(dateTimeFormat.format(piece.submission.firstAtMs))}</Notice>
+        )}
+        {piece.submission.n > 1 && <EarlierVersionsButton access={access} piece={piece} dueAtMs={dueAtMs} />}
         {errorText !== null && (
           <Notice kind="error" action={<Button onClick={retry}>{texts.tryAgain}</Button>}>
             {errorText}

@@ -80,6 +80,7 @@ export function SheetsTab({ access, work, refresh }: GradesTabProps) {
         access={access}
         pile={pile}
         students={work.students}
+        exercises={work.exercises}
         saveGrade={(piece, grade) => void outbox.submit(gradeApi, piece, grade)}
       />
     </div>

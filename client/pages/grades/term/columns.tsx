@@ -90,7 +90,7 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
   const notes = [
     ...(quality === null ? [] : [`${quality}%`]),
     ...(gradingStatusOf(piece) === 'changed' ? [texts.changed] : []),
-    ...(latenessOf(piece, naming) === 'late' ? [t.lateness.late] : []),
+    ...(['late', 'changed-late'] as const).filter(is => is === latenessOf(piece, naming)).map(is => t.lateness[is]),
   ]
   return (
     <a
