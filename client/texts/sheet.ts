@@ -36,7 +36,8 @@ export const english = {
   left: 'left',
   timeOver: 'Time is up. You can still hand in.',
   alone: {
-    noSeat: (code: string) => `This browser has no seat in the class ${code}, so nothing can be handed in.`,
+    noSeat: (code: string) =>
+      `This browser has no seat in the class ${code}, so nothing can be handed in. If you have a personal link, open it.`,
     join: 'Join the class',
     gone: 'This class is gone, with all that was handed in. You can still fill a sheet and print it.',
   },

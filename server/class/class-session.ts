@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { isListed, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { logger } from '../infra/logger.ts'
@@ -174,6 +174,7 @@ export class ClassSession implements CommandContext {
   checkAdmission(options: JoinOptions): Admission {
     return checkAdmission(this.record, this.#config.instructorSecretHash, options, {
       absent: this.absent,
+      connectedIds: this.connectedIds,
       devices: [...this.connections.instructors.keys()],
       canEvict: () => this.newcomers.findEvictable(this.record) !== null,
       isConnectedElsewhere: (student, load) => this.connections.isConnectedElsewhere(student, load),
@@ -197,7 +198,7 @@ export class ClassSession implements CommandContext {
     this.network ||= page.network ?? ''
     if (who.role === 'instructor') await this.#admitInstructor(who, page, options)
     else if (who.role === 'student') await this.#admitStudent(who.id, page, options)
-    else return this.#admitNewcomer(who.name, page)
+    else return this.#admitNewcomer(who.name, page, options.role === 'student' && options.namesake === 'claim')
     return who
   }
 
@@ -272,8 +273,8 @@ export class ClassSession implements CommandContext {
     this.connections.sendToInstructors('instructors', { pages: this.connections.instructors.size })
   }
 
-  async #admitNewcomer(name: string, page: Page): Promise<Identity> {
-    const result = await this.newcomers.join(name, page.network ?? '')
+  async #admitNewcomer(name: string, page: Page, isClaim: boolean): Promise<Identity> {
+    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, page.network ?? '')
     if (!result.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.checkAdmission({ role: 'student', name })
@@ -288,13 +289,20 @@ export class ClassSession implements CommandContext {
   async #admitStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
     const hadSeat = seatOf(this.record, id) !== null
-    // This fails if every seat is taken. The student then has no seat in this round, and the page receives none.
-    if (!hadSeat && this.record.clusters.length > 0)
-      await this.recordStore.change(record => takeSeat(record, id, this.absent))
-    this.#requireAdmission(options)
+    const isOnList = this.record.students.some(student => student.id === id && isListed(student))
+    if (!hadSeat && this.record.clusters.length > 0) await this.#seatStudent(id, isOnList)
+    const who = this.#requireAdmission(options)
+    // The student was merged into another in the meantime. The page retries, and then joins as that one.
+    if (who.role !== 'student' || who.id !== id)
+      throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     this.connections.register({ role: 'student', id }, page)
     this.newcomers.recordConnect(id)
-    page.send('welcome', { token, student: id, nextSeq: this.log.nextSeq(studentAuthor(id)) })
+    page.send('welcome', {
+      token,
+      student: id,
+      nextSeq: this.log.nextSeq(studentAuthor(id)),
+      ...(isOnList && { isListed: true }),
+    })
     this.seats.sendSnapshot(id)
     if (this.record.question !== undefined) this.questions.enter(id)
     this.survey.enter(page, token)
@@ -302,6 +310,23 @@ export class ClassSession implements CommandContext {
     this.#rounds.sendRecordings()
     this.changed()
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
+  }
+
+  /** Seats a returning student. If there is no seat for them, they sit out this round and their page receives none. */
+  async #seatStudent(id: string, isOnList: boolean): Promise<void> {
+    let displacedId: string | null = null
+    await this.recordStore.change(
+      record => {
+        displacedId = isOnList ? this.newcomers.findDisplaceable(record) : null
+        return takeSeat(record, id, displacedId === null ? this.absent : new Set([displacedId]))
+      },
+      record => {
+        const place = seatOf(record, id)
+        if (displacedId === null || place === null) return
+        this.round?.seatPages.leave(place.cluster, place.seat)
+        this.connections.students.get(displacedId)?.close(CLOSE_CODES.unseated, { code: 'no-free-seat' })
+      },
+    )
   }
 
   /** Handles a disconnect. Does nothing if a newer page has replaced this one. */

@@ -1,5 +1,5 @@
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { formClusters } from '#shared/classroom/seats.ts'
+import { formClusters, studentsToSeat } from '#shared/classroom/seats.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
 import { CLUSTER_SIZE_MAX, STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
@@ -123,7 +123,7 @@ export function lobbyClusters({
   connectedIds,
 }: Pick<Dependencies, 'record' | 'connectedIds'>): readonly SeatedCluster[] {
   if (record.clusters.length > 0) return record.clusters
-  const waiting = record.students.map(({ id }) => id).filter(id => connectedIds.has(id))
+  const waiting = studentsToSeat(record, connectedIds)
   // Use the largest cluster size if the students do not fit: the instructor can only remove students who are shown.
   return formClusters(waiting, record.setup.clusterSize, []) ?? formClusters(waiting, CLUSTER_SIZE_MAX, []) ?? []
 }

@@ -3,14 +3,16 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { findInstructorRank, findStudentByToken } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
+import { deriveKeys } from '../infra/secrets.ts'
 import type { ClassRow } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /**
  * The identity that a request's keys prove. `rank` distinguishes the primary instructor's key from the co-instructor's.
+ * Personal links are derived from `coInstructorKey`.
  */
 export type Requester =
-  | { role: 'instructor'; rank: 'primary' | 'co' }
+  | { role: 'instructor'; rank: 'primary' | 'co'; coInstructorKey: string }
   | { role: 'student'; id: string }
   | { role: 'anyone' }
 
@@ -72,6 +74,7 @@ export function identifyRequester(
       requester = {
         role: 'instructor',
         rank: requester.role === 'instructor' && requester.rank === 'primary' ? 'primary' : rank,
+        coInstructorKey: rank === 'primary' ? deriveKeys(key).coInstructor : key,
       }
     else if (student === null) wrongKeys++
     else if (requester.role === 'anyone') requester = { role: 'student', id: student.id }

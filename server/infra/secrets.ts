@@ -1,5 +1,5 @@
 // Generates class codes, secrets and tokens with the operating system's secure random generator. The exceptions are the
-// co-instructor and projector keys, which are derived from the instructor's secret.
+// co-instructor and projector keys and the tokens of personal links, which are derived from the instructor's secret.
 
 import { createHash, createHmac, randomBytes, randomInt, timingSafeEqual } from 'node:crypto'
 import { CODE_ALPHABET, CODE_LENGTH } from '#shared/classroom/limits.ts'
@@ -36,8 +36,23 @@ export function deriveKeys(secret: string): { coInstructor: string; projector: s
  * Returns a student's public id and the secret token for their browser. The token begins with the id, so that
  * authentication needs to compare only one hash.
  */
-export function newSeatToken(id = randomBytes(STUDENT_ID_BYTES).toString('hex')): { id: string; token: string } {
+export function newSeatToken(): { id: string; token: string } {
+  const id = newStudentId()
   return { id, token: `${id}.${newSecret()}` }
+}
+
+export const newStudentId = (): string => randomBytes(STUDENT_ID_BYTES).toString('hex')
+
+/**
+ * Derives the token of a student's personal link from the co-instructor's key, which every instructor has or can derive.
+ * Instructors can therefore get the links again at any time, although the database holds only their hashes.
+ */
+export function derivePersonalToken(
+  coInstructorKey: string,
+  { id, renewals = 0 }: { id: string; renewals?: number },
+): string {
+  const secret = createHmac('sha256', coInstructorKey).update(`netsplit student ${id} ${renewals}`).digest('base64url')
+  return `${id}.${secret.slice(0, KEY_LENGTH)}`
 }
 
 /** Returns the student id in a token, without verifying the token. */

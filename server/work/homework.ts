@@ -4,7 +4,7 @@
 
 import { createHmac, randomBytes } from 'node:crypto'
 import { rejectChange, acceptChange } from '#shared/classroom/class-record.ts'
-import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, StoredToken } from '#shared/classroom/class-record.ts'
 import { EXERCISES_MAX } from '#shared/classroom/exercises.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { verifyCodeInSteps, verifiedResultOf } from '#shared/lesson/homework/check.ts'
@@ -28,7 +28,7 @@ export const newExerciseId = (): string => randomBytes(5).toString('hex')
  * Derives a student's pass for an exercise from their token's hash, which only the server stores. Renewing the token
  * changes the pass.
  */
-export const derivePass = ({ tokenHash }: Student, { id }: Exercise): HomeworkPass =>
+export const derivePass = ({ tokenHash }: StoredToken, { id }: Exercise): HomeworkPass =>
   createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
 
 const findMission = (id: string): Mission | undefined => (Object.hasOwn(missions, id) ? missions[id] : undefined)

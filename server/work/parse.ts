@@ -59,7 +59,10 @@ export const parseSubmissionOnBehalf = parser<WorkImport>(
   'expected "content", and "who" with a "student" or a "name"',
 )
 
-export const parseEnrolment = parser(z.strictObject({ name }), 'expected a "name"')
+export const parseEnrolment = parser(
+  z.strictObject({ name, namesake: z.enum(['ask', 'claim']).optional() }),
+  'expected a "name", and optionally "namesake" (ask, claim)',
+)
 
 export const parseRemoval = parser(
   z.strictObject({ students: z.array(identifier).max(ROSTER_SIZE_MAX) }),

@@ -33,3 +33,9 @@ export function distinctName(name: string, taken: readonly string[]): string {
   }
   return distinct
 }
+
+/** Returns the people whose names equal or resemble the sanitised `name`, by the rules of `distinctName`. */
+export function findLookAlikes<T extends { name: string }>(name: string, people: readonly T[]): T[] {
+  const skeletons = skeletonsOf(name)
+  return people.filter(person => skeletonsOf(person.name).some(skeleton => skeletons.includes(skeleton)))
+}

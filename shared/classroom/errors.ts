@@ -56,6 +56,7 @@ export type ServerError =
   | { code: 'class-code-required' }
   | { code: 'unknown-token' }
   | { code: 'already-seated' }
+  | { code: 'name-of-absent-student' }
   | { code: 'name-empty' }
   | { code: 'name-too-long'; max: number }
   | { code: 'title-empty' }
@@ -136,6 +137,12 @@ export type ServerError =
   | { code: 'step-not-found' }
   | { code: 'content-not-found' }
   | { code: 'mission-has-no-leader' }
+  // The class list
+  | { code: 'list-closed' }
+  | { code: 'enrolment-ended' }
+  | { code: 'list-too-long'; max: number }
+  | { code: 'invalid-list-name'; row: number; max: number }
+  | { code: 'duplicate-list-key'; row: number }
   // Homework and worksheets
   | { code: 'not-enrolled' }
   | { code: 'names-erased' }

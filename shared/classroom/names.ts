@@ -3,6 +3,7 @@
 
 import { splitCharacters, sanitizeText } from './sanitize-text.ts'
 import type { ServerError } from './errors.ts'
+import { LISTED_NAME_LENGTH_MAX } from './limits.ts'
 
 /** Maximum length of a student's name, in user-perceived characters. */
 export const NAME_LENGTH_MAX = 20
@@ -15,6 +16,11 @@ export type CleanNameResult = { ok: true; name: string } | { ok: false; reason: 
 /** Sanitises a name with `sanitizeText`. Returns an error if the result is empty or too long. Never throws. */
 export function cleanName(raw: string): CleanNameResult {
   return clean(raw, NAME_LENGTH_MAX, 'name')
+}
+
+/** Like `cleanName`, for a name on the class list, which may be longer than a typed one. */
+export function cleanListedName(raw: string): CleanNameResult {
+  return clean(raw, LISTED_NAME_LENGTH_MAX, 'name')
 }
 
 /** Like `cleanName`, for the title of a class. */

@@ -74,12 +74,13 @@ function packSeatings(
   more: readonly Seating[],
 ): PackedSeatings {
   const students = roster.map(({ id }) => id)
+  const indexes = new Map(students.map((id, index) => [id, index]))
   const before = earlier?.rounds.map(seating => unpackSeating(seating, earlier)) ?? []
   return {
     students,
     rounds: [...before, ...more].slice(-PACKED_SEATINGS_MAX).map(({ round, clusters }) => ({
       round,
-      clusters: clusters.map(seats => seats.map(student => students.indexOf(student ?? ''))),
+      clusters: clusters.map(seats => seats.map(student => indexes.get(student ?? '') ?? -1)),
     })),
   }
 }

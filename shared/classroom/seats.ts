@@ -1,12 +1,25 @@
 // Assigns students to clusters and seats.
 
 import { rejectChange, acceptChange } from './class-record.ts'
-import type { ClassChange, ClassRecord, SeatedCluster } from './class-record.ts'
-import { CLUSTERS_MAX } from './limits.ts'
+import type { ClassChange, ClassRecord, RosterEntry, SeatedCluster } from './class-record.ts'
+import { CLUSTERS_MAX, STUDENTS_MAX } from './limits.ts'
 import { CLUSTER_NAMES } from './names.ts'
 import { recordSeating } from './seatings.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId } from '../sim/model/types.ts'
+
+/** Returns whether a student is on the class list, and therefore verified. */
+export const isListed = ({ listKey }: RosterEntry): boolean => listKey !== undefined
+
+/**
+ * Returns the ids of the connected students to form clusters from, in roster order. If there are more than a class can
+ * ever seat, the latest typed names are left out first.
+ */
+export function studentsToSeat({ students }: ClassRecord, connectedIds: ReadonlySet<string>): string[] {
+  const connected = students.filter(({ id }) => connectedIds.has(id))
+  const seated = new Set(connected.toSorted((a, b) => Number(isListed(b)) - Number(isListed(a))).slice(0, STUDENTS_MAX))
+  return connected.filter(student => seated.has(student)).map(({ id }) => id)
+}
 
 export function seatOf(record: ClassRecord, student: string): SeatLocation | null {
   for (const [cluster, { seats }] of record.clusters.entries()) {

@@ -1,12 +1,29 @@
-// Updates to the roster of a class.
+// Updates to the roster of a class. A student is either on the class list, which an instructor uploads, or has a typed
+// name, which anybody with the class code can add. Each kind has its own limit, so neither can crowd out the other.
 
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
-import { STUDENTS_MAX } from './limits.ts'
-import { distinctName } from './distinct-name.ts'
-import { cleanName } from './names.ts'
+import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from './limits.ts'
+import { distinctName, findLookAlikes } from './distinct-name.ts'
+import { cleanListedName, cleanName } from './names.ts'
 import { reassignSeatings } from './seatings.ts'
-import { seatOf, takeSeat, withSeat } from './seats.ts'
+import { isListed, seatOf, takeSeat, withSeat } from './seats.ts'
+
+/** Maximum number of further tokens of one student: a new browser in every week of a term. The oldest are dropped. */
+const OTHER_TOKENS_MAX = 20
+
+/** Returns all tokens that authenticate a student, oldest first. */
+export const tokensOf = ({ id, tokenHash, otherTokens = [] }: Student): StoredToken[] => [
+  ...otherTokens,
+  { id, tokenHash },
+]
+
+/** How and when a student with a typed name joined, and who they say they are. */
+export type JoinDetails = Pick<RosterEntry, 'joinedBy' | 'joinedAtMs' | 'claims'>
+
+/** Returns whether the class has as many typed names as it can hold. */
+export const areTypedNamesFull = ({ students }: ClassRecord): boolean =>
+  students.filter(student => !isListed(student)).length >= STUDENTS_MAX
 
 /**
  * Adds a student to the roster, under a sanitised and distinct name. If clusters exist, the student immediately takes a
@@ -18,45 +35,121 @@ export function joinClass(
   rawName: string,
   tokenHash: string,
   absent?: ReadonlySet<string>,
+  details?: JoinDetails,
 ): ClassChange {
   if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
-  const added = addToRoster(record, id, rawName, tokenHash)
+  const added = addToRoster(record, id, rawName, tokenHash, details)
   return !added.ok || record.clusters.length === 0 ? added : takeSeat(added.record, id, absent)
 }
 
 /** Adds a student to the roster without a seat, even if the class has ended. Submitting work needs no seat. */
-export function addToRoster(record: ClassRecord, id: string, rawName: string, tokenHash: string): ClassChange {
+export function addToRoster(
+  record: ClassRecord,
+  id: string,
+  rawName: string,
+  tokenHash: string,
+  details: JoinDetails = {},
+): ClassChange {
+  if (details.joinedBy === 'work' && record.isListClosed === true) return rejectChange({ code: 'list-closed' })
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
-  if (record.students.length >= STUDENTS_MAX) return rejectChange({ code: 'class-full' })
+  if (areTypedNamesFull(record)) return rejectChange({ code: 'class-full' })
   const name = distinctName(
     cleaned.name,
     record.students.map(entry => entry.name),
   )
-  return acceptChange({ ...record, students: [...record.students, { id, name, tokenHash }] })
+  return acceptChange({ ...record, students: [...record.students, { id, name, tokenHash, ...details }] })
 }
 
-/** Replaces a student's token, which invalidates the old one. */
-export function renewToken(record: ClassRecord, student: string, tokenHash: string): ClassChange {
-  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
-  return acceptChange({
-    ...record,
-    students: record.students.map(entry => (entry.id === student ? { ...entry, tokenHash } : entry)),
-  })
-}
-
-export function renameStudent(record: ClassRecord, student: string, rawName: string): ClassChange {
+/**
+ * Returns the students whom somebody who types `rawName` may be: those with that name or a look-alike who are not
+ * connected. Listed students take precedence over others, and then equal names over look-alikes.
+ */
+export function findAbsentNamesakes(
+  record: ClassRecord,
+  rawName: string,
+  connectedIds: ReadonlySet<string>,
+): Student[] {
   const cleaned = cleanName(rawName)
-  if (!cleaned.ok) return cleaned
-  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
-  const name = distinctName(
-    cleaned.name,
-    record.students.filter(entry => entry.id !== student).map(entry => entry.name),
-  )
-  return acceptChange({
-    ...record,
-    students: record.students.map(entry => (entry.id === student ? { ...entry, name } : entry)),
+  if (!cleaned.ok) return []
+  const prefer = (students: Student[], isPreferred: (student: Student) => boolean): Student[] =>
+    students.some(isPreferred) ? students.filter(isPreferred) : students
+  const absent = findLookAlikes(cleaned.name, record.students).filter(({ id }) => !connectedIds.has(id))
+  return prefer(prefer(absent, isListed), ({ name }) => name === cleaned.name)
+}
+
+/**
+ * Returns the claim of somebody who says that they are the absent student with this name. It is empty if several
+ * students fit, because instructors confirm claims in bulk and would not notice a wrong guess.
+ */
+export function claimOf(record: ClassRecord, rawName: string, connectedIds: ReadonlySet<string>): JoinDetails {
+  const [namesake, ...others] = findAbsentNamesakes(record, rawName, connectedIds)
+  return namesake === undefined || others.length > 0 ? {} : { claims: namesake.id }
+}
+
+/**
+ * Adds people to the class list, and updates the names of those whose key is on it. Names are kept as they are, even if
+ * another student has the same one. One invalid row rejects the whole list. `newToken` is called for each new student.
+ */
+export function addToClassList(
+  record: ClassRecord,
+  people: readonly { key: string; name: string }[],
+  newToken: () => StoredToken,
+  nowMs: number,
+): ClassChange {
+  const tooLong = rejectChange({ code: 'list-too-long', max: LISTED_STUDENTS_MAX })
+  if (people.length > LISTED_STUDENTS_MAX) return tooLong
+  const names = new Map<string, string>()
+  for (const [index, { key, name }] of people.entries()) {
+    const row = index + 1
+    const cleaned = cleanListedName(name)
+    if (!cleaned.ok) return rejectChange({ code: 'invalid-list-name', row, max: LISTED_NAME_LENGTH_MAX })
+    if ((names.get(key) ?? cleaned.name) !== cleaned.name) return rejectChange({ code: 'duplicate-list-key', row })
+    names.set(key, cleaned.name)
+  }
+  const knownKeys = new Set(record.students.flatMap(({ listKey }) => listKey ?? []))
+  const newPeople = [...names].filter(([key]) => !knownKeys.has(key))
+  if (knownKeys.size + newPeople.length > LISTED_STUDENTS_MAX) return tooLong
+  const renamed = record.students.map(student => {
+    const name = student.listKey === undefined ? undefined : names.get(student.listKey)
+    return name === undefined ? student : { ...student, name }
   })
+  const added = newPeople.map(([listKey, name]): Student => ({
+    ...newToken(),
+    name,
+    listKey,
+    joinedBy: 'list',
+    joinedAtMs: nowMs,
+  }))
+  return acceptChange({ ...record, students: [...renamed, ...added] })
+}
+
+function updateStudent(record: ClassRecord, id: string, update: (student: Student) => Student): ClassChange {
+  if (!record.students.some(entry => entry.id === id)) return rejectChange({ code: 'student-not-found' })
+  return acceptChange({ ...record, students: record.students.map(entry => (entry.id === id ? update(entry) : entry)) })
+}
+
+/** Invalidates all tokens of a student. `hashOf` returns the hash of the new token, given the updated student. */
+export function renewToken(record: ClassRecord, id: string, hashOf: (student: Student) => string): ClassChange {
+  return updateStudent(record, id, ({ otherTokens: _, ...student }) => {
+    const renewed = { ...student, renewals: (student.renewals ?? 0) + 1 }
+    return { ...renewed, tokenHash: hashOf(renewed) }
+  })
+}
+
+/** Gives a student a further token. The earlier ones stay valid. */
+export function withToken(student: Student, tokenHash: string): Student {
+  if (tokensOf(student).some(token => token.tokenHash === tokenHash)) return student
+  return { ...student, tokenHash, otherTokens: tokensOf(student).slice(-OTHER_TOKENS_MAX) }
+}
+
+/** Renames a student. A typed name is made distinct from all others, and a name on the class list is kept as it is. */
+export function renameStudent(record: ClassRecord, id: string, rawName: string): ClassChange {
+  const isOnList = record.students.some(entry => entry.id === id && isListed(entry))
+  const cleaned = isOnList ? cleanListedName(rawName) : cleanName(rawName)
+  if (!cleaned.ok) return cleaned
+  const taken = isOnList ? [] : record.students.filter(entry => entry.id !== id).map(entry => entry.name)
+  return updateStudent(record, id, student => ({ ...student, name: distinctName(cleaned.name, taken) }))
 }
 
 /** Sets the seconds of inactivity after which a bot stands in for a student. 0 means never. */
@@ -77,18 +170,10 @@ export function allowSharedLaptops(record: ClassRecord, allowed: boolean): Class
 export function removeStudent(record: ClassRecord, student: string): ClassChange {
   if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   const location = seatOf(record, student)
-  const without = { ...record, students: record.students.filter(entry => entry.id !== student) }
+  const others = record.students.filter(entry => entry.id !== student)
+  const without = { ...record, students: others.map(entry => redirectClaim(entry, student, null)) }
   return acceptChange(location === null ? without : withSeat(without, location, null))
 }
-
-/** Maximum number of further tokens of one student: a new browser in every week of a term. The oldest are dropped. */
-const OTHER_TOKENS_MAX = 20
-
-/** Returns all tokens that authenticate a student, oldest first. */
-export const tokensOf = ({ id, tokenHash, otherTokens = [] }: Student): StoredToken[] => [
-  ...otherTokens,
-  { id, tokenHash },
-]
 
 /** Points a student's claim on `from` at `into`. Drops it if `into` is null or is that student. */
 function redirectClaim(student: Student, from: string, into: string | null): Student {

@@ -68,6 +68,13 @@ export const spanish: ServerText = {
   'connection-too-slow': () => 'Tu red es demasiado lenta para esta página.',
   // Students and seats
   'student-not-found': () => 'Ese estudiante no está en esta clase.',
+  'name-of-absent-student': () => 'En esta clase ya hay alguien con este nombre.',
+  'list-closed': () => 'La lista de la clase está cerrada. Abre tu enlace personal o pídeselo a tu docente.',
+  'enrolment-ended': () => 'Esta clase ya no admite nombres nuevos. Abre tu enlace personal o pídeselo a tu docente.',
+  'list-too-long': ({ max }) => `Una lista de clase tiene como máximo ${max} personas. No se añadió a nadie.`,
+  'invalid-list-name': ({ row, max }) =>
+    `La persona ${row} necesita un nombre de 1 a ${max} caracteres. No se añadió a nadie.`,
+  'duplicate-list-key': ({ row }) => `La persona ${row} tiene el mismo identificador que otra. No se añadió a nadie.`,
   'merge-with-self': () => 'Elige a dos estudiantes distintos para fusionarlos.',
   'student-not-connected': () => 'Ese estudiante no está conectado.',
   'no-students-connected': () => 'No hay ningún estudiante conectado.',

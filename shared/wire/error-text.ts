@@ -75,6 +75,12 @@ export const englishServerText: ServerText = {
   'connection-too-slow': () => 'Your network is too slow for this page.',
   // Students and seats
   'student-not-found': () => 'That student is not in this class.',
+  'name-of-absent-student': () => 'This class already has a student with this name.',
+  'list-closed': () => 'The class list is closed. Open your personal link, or ask your instructor for it.',
+  'enrolment-ended': () => 'This class takes no new names. Open your personal link, or ask your instructor for it.',
+  'list-too-long': ({ max }) => `A class list has at most ${max} people. Nobody was added.`,
+  'invalid-list-name': ({ row, max }) => `Person ${row} needs a name of 1 to ${max} characters. Nobody was added.`,
+  'duplicate-list-key': ({ row }) => `Person ${row} has the same ID as another person. Nobody was added.`,
   'merge-with-self': () => 'Choose two different students to merge.',
   'student-not-connected': () => 'That student is not connected.',
   'no-students-connected': () => 'No student is connected.',

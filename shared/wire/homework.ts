@@ -39,8 +39,8 @@ export interface OwnPass {
   pass: HomeworkPass
 }
 
-/** The passes for one exercise, by student id. For instructors only. */
-export type HomeworkPasses = { readonly [student: string]: HomeworkPass }
+/** The passes for one exercise, by student id: one for each of the student's tokens. For instructors only. */
+export type HomeworkPasses = { readonly [student: string]: readonly HomeworkPass[] }
 
 /**
  * The fields that may change after an exercise is assigned. Changing any other would invalidate existing homework

@@ -22,6 +22,12 @@ import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
 
+/**
+ * What to do if a typed name is that of an absent student. `ask` refuses, so that the page can ask whether the user is
+ * that student. `claim` adds a new student who claims to be that one. The default is a new student without a claim.
+ */
+export type NamesakeChoice = 'ask' | 'claim'
+
 /** The options of `joinById(code, options)`. A student without a token is issued one; a token restores its seat. */
 export type JoinOptions =
   /**
@@ -29,7 +35,15 @@ export type JoinOptions =
    * from another connected page. A new student sends `existingToken`, the token of a seat that the same browser already
    * holds.
    */
-  | { role: 'student'; name: string; token?: string; pageLoadId?: string; isReconnect?: true; existingToken?: string }
+  | {
+      role: 'student'
+      name: string
+      token?: string
+      pageLoadId?: string
+      isReconnect?: true
+      existingToken?: string
+      namesake?: NamesakeChoice
+    }
   /**
    * `secret` is the instructor's or the co-instructor's key. `device` identifies one of their pages, so that several
    * can be connected at once. A page without `device` replaces the previous page without one.
@@ -164,7 +178,7 @@ export interface MessagesToClient extends SeatMessages {
   nack: { seq: number; error: ServerError } | { seq: number; rejection: Rejection }
   pong: { n: number }
   /** To a student: the token to store, and the next unused sequence number. */
-  welcome: { token: string; student: string; nextSeq: number }
+  welcome: { token: string; student: string; nextSeq: number; isListed?: true }
   /**
    * To an instructor. `links` holds the keys for the co-instructor and projector links. It is null for a co-instructor,
    * who may not share them.
@@ -362,6 +376,8 @@ export const CLOSE_CODES = {
   removed: 4101,
   /** The roster was full, and this student was removed to make room for another. */
   evicted: 4104,
+  /** A student on the class list needed the seat. */
+  unseated: 4105,
   /** Too many messages, or malformed data. */
   flood: 4102,
   /** The class has ended. */
@@ -387,6 +403,8 @@ export const JOIN_ERROR_CODES = {
   ended: 410,
   /** This browser already has a seat, and the instructor does not allow a second one. */
   alreadySeated: 412,
+  /** The typed name is that of an absent student, and the page wants to ask about it. */
+  namesake: 428,
   /** Too many wrong codes from this network. Retry later. */
   tooMany: 429,
   /** The server's storage is unavailable. Retry. */

@@ -244,6 +244,7 @@ const joinOptions = z.discriminatedUnion('role', [
     name: z.string().max(TEXT_LENGTH_MAX * 2),
     token: token.optional(),
     existingToken: token.optional(),
+    namesake: z.enum(['ask', 'claim']).optional(),
     pageLoadId: pageId.optional(),
     isReconnect: z.literal(true).optional(),
   }),
@@ -262,7 +263,7 @@ export function parseJoinOptions(options: unknown): ParseResult<JoinOptions> {
     const { role, secret, device } = parsed.value
     return { ok: true, value: device === undefined ? { role, secret } : { role, secret, device } }
   }
-  const { role, name, token: studentToken, existingToken, pageLoadId, isReconnect } = parsed.value
+  const { role, name, token: studentToken, existingToken, namesake, pageLoadId, isReconnect } = parsed.value
   return {
     ok: true,
     value: {
@@ -270,6 +271,7 @@ export function parseJoinOptions(options: unknown): ParseResult<JoinOptions> {
       name,
       ...(studentToken === undefined ? {} : { token: studentToken }),
       ...(existingToken === undefined ? {} : { existingToken }),
+      ...(namesake === undefined ? {} : { namesake }),
       ...(pageLoadId === undefined ? {} : { pageLoadId }),
       ...(isReconnect === undefined ? {} : { isReconnect }),
     },

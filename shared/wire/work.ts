@@ -140,6 +140,8 @@ export interface OwnWork {
   title: string
   open: boolean
   student: { id: string; name: string }
+  /** Whether the student is on the class list. */
+  isListed: boolean
   /** Number of rounds that the class has started. */
   round: number
   exercises: readonly Exercise[]
@@ -192,6 +194,9 @@ export interface StudentCredentials {
   student: { id: string; name: string }
   token: string
 }
+
+/** The response to an enrolment. Nobody was enrolled if it is `hasNamesake`, which only the choice `ask` can cause. */
+export type EnrolmentResult = StudentCredentials | { hasNamesake: true }
 
 /** A row of the class list. `key` identifies it across uploads: an id, user name or e-mail address, or else the name. */
 export interface ListedPerson {

@@ -23,11 +23,13 @@ interface Seat {
 /** Returns the URL fragment that carries the seat token, or '' if the browser has stored the token. */
 const seatFragment = ({ code, token }: Seat): string => (loadSeat(code)?.token === token ? '' : location.hash)
 
+const homeworkPath = (seat: Seat, id: string): string => pathTo(exercisePath(seat.code, { id })) + seatFragment(seat)
+
 /** Returns a worksheet's URL. A homework's worksheet is on the page of its exercise. */
 const gradedSheetPath = (seat: Seat, { sheet, occasion }: GradedSheet): string =>
   'round' in occasion
     ? sheetPath({ code: seat.code, sheet, occasion }) + seatFragment(seat)
-    : pathTo(exercisePath(seat.code, { id: occasion.homework }))
+    : homeworkPath(seat, occasion.homework)
 
 /** Lists a student's open homework and latest grades. Renders nothing if there are neither. */
 export function OpenHomeworkList({ ownWork, ...seat }: Seat & { ownWork: OwnWork }) {
@@ -37,7 +39,7 @@ export function OpenHomeworkList({ ownWork, ...seat }: Seat & { ownWork: OwnWork
     <ul class="open-homework" aria-label={texts.open.title}>
       {open.map(({ exercise, isDone, lateMs }) => (
         <li key={exercise.id}>
-          <a href={pathTo(exercisePath(seat.code, exercise))} target="_blank" rel="noopener">
+          <a href={homeworkPath(seat, exercise.id)} target="_blank" rel="noopener">
             {texts.title}: {exerciseTitle(exercise)}
           </a>{' '}
           <small>
@@ -78,7 +80,7 @@ export function WorkLinks({ ownWork, mission, ...seat }: Seat & { ownWork: OwnWo
   return (
     <span class="work-keys">
       {sheet !== null && renderLink(sheetTexts.ofRound, sheetPath({ code: seat.code, sheet }) + seatFragment(seat))}
-      {homework !== undefined && renderLink(texts.title, pathTo(exercisePath(seat.code, homework.exercise)))}
+      {homework !== undefined && renderLink(texts.title, homeworkPath(seat, homework.exercise.id))}
       {graded !== undefined && renderLink(sheetTexts.grade.short, gradedSheetPath(seat, graded))}
     </span>
   )

@@ -2,9 +2,11 @@
 // as a worksheet or a homework exercise. No function here rejects.
 
 import type { Json } from '#shared/sim/model/types.ts'
+import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type {
   ClassWork,
+  EnrolmentResult,
   ListedPerson,
   ListResult,
   PersonalLinks,
@@ -56,8 +58,11 @@ export async function retryWithBackoff<T>(
 // Requests of a student.
 
 /** Adds a student who has no seat to the roster. The caller must store the returned token. */
-export const enrol = (code: string, name: string): Promise<ApiResult<StudentCredentials>> =>
-  fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name } })
+export function enrol(code: string, name: string, namesake?: 'claim'): Promise<ApiResult<StudentCredentials>>
+export function enrol(code: string, name: string, namesake: 'ask'): Promise<ApiResult<EnrolmentResult>>
+export function enrol(code: string, name: string, namesake?: NamesakeChoice): Promise<ApiResult<EnrolmentResult>> {
+  return fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name, namesake } })
+}
 
 /** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */
 export const fetchOwnPiece = (access: ClassAccess, item: WorkItem): Promise<ApiResult<OwnPiece>> =>
@@ -132,7 +137,7 @@ export const importSubmission = (
 ): Promise<ApiResult<SubmittedPiece>> =>
   retryWithBackoff(() => fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
 
-/** Issues a new token to a student who lost theirs, and invalidates the old one. */
+/** Issues a new token for a student's personal link, and invalidates all their earlier ones. */
 export const renewSeatToken = (access: ClassAccess, student: string): Promise<ApiResult<StudentCredentials>> =>
   fetchWorkJson(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 

@@ -7,6 +7,8 @@ import { tryOr } from '../storage/safe-storage.ts'
 interface HistoryState {
   /** The token of the seat that this page plays. */
   seat?: string
+  /** Whether the user said that they are the absent student whose name they typed. Absent until they answer. */
+  isNamesake?: boolean
   /** Unix time of the last automatic reload. */
   reloadedAtMs?: number
 }

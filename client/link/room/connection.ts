@@ -21,6 +21,7 @@ type RefusalCause =
   | 'ended'
   | 'full'
   | 'seated'
+  | 'namesake'
   | 'badToken'
   | 'badSecret'
   | 'malformed'
@@ -42,7 +43,9 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [CLOSE_CODES.evicted]: 'badToken',
   [JOIN_ERROR_CODES.ended]: 'ended',
   [JOIN_ERROR_CODES.alreadySeated]: 'seated',
+  [JOIN_ERROR_CODES.namesake]: 'namesake',
   [JOIN_ERROR_CODES.full]: 'full',
+  [CLOSE_CODES.unseated]: 'full',
   [JOIN_ERROR_CODES.badToken]: 'badToken',
   [JOIN_ERROR_CODES.badSecret]: 'badSecret',
   [JOIN_ERROR_CODES.malformed]: 'malformed',

@@ -2,7 +2,7 @@ import type { LobbyCluster } from '../../link/room/lobby-view.ts'
 import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { MessagesToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient, NamesakeChoice } from '#shared/wire/messages.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
@@ -18,7 +18,7 @@ import type { InputController } from './action-panel.ts'
 import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student-types.ts'
 import { texts } from '../../texts/play.ts'
-import { updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
+import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
 
 interface OwnSeating {
@@ -63,7 +63,7 @@ interface SessionOptions {
   code: string
   link(handlers: StudentModel['handlers']): RoomConnection
   ownName(): string
-  onWelcome(token: string): void
+  onWelcome(token: string, isListed: boolean): void
   missionOf?: (id: string) => Mission | null
   isSolo?: true
   now?: () => number
@@ -163,14 +163,24 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
 }
 
 /**
+ * Stores a seat that the server has accepted, and puts its token in the URL, which then restores the seat on another
+ * device or without storage. A listed student has a personal link for that, so their token stays out of the address bar.
+ */
+function rememberSeat(code: string, seat: SavedSeat & { token: string }, isListed: boolean): void {
+  // A tab that reconnects or reloads must not undo a sign-in that happened in another tab since.
+  if (getHistoryState().seat !== seat.token || (loadSeat(code)?.token ?? null) === null) saveSeat(code, seat)
+  updateHistoryState({ seat: seat.token })
+  replaceUrl(seatUrl(code, isListed && loadSeat(code)?.token === seat.token ? { ...seat, token: null } : seat))
+}
+
+/**
  * Saves the seat of a class that has ended, once the server confirms its token. Such a class still accepts work, but
  * does not send the `welcome` message that normally saves the seat.
  */
-async function saveSeatOfEndedClass(code: string, seat: SavedSeat): Promise<void> {
-  if (seat.token === null) return
-  replaceUrl(seatUrl(code, seat))
-  if (seat.token === loadSeat(code)?.token) return
-  if ((await fetchOwnWork({ code, key: seat.token })).ok) saveSeat(code, seat)
+async function saveSeatOfEndedClass(code: string, { name, token }: SavedSeat): Promise<void> {
+  if (token === null) return
+  const own = await fetchOwnWork({ code, key: token })
+  if (own.ok) rememberSeat(code, { name, token }, own.value.isListed)
 }
 
 /** Joins a class with a stored seat, or with just a name to get a new one. */
@@ -179,9 +189,14 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   // A mission is loaded when its round begins. Server messages are queued until then.
   const pendingLoad = (name: string, message: unknown): Promise<unknown> | null =>
     name === 'self' ? waitForMission((message as MessagesToClient['self']).mission) : null
-  const credentials = (): { token?: string; existingToken?: string } => {
+  const credentials = (): { token?: string; existingToken?: string; namesake?: NamesakeChoice } => {
+    if (seat.token !== null) return { token: seat.token }
     const existingToken = loadSeat(code)?.token ?? null
-    return seat.token !== null ? { token: seat.token } : existingToken === null ? {} : { existingToken }
+    const { isNamesake } = getHistoryState()
+    return {
+      ...(existingToken !== null && { existingToken }),
+      ...(isNamesake !== false && { namesake: isNamesake === true ? 'claim' : 'ask' }),
+    }
   }
   const session = createStudentSession({
     code,
@@ -192,13 +207,10 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
         () => ({ role: 'student', name: seat.name, ...credentials() }),
         withPrerequisites(handlers, pendingLoad),
       ),
-    onWelcome: token => {
+    onWelcome: (token, isListed) => {
       seat = { ...seat, token }
-      saveSeat(code, seat)
-      updateHistoryState({ seat: token })
+      rememberSeat(code, { ...seat, token }, isListed)
       setTabItem('somebody-else', null)
-      // The URL restores the seat on another device, or in a browser without storage.
-      replaceUrl(seatUrl(code, seat))
     },
   })
   const { link, student } = session

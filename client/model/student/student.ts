@@ -36,7 +36,7 @@ const ANSWER_LABELS_MAX = 64
 export function createStudentModel(
   now: () => number,
   onGap: () => void,
-  onWelcome: (token: string) => void,
+  onWelcome: (token: string, isListed: boolean) => void,
   onActionOutcome: (outcome: ActionOutcome) => void,
   missionOf: (id: string) => Mission | null = getMissionIfLoaded,
 ): StudentModel {
@@ -173,7 +173,7 @@ export function createStudentModel(
       studentId.value = message.student
       // The server resends a question that is still open.
       question.value = null
-      onWelcome(message.token)
+      onWelcome(message.token, message.isListed === true)
     },
     self(snapshot) {
       clock.reset(0)

@@ -7,9 +7,11 @@ import { Notice } from '../../components/inbox-cards.tsx'
 import { getSheetText } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
+import { texts as identityTexts } from '../../texts/identity.ts'
 import { language } from '../../texts/language.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { texts as errorTexts } from '../../texts/errors.ts'
+import { waitForRefusal } from './enrolment.tsx'
 import type { Homework } from './homework.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
@@ -20,13 +22,17 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   const attempts = homework.attempts.value
   const role = mission.lesson.roles?.[exercise.role ?? '']
   const [nameError, setNameError] = useState('')
-  const play = (event: Event): void => {
+  const [refusedName, setRefusedName] = useState<string | null>(null)
+  const isRefused = seat === null && refusedName === name
+  const play = async (event: Event): Promise<void> => {
     event.preventDefault()
     const cleaned = cleanName(name)
     if (seat === null && !cleaned.ok) return setNameError(errorTexts.name(cleaned.reason))
-    // Not awaited: when offline, the name goes into the submission code, and submitting retries the enrolment.
-    void homework.ensureSeat()
-    onPlay()
+    // Without an enrolment, the name goes into the submission code, and submitting tries to enrol again.
+    const refusal = isRefused ? null : await waitForRefusal(homework.ensureSeat())
+    if (refusal === null) return onPlay()
+    setNameError(refusal)
+    setRefusedName(name)
   }
   return (
     <div class="homework-brief">
@@ -57,7 +63,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
         </dl>
         <p class="quiet">{texts.offline}</p>
       </section>
-      <form onSubmit={play}>
+      <form onSubmit={event => void play(event)}>
         {seat === null ? (
           <label class="homework-name">
             <b>{texts.name}</b>
@@ -82,8 +88,8 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
         {storedAttempts.length > attempts.length && <Notice kind="info">{texts.outdated}</Notice>}
         {attempts.length > 0 && <AttemptPicker homework={homework} />}
         <div>
-          <Button kind={attempts.length === 0 ? 'primary' : 'plain'} type="submit" icon="play">
-            {attempts.length === 0 ? texts.start : texts.again}
+          <Button kind={attempts.length === 0 && !isRefused ? 'primary' : 'plain'} type="submit" icon="play">
+            {isRefused ? identityTexts.startAnyway : attempts.length === 0 ? texts.start : texts.again}
           </Button>
         </div>
         <p class="quiet">{texts.triesNote}</p>

@@ -5,10 +5,10 @@ import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves } from '#shared/lesson/homework/play.ts'
 import { fetchOwnPass } from '../../link/api/homework.ts'
 import type { ApiResult } from '../../link/api/http.ts'
-import { enrol } from '../../link/api/work.ts'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { saveSeat } from '../../link/storage/seats.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
+import { enrolByName } from './enrolment.tsx'
 import { writeStoredHomework, readStoredHomework, homeworkStorageKey } from './storage.ts'
 import type { StoredHomework } from './storage.ts'
 import type { LoadedExercise, OwnSeat } from './load-exercise.ts'
@@ -79,7 +79,7 @@ export function createHomework(loaded: LoadedExercise): Homework {
   let pendingEnrolment: Promise<ApiResult<OwnSeat>> | null = null
   async function enrolStudent(): Promise<ApiResult<OwnSeat>> {
     if (token === null) {
-      const enrolment = await enrol(code, stored.peek().name)
+      const enrolment = await enrolByName(code, stored.peek().name)
       if (!enrolment.ok) return enrolment
       token = enrolment.value.token
       saveSeat(code, { name: enrolment.value.student.name, token })

@@ -4,7 +4,7 @@ import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
 import { fetchOwnPass, fetchExercise } from '../../link/api/homework.ts'
-import { loadSeat } from '../../link/storage/seats.ts'
+import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
 
@@ -30,7 +30,8 @@ export async function loadExercise(
   const code = parseClassCode(params.get('class') ?? '')
   const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
-  const token = loadSeat(code)?.token ?? ''
+  // Without browser storage, the seat token is in the URL.
+  const token = parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? ''
   const [exerciseResult, passResult] = await Promise.all([
     fetchExercise({ code, key: token }, id),
     token === '' ? null : fetchOwnPass({ code, key: token }, id),

@@ -2,6 +2,8 @@ import '../../style/index.css'
 import '../play/style/index.css'
 import '../solo/solo.css'
 import './homework.css'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
+import { signInFromUrl } from '../../components/identity/sign-in.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/homework.ts'
@@ -11,6 +13,7 @@ import { loadExercise } from './load-exercise.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
+await signInFromUrl(parseClassCode(new URLSearchParams(location.search).get('class') ?? ''))
 const opened = await loadExercise(location.search)
 mount(
   opened.ok ? <HomeworkPage homework={createHomework(opened.value)} /> : <ExerciseLoadError reason={opened.reason} />,

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { storageSuffix } from '../../link/storage/identities.ts'
 import { tryOr } from '../../link/storage/safe-storage.ts'
 
 /** The state of one exercise in `localStorage`. */
@@ -22,7 +23,7 @@ export type StoredHomework = z.infer<typeof storedHomeworkSchema>
 const EMPTY_HOMEWORK: StoredHomework = { name: '', round: null, attempts: [], chosen: null, answers: {} }
 
 export const homeworkStorageKey = (code: string, exerciseId: string): string =>
-  `netsplit-homework-${code}-${exerciseId}`
+  `netsplit-homework-${code}-${exerciseId}${storageSuffix(code)}`
 
 /** Returns the stored state, or an empty one if it is missing or malformed. */
 export const readStoredHomework = (key: string): StoredHomework =>

@@ -15,6 +15,7 @@ import { Notice } from '../../components/inbox-cards.tsx'
 import { getSheetText } from '../../localized/sheets.ts'
 import { texts } from '../../texts/homework.ts'
 import { ExerciseBrief } from './brief.tsx'
+import { EnrolmentQuestion } from './enrolment.tsx'
 import { SubmitBar } from './submit-bar.tsx'
 import type { Attempt, Homework } from './homework.ts'
 import { useOwnSubmissions } from './submissions.ts'
@@ -106,6 +107,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
           />
         )}
       </main>
+      <EnrolmentQuestion />
       <SubmitBar homework={homework} sheets={sheets} submissions={submissions} />
     </div>
   )

@@ -23,7 +23,9 @@ import { playUrl } from '../../link/storage/seats.ts'
 /** Explains why the page will not reconnect automatically, and what the student can do. */
 function JoinRefused({ game }: { game: StudentSession }) {
   const reason = game.link.refusedBy.value
+  const namesake = useLoaded(() => (reason === 'namesake' ? import('./namesake.tsx') : undefined), [reason])
   if (reason === 'ended') return <ClassEnded game={game} />
+  if (namesake !== null) return <namesake.NamesakeQuestion game={game} />
   return (
     <FogPanel>
       <main class="play-refused">

@@ -21,6 +21,7 @@ import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open-sheet.ts'
+import { StudentHome } from './student-home.tsx'
 
 const t = texts.list
 
@@ -82,14 +83,10 @@ export function SheetList({
     <>
       <SheetPageFrame
         left={user.kind === 'student' && <span class="sheet-aside">{user.own.title}</span>}
-        right={
-          <>
-            {user.kind === 'student' && <bdi class="sheet-aside">{user.own.student.name}</bdi>}
-            <Button onClick={() => setPrinting({ sheets: SHEET_IDS })}>{t.printAll}</Button>
-          </>
-        }
+        right={<Button onClick={() => setPrinting({ sheets: SHEET_IDS })}>{t.printAll}</Button>}
       >
         <div class="sheet-list">
+          {user.kind === 'student' && <StudentHome access={user.access} own={user.own} />}
           <h1>{texts.sheets}</h1>
           <p class="quiet">{t.lead}</p>
           {children}

@@ -11,6 +11,7 @@ import type { ClassAccess } from '../../link/api/access.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { deleteDrafts, draftSlot } from '../../link/storage/drafts.ts'
 import { loadHandedOverRecording } from '../../link/storage/hand-over.ts'
+import { idOfToken } from '../../link/storage/identities.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import type { SheetEndpoint } from '../../model/sheets/sheet-sync.ts'
@@ -162,7 +163,7 @@ export async function openSheet(
   }
   const result = await remote.fetch()
   if (!result.ok) return { kind: 'unanswered', reason: result.reason }
-  const slot = draftSlot(access.code, `${own.student.id}-${itemKey(item)}`)
+  const slot = draftSlot(access.code, `${idOfToken(access.key)}-${itemKey(item)}`)
   return {
     kind: 'open',
     ...blank,

@@ -35,7 +35,8 @@ export const texts: Translation<typeof english> = {
   left: 'restantes',
   timeOver: 'Se acabó el tiempo. Aún puedes entregar.',
   alone: {
-    noSeat: code => `Este navegador no tiene puesto en la clase ${code}, así que no se puede entregar nada.`,
+    noSeat: code =>
+      `Este navegador no tiene puesto en la clase ${code}, así que no se puede entregar nada. Si tienes un enlace personal, ábrelo.`,
     join: 'Entrar en la clase',
     gone: 'Esta clase ya no existe, ni lo que se entregó. Aún puedes rellenar una ficha e imprimirla.',
   },

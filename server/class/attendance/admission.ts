@@ -1,9 +1,10 @@
 import { randomInt } from 'node:crypto'
 import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
-import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
+import { areTypedNamesFull, findAbsentNamesakes } from '#shared/classroom/students.ts'
+import type { ClassRecord, StoredToken, Student } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { INSTRUCTOR_PAGES_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { matchesHash, studentIdOf } from '../../infra/secrets.ts'
@@ -52,14 +53,16 @@ export function findInstructorRank(
 
 /** Returns the student whom a seat token authenticates, or null if it matches no student on the roster. */
 export function findStudentByToken(record: ClassRecord, token: string): Student | null {
-  const student = record.students.find(candidate => candidate.id === studentIdOf(token))
-  return student !== undefined && matchesHash(token, student.tokenHash) ? student : null
+  const tokenId = studentIdOf(token)
+  const isMatch = ({ id, tokenHash }: StoredToken): boolean => id === tokenId && matchesHash(token, tokenHash)
+  return record.students.find(student => isMatch(student) || student.otherTokens?.some(isMatch) === true) ?? null
 }
 
 /** The live state of a class that admission depends on. */
 export interface AdmissionState {
   /** Ids of disconnected students whose seats may be reassigned. */
   absent: ReadonlySet<string>
+  connectedIds: ReadonlySet<string>
   /** Device names of the connected instructor pages. */
   devices: readonly string[]
   /** Returns whether a student could be evicted from a full class. */
@@ -121,7 +124,9 @@ export function checkAdmission(
   if (hasSeatAlready(record, options, state)) return refuse(JOIN_ERROR_CODES.alreadySeated, { code: 'already-seated' })
   const name = cleanName(options.name.trim() === '' ? suggestName(randomInt(2 ** 32)) : options.name)
   if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)
-  if ((record.students.length >= STUDENTS_MAX || !canSeatNewStudent(record, state.absent)) && !state.canEvict())
+  if (options.namesake === 'ask' && findAbsentNamesakes(record, name.name, state.connectedIds).length > 0)
+    return refuse(JOIN_ERROR_CODES.namesake, { code: 'name-of-absent-student' })
+  if ((areTypedNamesFull(record) || !canSeatNewStudent(record, state.absent)) && !state.canEvict())
     return refuse(JOIN_ERROR_CODES.full, { code: 'no-free-seat' })
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

@@ -11,11 +11,12 @@
 //
 // Fake names that each hold a connection cannot be distinguished from students. The instructor is warned when the
 // roster is full, and can remove one name together with the later ones from the same network (`findAlike`).
+//
+// All of this concerns typed names. Students on the class list have their own limit and are never evicted.
 
-import { joinClass, addToRoster, removeStudent } from '#shared/classroom/students.ts'
-import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
-import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { joinClass, addToRoster, areTypedNamesFull, claimOf, removeStudent } from '#shared/classroom/students.ts'
+import { canSeatNewStudent, isListed, seatOf } from '#shared/classroom/seats.ts'
+import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classroom/class-record.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
@@ -41,7 +42,12 @@ interface Attendance {
   hasPlayed: boolean
 }
 
-type JoinKind = 'seat' | 'list'
+/** Somebody who typed a name. `isClaim` means that they say they are the absent student who has this name. */
+export interface Newcomer {
+  name: string
+  joinedBy: Exclude<JoinedBy, 'list'>
+  isClaim: boolean
+}
 
 type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connectedIds' | 'absent' | 'connections'>
 
@@ -59,16 +65,17 @@ export class Newcomers {
   }
 
   /**
-   * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `joinKind` says
+   * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `wantsSeat` says
    * whether the newcomer needs a seat as well as a roster entry.
    */
-  findEvictable(record: ClassRecord, joinKind: JoinKind = 'seat'): string | null {
-    const isFull = record.students.length >= STUDENTS_MAX
-    const needsSeat = joinKind === 'seat' && !canSeatNewStudent(record, this.#context.absent)
+  findEvictable(record: ClassRecord, wantsSeat = true): string | null {
+    const isFull = areTypedNamesFull(record)
+    const needsSeat = wantsSeat && !canSeatNewStudent(record, this.#context.absent)
     if (!isFull && !needsSeat) return null
-    const all = record.students.flatMap(({ id }) => {
-      const attendance = this.#attendances.get(id)
-      if (attendance === undefined || attendance.hasPlayed) return []
+    const all = record.students.flatMap(student => {
+      const { id } = student
+      const attendance = this.#attendanceIfUnproven(student)
+      if (attendance === undefined) return []
       return needsSeat && seatOf(record, id) === null ? [] : [{ id, ...attendance }]
     })
     const evictable = all.filter(
@@ -90,11 +97,28 @@ export class Newcomers {
     const network = this.#attendances.get(student)?.network
     return record.students
       .slice(Math.max(0, first))
-      .map(({ id }) => id)
-      .filter(id => {
-        const attendance = this.#attendances.get(id)
-        return id === student || (attendance !== undefined && attendance.network === network && !attendance.hasPlayed)
+      .filter(entry => {
+        const attendance = this.#attendanceIfUnproven(entry)
+        return entry.id === student || (attendance !== undefined && attendance.network === network)
       })
+      .map(({ id }) => id)
+  }
+
+  /** Returns a student's attendance, unless they have acted or saved work, or an instructor has confirmed who they are. */
+  #attendanceIfUnproven(student: Student): Attendance | undefined {
+    const attendance = this.#attendances.get(student.id)
+    const isConfirmed = isListed(student) || student.otherTokens !== undefined
+    return isConfirmed || attendance?.hasPlayed === true ? undefined : attendance
+  }
+
+  /**
+   * Returns the id of the student whose seat a listed student takes when none is free, or null. It is the latest typed
+   * name with a seat. During a round that happens only if the typed names are full, which suggests fake names.
+   */
+  findDisplaceable(record: ClassRecord): string | null {
+    if (canSeatNewStudent(record, this.#context.absent)) return null
+    if (record.phase === 'round' && !areTypedNamesFull(record)) return null
+    return record.students.findLast(student => !isListed(student) && seatOf(record, student.id) !== null)?.id ?? null
   }
 
   /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */
@@ -104,38 +128,35 @@ export class Newcomers {
     return { student, names: all.length, connectedCount: all.filter(id => connectedIds.has(id)).length }
   }
 
-  /** Adds a student to the roster, evicting another if necessary. On failure the result has the reason. */
-  join(name: string, network: string): Promise<JoinResult> {
-    return this.#addToRoster(name, network, 'seat')
-  }
-
-  /** Like `join`, for a student who only submits work and needs neither a connection nor a seat. */
-  enrol(name: string, network: string): Promise<JoinResult> {
-    return this.#addToRoster(name, network, 'list')
-  }
-
-  async #addToRoster(name: string, network: string, joinKind: JoinKind): Promise<JoinResult> {
+  /**
+   * Adds a student to the roster, evicting another if necessary. Only one who joins a game gets a seat. On failure the
+   * result has the reason.
+   */
+  async add({ name, joinedBy, isClaim }: Newcomer, network: string): Promise<JoinResult> {
     const { id, token } = newSeatToken()
     const { recordStore } = this.#context
+    const wantsSeat = joinedBy === 'game'
     let evictedId: string | null = null
     const result = await recordStore.change((record): ClassChange => {
-      evictedId = this.findEvictable(record, joinKind)
+      evictedId = this.findEvictable(record, wantsSeat)
       const removal = evictedId === null ? null : removeStudent(record, evictedId)
       const before = removal?.ok === true ? removal.record : record
-      return joinKind === 'seat'
-        ? joinClass(before, id, name, hashSecret(token), this.#context.absent)
-        : addToRoster(before, id, name, hashSecret(token))
+      const claim = isClaim ? claimOf(before, name, this.#context.connectedIds) : {}
+      const details = { joinedBy, joinedAtMs: recordStore.wallMs(), ...claim }
+      return wantsSeat
+        ? joinClass(before, id, name, hashSecret(token), this.#context.absent, details)
+        : addToRoster(before, id, name, hashSecret(token), details)
     })
     if (!result.ok) return result
     // A joining student counts as connected already, although their page is not yet registered.
     this.#attendances.set(id, {
       network,
-      isConnected: joinKind === 'seat',
+      isConnected: wantsSeat,
       sinceMs: this.#now(),
       connectedMs: 0,
       hasPlayed: false,
     })
-    if (evictedId === null && result.record.students.length === STUDENTS_MAX)
+    if (evictedId === null && areTypedNamesFull(result.record))
       this.#context.connections.notifyInstructors({
         reason: { code: 'roster-full' },
         kind: 'warning',

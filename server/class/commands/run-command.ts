@@ -1,4 +1,5 @@
 import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { studentsToSeat } from '#shared/classroom/seats.ts'
 import { closeClass, configureRound, setFaultPlan, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
 import { allowSharedLaptops, renameStudent, setStandInDelay } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
@@ -44,7 +45,7 @@ async function runSessionCommand(
 ): Promise<ServerError | null> {
   const { question: previousQuestion, plan } = context.record
   const refusal = await applyChange(context, commandId, record => {
-    const connected = record.students.map(({ id }) => id).filter(id => context.connectedIds.has(id))
+    const connected = studentsToSeat(record, context.connectedIds)
     return applySessionCommand(record, command, { connected, nowMs: context.recordStore.wallMs() })
   })
   // A step that starts a briefing dismisses the question.
@@ -97,10 +98,7 @@ export async function runCommand(
     case 'brief': {
       const hadQuestion = context.record.question !== undefined
       const refusal = await applyChange(context, commandId, record =>
-        startBriefing(
-          record,
-          record.students.map(({ id }) => id).filter(id => context.connectedIds.has(id)),
-        ),
+        startBriefing(record, studentsToSeat(record, context.connectedIds)),
       )
       // Starting a briefing dismisses the previous phase's question.
       if (hadQuestion && refusal === null) context.questions.sendToAll()

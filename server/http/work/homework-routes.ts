@@ -1,6 +1,7 @@
 import type { Express } from 'express'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
+import { tokensOf } from '#shared/classroom/students.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -58,7 +59,9 @@ export function homeworkRoutes(
     `${HOMEWORK_PATH}/:exercise/passes`,
     requireRole('instructor', ({ context: { record }, exercise: id }): HomeworkPasses => {
       const exercise = requireExercise(record, id)
-      return Object.fromEntries(record.students.map(student => [student.id, derivePass(student, exercise)]))
+      return Object.fromEntries(
+        record.students.map(student => [student.id, tokensOf(student).map(token => derivePass(token, exercise))]),
+      )
     }),
   )
 

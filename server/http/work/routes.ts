@@ -1,12 +1,18 @@
 import type { Express } from 'express'
-import { hasHomework } from '#shared/classroom/class-record.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
 import { toRosterEntry } from '#shared/classroom/students.ts'
-import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { parseEnrolment, parseGrade, parseSubmissionOnBehalf, parseRemoval, parsePieceWrite } from '../../work/parse.ts'
-import type { ClassWork, OwnWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
+import {
+  parseClassList,
+  parseEnrolment,
+  parseListState,
+  parseGrade,
+  parseSubmissionOnBehalf,
+  parseRemoval,
+  parsePieceWrite,
+} from '../../work/parse.ts'
+import type { ClassWork, OwnWork, PersonalLinks, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
-import { WorkRefused } from '../../work/refusal.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createRoleGuard } from './auth.ts'
 import { homeworkRoutes } from './homework-routes.ts'
@@ -26,12 +32,32 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
   router.post(
     `${WORK_PATH}/students`,
     requireRole('anyone', async ({ context, body }) => {
-      const { name } = await body(parseEnrolment)
-      // A student who missed the class can still enrol to do its homework.
-      if (!context.open && !hasHomework(context.record))
-        throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
-      return workService.roster.enrol(context, name)
+      const { name, namesake } = await body(parseEnrolment)
+      return workService.roster.enrolSelf(context, name, namesake)
     }),
+  )
+
+  router.post(
+    `${WORK_PATH}/list`,
+    requireRole('instructor', async ({ context, requester, body }) =>
+      workService.roster.addToList(context, (await body(parseClassList)).people, requester.coInstructorKey),
+    ),
+  )
+
+  router.put(
+    `${WORK_PATH}/list`,
+    requireRole('instructor', async ({ context, body }) => {
+      const { isClosed } = await body(parseListState)
+      await workService.roster.change(context, record => acceptChange({ ...record, isListClosed: isClosed }))
+      return {}
+    }),
+  )
+
+  router.get(
+    `${WORK_PATH}/links`,
+    requireRole('instructor', async ({ context, requester }): Promise<PersonalLinks> => ({
+      links: await workService.roster.personalLinks(context, requester.coInstructorKey),
+    })),
   )
 
   router.delete(
@@ -45,9 +71,19 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
   router.get(
     `${WORK_PATH}/own`,
     requireRole('student', async ({ context: { code, open, record }, requester: { id } }): Promise<OwnWork> => {
-      const student = { id, name: record.students.find(candidate => candidate.id === id)?.name ?? '' }
+      const entry = record.students.find(candidate => candidate.id === id)
+      const student = { id, name: entry?.name ?? '' }
+      const isListed = entry?.listKey !== undefined
       const pieces = (await store.listWork(code, id)).map(rowToOwnPieceSummary)
-      return { title: record.title, open, student, round: record.round, exercises: record.exercises ?? [], pieces }
+      return {
+        title: record.title,
+        open,
+        student,
+        isListed,
+        round: record.round,
+        exercises: record.exercises ?? [],
+        pieces,
+      }
     }),
   )
 
@@ -101,6 +137,8 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
 
   router.post(
     `${WORK_PATH}/students/:student/seat`,
-    requireRole('instructor', ({ context, student }) => workService.roster.renewSeatToken(context, student)),
+    requireRole('instructor', ({ context, requester, student }) =>
+      workService.roster.renewSeatToken(context, student, requester.coInstructorKey),
+    ),
   )
 }

@@ -1,7 +1,7 @@
 // Determines who wrote a homework code. Anyone can type any name, so a name alone never attributes a code to a student
 // on the roster.
 
-import { distinctName } from '../../classroom/distinct-name.ts'
+import { distinctName, findLookAlikes } from '../../classroom/distinct-name.ts'
 import type { HomeworkPasses } from '../../wire/homework.ts'
 import type { Solution } from './code/solution.ts'
 
@@ -19,15 +19,15 @@ export type CodeOwner =
   | { is: 'namesake'; student: RosterEntry; freeName: string }
   | { is: 'new'; freeName: string }
 
-/** `name` must have been sanitised by `cleanName`. */
+/** `name` must have been sanitised by `cleanListedName`. */
 export function findCodeOwner(
   { name, pass }: Pick<Solution, 'name' | 'pass'>,
   students: readonly RosterEntry[],
   passes: HomeworkPasses,
 ): CodeOwner {
-  const passHolder = students.find(({ id }) => passes[id] === pass)
+  const passHolder = students.find(({ id }) => pass !== null && passes[id]?.includes(pass) === true)
   if (passHolder !== undefined) return { is: 'seat', student: passHolder }
-  const namesake = students.find(student => distinctName(name, [student.name]) !== name)
+  const [namesake] = findLookAlikes(name, students)
   const freeName = distinctName(
     name,
     students.map(student => student.name),

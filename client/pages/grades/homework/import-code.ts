@@ -1,7 +1,7 @@
 // Imports a homework code (a student's submission, encoded as text) into the class's submissions. Existing work is
 // replaced only if the instructor confirms.
 
-import { cleanName } from '#shared/classroom/names.ts'
+import { cleanListedName } from '#shared/classroom/names.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import { decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
@@ -64,11 +64,11 @@ export function* verifySubmissionInSteps(
 ): Generator<unknown, VerifiedCode | ImportResult, void> {
   const checked = yield* verifyCodeInSteps(code, tasks)
   if (!checked.ok) {
-    const claimedName = cleanName(checked.name ?? '')
+    const claimedName = cleanListedName(checked.name ?? '')
     return { is: 'refused', refusal: checked.refusal, name: claimedName.ok ? claimedName.name : null }
   }
   const { task, solution, outcome } = checked
-  const cleanedName = cleanName(solution.name)
+  const cleanedName = cleanListedName(solution.name)
   const pieces: Piece[] = [
     { item: roundItemOf(task.exercise), content: encodeAttempt(task, solution, solution.createdAtMs) },
   ]

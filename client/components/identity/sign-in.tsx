@@ -1,0 +1,80 @@
+// Opens a personal link: checks its token with the server, stores it, and removes it from the address bar.
+
+import { fetchOwnWork } from '../../link/api/own-work.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
+import { idOfToken, listPreviousStudents, switchStudent } from '../../link/storage/identities.ts'
+import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { texts } from '../../texts/identity.ts'
+import { Button } from '../controls.tsx'
+import { Dialog } from '../dialog.tsx'
+import { mount } from '../mount.ts'
+import './identity.css'
+
+const t = texts.link
+
+/** Shows a question in place of the page. Resolves to true for `yes`, and to false for `no` or if it is closed. */
+function ask(title: string, note: string, yes: string, no: string): Promise<boolean> {
+  return new Promise(resolve => {
+    const answer = (isYes: boolean): void => {
+      mount(null)
+      resolve(isYes)
+    }
+    mount(
+      <Dialog title={title} closeLabel={texts.close} onClose={() => answer(false)}>
+        <p>{note}</p>
+        <div class="identity-actions">
+          <Button kind="primary" onClick={() => answer(true)}>
+            {yes}
+          </Button>
+          <Button onClick={() => answer(false)}>{no}</Button>
+        </div>
+      </Dialog>,
+    )
+  })
+}
+
+/** Signs in with a token, asking first if that replaces another student. Returns false if it could not be stored. */
+async function signIn(code: string, token: string): Promise<boolean> {
+  const held = loadSeat(code)
+  const heldToken = held?.token ?? null
+  if (token === heldToken) return true
+  const isOtherId = heldToken !== null && idOfToken(heldToken) !== idOfToken(token)
+  const [own, heldOwn] = await Promise.all([
+    fetchOwnWork({ code, key: token }),
+    isOtherId ? fetchOwnWork({ code, key: heldToken }) : null,
+  ])
+  if (!own.ok) {
+    const note = own.isTransient === true || own.isNotFound ? own.reason : t.invalid
+    return (await ask(t.failedTitle, note, t.retry, t.skip)) ? signIn(code, token) : true
+  }
+  // The name comes from the server, because the author of the URL chooses the one in it.
+  const { id, name } = own.value.student
+  const heldWork = heldOwn?.ok === true ? heldOwn.value : null
+  if (heldWork?.student.id === id) {
+    // The two were merged. Unsent drafts are stored under the held token, so keep it unless the user switches back.
+    if (!listPreviousStudents(code).some(previous => previous.token === token)) return true
+  } else if (isOtherId) {
+    const heldName = heldWork?.student.name ?? held?.name ?? ''
+    if (!(await ask(t.switchTitle(name), t.switchNote(heldName), t.continueAs(name), t.stayAs(heldName)))) return true
+  }
+  return switchStudent(
+    code,
+    { name, token },
+    heldWork?.isListed === true && heldWork.student.id === idOfToken(heldToken ?? ''),
+  )
+}
+
+/**
+ * Signs in with the token in the URL's fragment, if there is one. Call it before rendering the page. The token stays in
+ * the fragment only if the browser cannot store it.
+ */
+export async function signInFromUrl(code: string | null | undefined): Promise<void> {
+  const tokenInUrl = (): string | null => parseSeatHash(location.hash)?.token ?? null
+  if (typeof code !== 'string') return
+  // Opening a URL that differs only in its fragment does not reload the page.
+  addEventListener('hashchange', () => {
+    if (tokenInUrl() !== null) location.reload()
+  })
+  const token = tokenInUrl()
+  if (token !== null && (await signIn(code, token))) replaceUrl(location.pathname + location.search)
+}
