@@ -69,7 +69,15 @@ export function nextRow(piece: Piece): WorkRow {
   }
 }
 
-export function toOwnPieceSummary({ item, revision, draft, handed, mark, hasHistory, replaced }: Piece): OwnPieceSummary {
+export function toOwnPieceSummary({
+  item,
+  revision,
+  draft,
+  handed,
+  mark,
+  hasHistory,
+  replaced,
+}: Piece): OwnPieceSummary {
   const summary = { item, revision, hasDraft: draft !== null, handed, mark }
   return hasHistory === true || replaced.length > 0 ? { ...summary, hasHistory: true } : summary
 }

@@ -1,6 +1,14 @@
 import type { Json } from '#shared/sim/model/types.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { CONTENT_BYTES_MAX, itemKey, parseItemKey, parseOccasion, PIECES_MAX, STUDENT_BYTES_MAX, SUBMISSIONS_MAX } from '#shared/wire/work.ts'
+import {
+  CONTENT_BYTES_MAX,
+  itemKey,
+  parseItemKey,
+  parseOccasion,
+  PIECES_MAX,
+  STUDENT_BYTES_MAX,
+  SUBMISSIONS_MAX,
+} from '#shared/wire/work.ts'
 import type {
   EarlierVersion,
   EarlierVersionWithContent,
@@ -188,7 +196,13 @@ export class WorkService {
   }
 
   /** Returns an earlier version of a piece. Throws `WorkRefused` if there is none that `reader` may see. */
-  async readHistory(code: string, student: string, item: WorkItem, ordinal: number, reader: Reader): Promise<EarlierVersionWithContent> {
+  async readHistory(
+    code: string,
+    student: string,
+    item: WorkItem,
+    ordinal: number,
+    reader: Reader,
+  ): Promise<EarlierVersionWithContent> {
     const row = await this.#store.readHistory(code, student, itemKey(item), ordinal)
     const version = row && { ...toEarlierVersion(ordinal, row.head), content: parseContent(row.content) }
     if (version === null || !canRead(reader, version)) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })

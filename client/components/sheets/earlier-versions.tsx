@@ -50,7 +50,10 @@ function EarlierVersions({ access, piece, dueAtMs, renderRound }: EarlierVersion
   const [chosen, setChosen] = useState<number | null>(null)
   const versions = history?.ok === true ? history.value : []
   const ordinal = chosen ?? versions[0]?.ordinal
-  const loaded = useLoaded(() => (ordinal === undefined ? undefined : fetchEarlierVersion(access, piece, ordinal)), [ordinal])
+  const loaded = useLoaded(
+    () => (ordinal === undefined ? undefined : fetchEarlierVersion(access, piece, ordinal)),
+    [ordinal],
+  )
   if (history === null) return null
   if (!history.ok) return <Notice kind="error">{history.reason}</Notice>
   if (versions.length === 0) return <p>{texts.history.none}</p>

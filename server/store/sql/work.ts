@@ -73,8 +73,19 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
     if (replaces !== undefined) {
       const source = [classId, replaces.student, item]
       const offset = yield* lastOrdinalOf(classId, student, item)
-      yield* queryAll(`UPDATE submissions SET student = ?, ordinal = ordinal + ? WHERE ${OF_ITEM}`, student, offset, ...source)
-      if (!(yield* executeWrite(`DELETE FROM work WHERE ${OF_ITEM} AND version = ? RETURNING 1`, ...source, replaces.version)))
+      yield* queryAll(
+        `UPDATE submissions SET student = ?, ordinal = ordinal + ? WHERE ${OF_ITEM}`,
+        student,
+        offset,
+        ...source,
+      )
+      if (
+        !(yield* executeWrite(
+          `DELETE FROM work WHERE ${OF_ITEM} AND version = ? RETURNING 1`,
+          ...source,
+          replaces.version,
+        ))
+      )
         throw storeErrors.workChanged(classId)
     }
     for (const earlier of archive) {

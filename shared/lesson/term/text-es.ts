@@ -22,7 +22,12 @@ export const termText: TermText = {
     marked: 'calificado',
     changed: 'cambiado tras la calificación',
   },
-  lateness: { 'in-time': 'a tiempo', 'said-in-time': 'a tiempo, según el reloj del dispositivo', late: 'tarde', 'changed-late': 'a tiempo, modificado tarde' },
+  lateness: {
+    'in-time': 'a tiempo',
+    'said-in-time': 'a tiempo, según el reloj del dispositivo',
+    late: 'tarde',
+    'changed-late': 'a tiempo, modificado tarde',
+  },
   head: {
     round: 'Ronda',
     mission: 'Misión',

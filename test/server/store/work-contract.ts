@@ -98,9 +98,13 @@ export function workContract(
     const store = await withClasses('C')
     const { item } = aPiece('ada')
     const archiveOf = (content: string) => [{ bytes: 10, head: content, content }]
-    for (const student of ['ada', 'ben']) await store.putWork('C', 1, aPiece(student), 1, { archive: archiveOf(student) })
+    for (const student of ['ada', 'ben'])
+      await store.putWork('C', 1, aPiece(student), 1, { archive: archiveOf(student) })
     const merge = (version: number): Promise<void> =>
-      store.putWork('C', 1, aPiece('ada', { version: 2 }), 1, { archive: archiveOf('new'), replaces: { student: 'ben', version } })
+      store.putWork('C', 1, aPiece('ada', { version: 2 }), 1, {
+        archive: archiveOf('new'),
+        replaces: { student: 'ben', version },
+      })
     await expectRefusal(merge(2), 'work-changed')
     await merge(1)
     expect((await store.listHistory('C', 'ada', item)).map(({ head }) => head)).toEqual(['ada', 'ben', 'new'])

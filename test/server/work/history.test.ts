@@ -38,7 +38,9 @@ describe('earlier submissions', () => {
   test('the student and the instructor can read them, each with the grade that it had', async () => {
     const { instructor, ada } = await createClass()
     await write(ada, 'submit', 'first')
-    await unwrap(api.gradeSubmission(instructor, { student: ada.id, item: ITEM }, { of: 1, level: 'not-yet', line: '' }))
+    await unwrap(
+      api.gradeSubmission(instructor, { student: ada.id, item: ITEM }, { of: 1, level: 'not-yet', line: '' }),
+    )
     await write(ada, 'submit', 'second')
     await write(ada, 'submit', 'third')
     const expected = [
@@ -70,8 +72,12 @@ describe.each(['open', 'ended'] as const)('merging two students of an %s class',
     expect(pieces.map(gradingStatusOf)).toEqual(['changed'])
     expect((await unwrap(api.fetchOwnPiece(twin, ITEM))).content).toEqual(makeWorksheet('final'))
     const contentsOf = (versions: { content: unknown }[]) => versions.map(({ content }) => content)
-    expect(contentsOf(await readHistory(ada))).toEqual(['old draft', 'new laptop', 'old laptop'].map(text => makeWorksheet(text)))
-    expect(contentsOf(await readHistory(instructor, ada.id))).toEqual(['new laptop', 'old laptop'].map(text => makeWorksheet(text)))
+    expect(contentsOf(await readHistory(ada))).toEqual(
+      ['old draft', 'new laptop', 'old laptop'].map(text => makeWorksheet(text)),
+    )
+    expect(contentsOf(await readHistory(instructor, ada.id))).toEqual(
+      ['new laptop', 'old laptop'].map(text => makeWorksheet(text)),
+    )
   })
 
   test('can be repeated, and loses no write that arrives meanwhile', async () => {

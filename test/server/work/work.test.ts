@@ -176,4 +176,3 @@ test("the first submission extends a class's retention to 180 days", async () =>
   await unwrap(page.submit(makeWorksheet('done')))
   expect(await days()).toBe(180)
 })
-

@@ -133,7 +133,13 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                         piece={{ item: roundItemOf(exercise), student: student.id }}
                         dueAtMs={exercise.dueAtMs}
                         renderRound={(code, earlier) => (
-                          <EarlierRound code={code} submission={earlier} task={task} name={student.name} onWatch={accepted => void watch(accepted)} />
+                          <EarlierRound
+                            code={code}
+                            submission={earlier}
+                            task={task}
+                            name={student.name}
+                            onWatch={accepted => void watch(accepted)}
+                          />
                         )}
                       />
                     )}

@@ -78,7 +78,13 @@ interface GradingProps {
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
-export function GradingView({ access, pile: { submissions, sheet: sheetId }, students, exercises, saveGrade }: GradingProps) {
+export function GradingView({
+  access,
+  pile: { submissions, sheet: sheetId },
+  students,
+  exercises,
+  saveGrade,
+}: GradingProps) {
   // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(
     () => findPieceInUrl(submissions) ?? nextUngraded(submissions, null) ?? submissions[0] ?? null,

@@ -15,7 +15,11 @@ const AUTHORIZE_WAIT_MS = 200
 /** Sends a write except for its last byte. Returns a function that sends that byte and resolves to the response. */
 async function holdWrite(url: string, token: string, body: object) {
   const json = JSON.stringify(body)
-  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json', 'content-length': json.length }
+  const headers = {
+    authorization: `Bearer ${token}`,
+    'content-type': 'application/json',
+    'content-length': json.length,
+  }
   const request = startRequest(url, { method: 'PUT', headers })
   const responded = once(request, 'response')
   request.write(json.slice(0, -1))
@@ -43,7 +47,10 @@ export const replacedToken: Attack = {
       assertBlocked(!(await read()).text.includes('private'), 'the old token read the new draft')
       const { status } = await overwrite()
       const { content } = (await request<OwnPiece>(token, 'GET', `/own/${SHEET}`)).body
-      assertBlocked(status === 403 && content === 'private', `the old token got ${status} and left ${JSON.stringify(content)}`)
+      assertBlocked(
+        status === 403 && content === 'private',
+        `the old token got ${status} and left ${JSON.stringify(content)}`,
+      )
     }
     return 'it could neither write nor read, in an open class and in an ended one'
   },
