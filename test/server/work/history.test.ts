@@ -103,7 +103,7 @@ test('refuses to merge a student who is playing a round', async () => {
   const { instructor, view, ada, twin } = await createClass()
   await joinAt(server.url, instructor.code, { role: 'student', name: '', token: twin.key })
   await expectOk(view.command({ kind: 'brief' }))
-  await expectOk(view.command({ kind: 'start' }))
+  await expectOk(view.command({ kind: 'start', chaos: false }))
   expect(await api.mergeStudents(instructor, [{ from: twin.id, into: ada.id }])).toMatchObject({
     reason: expect.stringContaining('after the round'),
   })

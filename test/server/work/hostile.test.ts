@@ -135,7 +135,7 @@ test('stores nothing from a write in flight when its student is removed from a c
   await unwrap(api.removeStudents(instructor, [eve.id]))
   slow.end(JSON.stringify({ baseRevision: 0, writer: 'slow', count: 1, content: marker, submit: false }))
   const [response] = (await once(slow, 'response')) as [IncomingMessage]
-  expect([response.resume().statusCode, isOnDisk(marker)]).toEqual([422, false])
+  expect([response.resume().statusCode, isOnDisk(marker)]).toEqual([403, false])
 })
 
 // Must be the last test, because it blocks this network.

@@ -44,8 +44,9 @@ export const replacedToken: Attack = {
       const read = await holdWrite(itemUrl, ada.token, stolen)
       const { token } = (await request<StudentCredentials>(secret, 'POST', `/students/${ada.student.id}/seat`)).body
       await request(token, 'PUT', `/own/${SHEET}`, firstWrite('private', false))
-      assertBlocked(!(await read()).text.includes('private'), 'the old token read the new draft')
+      const { text } = await read()
       const { status } = await overwrite()
+      assertBlocked(!text.includes('private'), 'the old token read the new draft')
       const { content } = (await request<OwnPiece>(token, 'GET', `/own/${SHEET}`)).body
       assertBlocked(
         status === 403 && content === 'private',

@@ -14,7 +14,7 @@ import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/sol
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { MOVES_MAX, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
-import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
+import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -184,6 +184,7 @@ describe('homework code verification', () => {
       homeworkResultOf(task.exercise, {
         by,
         atMs: DUE_AT_MS + afterMs,
+        firstAtMs: DUE_AT_MS + afterMs,
         found: { ...verifiedResultOf(checked), madeAtMs: DUE_AT_MS + createdAfterMs },
       }).lateness
     expect(lateness('student', 0, 999)).toEqual({ is: 'in-time' })
@@ -191,5 +192,10 @@ describe('homework code verification', () => {
     expect(lateness('instructor', -1, 999)).toEqual({ is: 'in-time' })
     expect(lateness('instructor', 999, -1)).toEqual({ is: 'said-in-time' })
     expect(lateness('instructor', 999, 5)).toEqual({ is: 'late', byMs: 5 })
+  })
+
+  test('distinguishes late work from work that came in time and was changed later', () => {
+    const times = { by: 'student', atMs: DUE_AT_MS + 5, firstAtMs: DUE_AT_MS } as const
+    expect(latenessAt(DUE_AT_MS, times)).toEqual({ is: 'changed-late', byMs: 5 })
   })
 })
