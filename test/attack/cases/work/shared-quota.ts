@@ -11,11 +11,11 @@ export const sharedQuota: Attack = {
   async run({ startServer }) {
     const { url } = await startServer()
     const openClass = async (draftBytes: number) => {
-      const { request, ada } = await createClassWithAdaAndEve(url)
+      const { request, ada, eve } = await createClassWithAdaAndEve(url)
       const save = async (token: string, item: string, bytes: number, count = 1): Promise<number> =>
         (await request(token, 'PUT', `/own/round.a.${item}`, { ...firstWrite('x'.repeat(bytes), false), count })).status
       const enrol = async (name: string) => (await request<StudentCredentials>('', 'POST', '/students', { name })).body
-      for (const item of ['a', 'b', 'c', 'd']) await save(ada.token, item, draftBytes)
+      for (const { token } of [ada, eve]) for (const item of ['a', 'b']) await save(token, item, draftBytes)
       return { ada, save, enrol }
     }
     // The attacker's class holds just under 1 MB, and the victim's just over.
