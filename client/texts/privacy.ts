@@ -13,6 +13,10 @@ export const english = {
       'Your name',
       'As you type it when you join. It need not be your real one. Everybody in your class sees it there.',
     ],
+    list: [
+      'The class list',
+      'If your instructor uploads one: your name, and your student ID, user name or e-mail address. Only instructors see the ID. Your class sees the name when you join a game, and whoever types it learns that it is in the class. Both are deleted with the other names.',
+    ],
     rounds: [
       'Your rounds',
       'What each node did and when, what you predicted or bet on, and what you answered to questions. A round contains no names, unless your instructor wrote one into a question; the list of the class says who had which node.',
@@ -46,7 +50,7 @@ export const english = {
   who: {
     title: 'Who can see it',
     instructor: 'Your instructors see all names, with what each of you did.',
-    work: 'They see what you hand in, but no draft. They can make a new link to your seat: whoever opens it sees all your work, and your browser loses the seat. No other student sees your work or your grades.',
+    work: 'They see what you hand in, but no draft. They can get your personal link, or replace it: whoever opens it sees all your work, drafts included, so treat it as a password. No other student sees your work or your grades.',
     you: 'You see your own rounds, with your own name.',
     links:
       'An instructor can make a link to a round, with or without names. It ends after 90 days at the latest, and until then the class is kept. Whoever has the address of a round can watch it without names.',
@@ -56,7 +60,7 @@ export const english = {
     title: 'In your browser',
     description: 'There are no cookies. Your browser itself remembers, for this server alone:',
     storedItems: [
-      'your name and your seat in each class, so that you find your way back',
+      'your name and your seat in each class, so that you find your way back, and who was signed in before a personal link was opened',
       'language, colours, sound, which course you follow, and what you have practised',
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
       'your homework: the name that you typed, your attempts, and what you wrote',

@@ -9,6 +9,10 @@ export const texts: Translation<typeof english> = {
   server: {
     title: 'En este servidor',
     name: ['Tu nombre', 'Como lo escribes al entrar. No tiene que ser el verdadero. En la clase lo ven todos.'],
+    list: [
+      'La lista de la clase',
+      'Si el docente sube una: tu nombre y tu número de estudiante, nombre de usuario o correo electrónico. Solo los docentes ven ese identificador. La clase ve el nombre cuando entras en un juego, y quien lo escriba sabrá que está en la clase. Ambos se borran con los demás nombres.',
+    ],
     rounds: [
       'Tus rondas',
       'Qué hizo cada nodo y cuándo, qué previste o apostaste y qué respondiste a las preguntas. En una ronda no hay ningún nombre, salvo que el docente lo escriba en una pregunta; la lista de la clase dice quién tuvo qué nodo.',
@@ -42,7 +46,7 @@ export const texts: Translation<typeof english> = {
   who: {
     title: 'Quién puede verlo',
     instructor: 'Los docentes ven todos los nombres, con lo que hizo cada cual.',
-    work: 'Ven lo que entregas, pero ningún borrador. Pueden crear un enlace nuevo a tu puesto: quien lo abre ve todo tu trabajo, y tu navegador pierde el puesto. Nadie más de la clase ve tus trabajos ni tus calificaciones.',
+    work: 'Ven lo que entregas, pero ningún borrador. Pueden obtener tu enlace personal o sustituirlo: quien lo abre ve todo tu trabajo, también los borradores, así que trátalo como una contraseña. Nadie más de la clase ve tus trabajos ni tus calificaciones.',
     you: 'Tú ves tus propias rondas, con tu propio nombre.',
     links:
       'El docente puede hacer un enlace a una ronda, con nombres o sin ellos. Caduca a los 90 días como mucho, y hasta entonces se guarda la clase. Quien tenga la dirección de una ronda puede verla sin nombres.',
@@ -52,7 +56,7 @@ export const texts: Translation<typeof english> = {
     title: 'En tu navegador',
     description: 'No hay cookies. Tu propio navegador recuerda, solo para este servidor:',
     storedItems: [
-      'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
+      'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta, y quién había entrado antes de abrir un enlace personal',
       'idioma, colores, sonido, qué curso sigues, y qué has practicado',
       'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
       'tus tareas: el nombre que escribiste, tus intentos y tus respuestas',
