@@ -131,8 +131,9 @@ function updateStudent(record: ClassRecord, id: string, update: (student: Studen
 
 /** Invalidates all tokens of a student. `hashOf` returns the hash of the new token, given the updated student. */
 export function renewToken(record: ClassRecord, id: string, hashOf: (student: Student) => string): ClassChange {
-  return updateStudent(record, id, ({ otherTokens: _, ...student }) => {
-    const renewed = { ...student, renewals: (student.renewals ?? 0) + 1 }
+  return updateStudent(record, id, student => {
+    const { otherTokens: _, ...rest } = student
+    const renewed = { ...rest, renewals: (student.renewals ?? 0) + 1 }
     return { ...renewed, tokenHash: hashOf(renewed) }
   })
 }

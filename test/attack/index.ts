@@ -45,6 +45,7 @@ import { controlCharacters } from './cases/http/control-characters.ts'
 import { stolenToken } from './cases/class/stolen-token.ts'
 import { expansionBomb } from './cases/socket/expansion-bomb.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
+import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
@@ -90,6 +91,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'seat-link': seatLink,
   'second-window': secondWindow,
   ranks: coInstructor,
+  'locked-out': lockedOut,
   'others-work': othersWork,
   'own-mark': selfGrading,
   'much-work': draftQuota,

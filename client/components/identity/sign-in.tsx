@@ -57,11 +57,7 @@ async function signIn(code: string, token: string): Promise<boolean> {
     const heldName = heldWork?.student.name ?? held?.name ?? ''
     if (!(await ask(t.switchTitle(name), t.switchNote(heldName), t.continueAs(name), t.stayAs(heldName)))) return true
   }
-  return switchStudent(
-    code,
-    { name, token },
-    heldWork?.isListed === true && heldWork.student.id === idOfToken(heldToken ?? ''),
-  )
+  return switchStudent(code, { name, token })
 }
 
 /**

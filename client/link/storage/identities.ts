@@ -3,6 +3,7 @@
 
 import { z } from 'zod'
 import type { StudentCredentials } from '#shared/wire/work.ts'
+import { fetchOwnWork } from '../api/own-work.ts'
 import { tryOr } from './safe-storage.ts'
 import { loadSeat, saveSeat } from './seats.ts'
 
@@ -42,15 +43,17 @@ export const listPreviousStudents = (code: string): StudentCredentials[] =>
   )
 
 /**
- * Signs this browser in as a student, and remembers the one before. `hasOwnLink` says that the one before can return
- * with a personal link. Returns false, and stays signed in as before, if storage is blocked or full.
+ * Signs this browser in with a token that the server has accepted, and remembers the student before. Resolves to false,
+ * and stays signed in as before, if storage is blocked or full.
  */
-export function switchStudent(code: string, seat: { name: string; token: string }, hasOwnLink: boolean): boolean {
+export async function switchStudent(code: string, seat: { name: string; token: string }): Promise<boolean> {
   const held = loadSeat(code)
   const heldToken = held?.token ?? null
   const id = idOfToken(seat.token)
   const heldId = heldToken === null ? null : idOfToken(heldToken)
   if (heldId === id) return saveSeat(code, seat)
+  const heldWork = heldToken === null ? null : await fetchOwnWork({ code, key: heldToken })
+  const hasOwnLink = heldWork?.ok === true && heldWork.value.isListed && heldWork.value.student.id === heldId
   const { previous } = loadIdentities(code)
   const heldSuffix = storageSuffix(code)
   const others = previous.filter(student => student.id !== id && student.id !== heldId)

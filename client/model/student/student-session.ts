@@ -4,9 +4,18 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient, NamesakeChoice } from '#shared/wire/messages.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
+import { preload } from '../../link/page/auto-reload.ts'
 import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
-import { seatUrl, deleteSeat, saveSeat, saveTheme, loadSeat, loadTheme } from '../../link/storage/seats.ts'
+import {
+  seatUrl,
+  deleteSeat,
+  saveSeat,
+  saveTheme,
+  loadSeat,
+  loadTheme,
+  parseSeatHash,
+} from '../../link/storage/seats.ts'
 import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
 import { withPrerequisites } from '../../link/room/ordered-handlers.ts'
 import { waitForMission } from '../../localized/missions.ts'
@@ -166,10 +175,15 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
  * Stores a seat that the server has accepted, and puts its token in the URL, which then restores the seat on another
  * device or without storage. A listed student has a personal link for that, so their token stays out of the address bar.
  */
-function rememberSeat(code: string, seat: SavedSeat & { token: string }, isListed: boolean): void {
-  // A tab that reconnects or reloads must not undo a sign-in that happened in another tab since.
-  if (getHistoryState().seat !== seat.token || (loadSeat(code)?.token ?? null) === null) saveSeat(code, seat)
+async function rememberSeat(code: string, seat: { name: string; token: string }, isListed: boolean): Promise<void> {
+  const heldToken = loadSeat(code)?.token ?? null
+  const isFirstJoin = getHistoryState().seat !== seat.token
+  const isFromUrl = parseSeatHash(location.hash)?.token === seat.token
   updateHistoryState({ seat: seat.token })
+  // A tab that reconnects or reloads must not undo a sign-in that has happened in another tab since.
+  if (heldToken === null || heldToken === seat.token || (isFirstJoin && !isFromUrl)) saveSeat(code, seat)
+  else if (isFirstJoin)
+    await preload(async () => (await import('../../link/storage/identities.ts')).switchStudent(code, seat))
   replaceUrl(seatUrl(code, isListed && loadSeat(code)?.token === seat.token ? { ...seat, token: null } : seat))
 }
 
@@ -180,7 +194,7 @@ function rememberSeat(code: string, seat: SavedSeat & { token: string }, isListe
 async function saveSeatOfEndedClass(code: string, { name, token }: SavedSeat): Promise<void> {
   if (token === null) return
   const own = await fetchOwnWork({ code, key: token })
-  if (own.ok) rememberSeat(code, { name, token }, own.value.isListed)
+  if (own.ok) await rememberSeat(code, { name, token }, own.value.isListed)
 }
 
 /** Joins a class with a stored seat, or with just a name to get a new one. */
@@ -209,7 +223,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
       ),
     onWelcome: (token, isListed) => {
       seat = { ...seat, token }
-      rememberSeat(code, { ...seat, token }, isListed)
+      void rememberSeat(code, { ...seat, token }, isListed)
       setTabItem('somebody-else', null)
     },
   })

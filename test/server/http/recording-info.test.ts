@@ -41,7 +41,7 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
   const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
   const info = metadataFor(
     { stored, record: createClassRecord('A class'), round },
-    { role: 'instructor', rank: 'primary' },
+    { role: 'instructor', rank: 'primary', coInstructorKey: '' },
   )
   expect(info.clusters).toEqual([
     { id: stored.recordingId, name: 'Heron', sameSeed: true },

@@ -90,7 +90,7 @@ test("a typed name gives no access to another student's work, even after the cla
   const { instructor, ada, ben, exercise } = await withHomework()
   const instructorView = await joinAt(server.url, instructor.code, { role: 'instructor', secret: instructor.key })
   await expectOk(instructorView.command({ kind: 'close' }))
-  const other = await unwrap(api.createExercise(instructor, exerciseSpec))
+  const other = await unwrap(api.createExercise(instructor, { ...exerciseSpec, dueAtMs: Date.now() }))
   const { students } = await unwrap(fetchClassWork(instructor))
   const passes = await unwrap(api.fetchPasses(instructor, exercise.id))
   const passOf = async (who: ClassAccess, id = exercise.id) => (await unwrap(api.fetchOwnPass(who, id))).pass

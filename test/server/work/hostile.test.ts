@@ -32,7 +32,7 @@ const exerciseSpec: ExerciseSpec = {
   minutes: 2,
   seed: 7,
   sheets: [],
-  dueAtMs: 1,
+  dueAtMs: Date.now() - DAY_MS,
 }
 
 async function withHomework(state: 'open' | 'ended' = 'open') {

@@ -58,6 +58,7 @@ export const piece = (
 export const work: ClassWork = {
   title: 'DS',
   open: true,
+  isListClosed: false,
   exercises: [exercise],
   students: Object.entries({ jose: 'José Ñúñez', zoe: 'Zoë Müller', jan: 'Jan 2', evil: '=1+1', odd: '3-4' }).map(
     ([id, name]) => ({ id, name }),

@@ -1,0 +1,47 @@
+import { CLUSTER_SIZE_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
+import type { PersonalLinks } from '#shared/wire/work.ts'
+import { expectOk, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
+import type { TestPage } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+import { createClassWithAdaAndEve, firstWrite, SHEET } from './fixtures.ts'
+
+export const lockedOut: Attack = {
+  description: 'a stranger takes every typed name and every seat, to lock out the students on the class list',
+  async run({ target: { url } }) {
+    const { code, secret, request } = await createClassWithAdaAndEve(url)
+    const strangers: TestPage[] = []
+    for (let n = 0; n < STUDENTS_MAX; n++) {
+      const page = await joinAt(url, code, { role: 'student', name: n === 0 ? 'Ana García' : `Stranger ${n}` })
+      await request((await page.first('welcome')).token, 'PUT', `/own/${SHEET}`, firstWrite('x', false))
+      strangers.push(page)
+    }
+    const people = ['Ana García', 'Ben Okafor'].map((name, n) => ({ key: `id${n}`, name }))
+    assertBlocked((await request(secret, 'POST', '/list', { people })).status === 200, 'the list was refused')
+    const [ana, ben] = (await request<PersonalLinks>(secret, 'GET', '/links')).body.links
+    assertBlocked(ana?.student.name === 'Ana García', `Ana is called ${ana?.student.name}`)
+    const draft = await request(ana?.token ?? '', 'PUT', `/own/${SHEET}`, firstWrite('mine', false))
+    assertBlocked(draft.status === 200, `Ana's draft was answered ${draft.status}`)
+
+    const instructor = await joinAt(url, code, { role: 'instructor', secret })
+    const anaPage = await joinAt(url, code, { role: 'student', name: '', token: ana?.token ?? '' })
+    await startRound(instructor, CLUSTER_SIZE_MAX)
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await anaPage.first('self')
+    const benPage = await joinAt(url, code, { role: 'student', name: '', token: ben?.token ?? '' })
+    const seated = (): string[] =>
+      [...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name))
+    // The reply to a command follows the lobby state that the join changed.
+    await expectOk(instructor.command({ kind: 'shared-laptops', allowed: false }))
+    assertBlocked(seated().includes('Ben Okafor'), 'Ben, who came late, got no seat')
+    await benPage.first('self')
+    await until('a stranger to lose the seat', () => strangers.some(page => page.closed?.code === CLOSE_CODES.unseated))
+    await expectOk(instructor.command({ kind: 'end' }))
+
+    await request(secret, 'PUT', '/list', { isClosed: true })
+    const late = await request<{ reason: { code: string } }>('', 'POST', '/students', { name: 'One more' })
+    assertBlocked(late.body.reason.code === 'list-closed', 'the list could not be closed')
+    return 'listed students kept their names, saved work and got seats, and the list could be closed'
+  },
+}

@@ -1,0 +1,230 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import type { ClassAccess } from '#client/link/api/access.ts'
+import { createExercise, fetchOwnPass, fetchPasses, updateExercise } from '#client/link/api/homework.ts'
+import { fetchOwnWork } from '#client/link/api/own-work.ts'
+import * as api from '#client/link/api/work.ts'
+import { recordOf } from '#server/class/record-store.ts'
+import { deriveKeys, hashSecret } from '#server/infra/secrets.ts'
+import { DAY_MS } from '#server/ownership/wall-clock.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import { LISTED_STUDENTS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { mergeStudents } from '#shared/classroom/students.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import type { ListedPerson } from '#shared/wire/work.ts'
+import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import type { TestServer } from '../harness/classroom.ts'
+import { memoryStore } from '../store/memory.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+
+const store = memoryStore()
+let server: TestServer
+beforeAll(async () => {
+  server = await startTestServer({ store })
+})
+afterAll(() => server.stop())
+beforeEach(() => routeFetchTo(() => server.url))
+
+const ANA = { key: 'ana@school.example', name: 'Ana García' }
+const HOMEWORK = { mission: 'election', level: 'L2', nodes: 5, minutes: 2, seed: 7, sheets: [] } as const
+const refusal = (text: string) => ({ ok: false, reason: expect.stringContaining(text) })
+const people = (count: number): ListedPerson[] =>
+  Array.from({ length: count }, (_, n) => ({ key: `id${n}`, name: `Person ${n}` }))
+
+async function createListedClass(list: readonly ListedPerson[] = [ANA]) {
+  const { instructor } = await createClassWithStudents(server.url, 0)
+  const { code } = instructor
+  await unwrap(api.addToClassList(instructor, list))
+  const { links } = await unwrap(api.fetchPersonalLinks(instructor))
+  const [link] = links
+  assert(link !== undefined, 'the list is not empty')
+  return {
+    instructor,
+    code,
+    links,
+    first: { code, key: link.token, id: link.student.id },
+    roster: async () => (await unwrap(api.fetchClassWork(instructor))).students,
+  }
+}
+
+async function endClass({ code, key }: ClassAccess): Promise<void> {
+  const page = await joinAt(server.url, code, { role: 'instructor', secret: key })
+  await expectOk(page.command({ kind: 'close' }))
+}
+
+/** Ends a class, and then changes its stored record. */
+async function changeStoredRecord(
+  instructor: ClassAccess,
+  update: (record: ClassRecord) => ClassChange,
+): Promise<void> {
+  await endClass(instructor)
+  const row = await store.readClass(instructor.code)
+  const record = row && recordOf(row)
+  const change = record && update(record)
+  assert(row !== null && change?.ok === true, 'the change is accepted')
+  await store.updateBody(row.classId, row.ownerEpoch, change.record, Date.now())
+}
+
+describe('the class list', () => {
+  test('is idempotent by key, updates names, and keeps equal and long names as they are', async () => {
+    const { instructor, code, first, roster } = await createListedClass()
+    await unwrap(api.enrol(code, '王伟'))
+    const list = [
+      { ...ANA, name: 'Ana García López' },
+      { key: '1', name: '王伟' },
+      { key: '2', name: '王伟' },
+      { key: '3', name: 'María de los Ángeles Fernández de Córdoba y Álvarez de Toledo' },
+    ]
+    expect(await unwrap(api.addToClassList(instructor, list))).toEqual({ added: 3, renamed: 1 })
+    expect(await unwrap(api.addToClassList(instructor, list.slice(1)))).toEqual({ added: 0, renamed: 0 })
+    const students = await roster()
+    expect(students.flatMap(({ listKey, name }) => (listKey === undefined ? [] : { key: listKey, name }))).toEqual(list)
+    expect(students.map(({ joinedBy }) => joinedBy)).toEqual(['list', 'work', 'list', 'list', 'list'])
+    expect((await unwrap(fetchOwnWork(first))).student).toEqual({ id: first.id, name: 'Ana García López' })
+  })
+
+  test('rejects a whole upload that is too long or has an invalid row, and says which', async () => {
+    const { instructor, roster } = await createListedClass()
+    for (const [list, text] of [
+      [people(LISTED_STUDENTS_MAX), `at most ${LISTED_STUDENTS_MAX} people`],
+      [[...people(2), { key: 'x', name: ' ' }], 'Person 3 needs a name'],
+      [[...people(1), { key: 'id0', name: 'Another' }], 'Person 2 has the same ID'],
+    ] as const)
+      expect(await api.addToClassList(instructor, list)).toMatchObject(refusal(text))
+    expect(await roster()).toHaveLength(1)
+  })
+
+  test('leaves the places for typed names free, and takes no seats', async () => {
+    const { code, links, roster } = await createListedClass(people(LISTED_STUDENTS_MAX))
+    const page = await joinAt(server.url, code, { role: 'student', name: 'Otter' })
+    await until('the lobby', () => page.lobby.here === 1)
+    const seated = [...page.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name))
+    expect(seated.filter(name => name !== '')).toEqual(['Otter'])
+    expect([links.length, (await roster()).length]).toEqual([LISTED_STUDENTS_MAX, LISTED_STUDENTS_MAX + 1])
+  })
+
+  test('loses nobody when typed names are evicted', async () => {
+    const { code, first, roster } = await createListedClass()
+    for (let n = 0; n <= STUDENTS_MAX; n++) await unwrap(api.enrol(code, `Name ${n}`))
+    expect(await roster()).toHaveLength(STUDENTS_MAX + 1)
+    await unwrap(fetchOwnWork(first))
+  })
+
+  test('is for instructors only, and shows no key to a student', async () => {
+    const { code, first } = await createListedClass()
+    const requests = [
+      api.addToClassList(first, people(1)),
+      api.setListClosed(first, true),
+      api.fetchPersonalLinks(first),
+    ]
+    expect((await Promise.all(requests)).map(({ ok }) => ok)).toEqual([false, false, false])
+    const page = await joinAt(server.url, code, { role: 'student', name: '', token: first.key })
+    await until('the lobby', () => page.lobby.here === 1)
+    const seen = JSON.stringify([page.received, page.lobby, await unwrap(fetchOwnWork(first))])
+    expect(seen).toContain(ANA.name)
+    expect(seen).not.toContain(ANA.key)
+  })
+
+  test('does not take work that is imported under a listed name', async () => {
+    const { instructor } = await createListedClass()
+    expect(await api.importSubmission(instructor, ITEM, { who: { name: ANA.name }, content: 'x' })).toMatchObject(
+      refusal(ANA.name),
+    )
+  })
+})
+
+describe('a personal link', () => {
+  test('is the same for every instructor, also after the class has ended, and is not stored', async () => {
+    const { instructor, code, links, first } = await createListedClass()
+    await endClass(instructor)
+    const coInstructor = { code, key: deriveKeys(instructor.key).coInstructor }
+    expect((await unwrap(api.fetchPersonalLinks(coInstructor))).links).toEqual(links)
+    await unwrap(api.createPieceWriter(first, ITEM, 0).save('draft'))
+    const stored = JSON.stringify(await store.readClass(code))
+    expect(stored).toContain(hashSecret(first.key))
+    expect(stored).not.toContain(first.key)
+  })
+
+  test('stops working when it is renewed, and the new one can be fetched again', async () => {
+    const { instructor, code, first, links } = await createListedClass(people(2))
+    const renewed = await unwrap(api.renewSeatToken(instructor, first.id))
+    expect((await unwrap(api.fetchPersonalLinks(instructor))).links).toEqual([renewed, links[1]])
+    expect((await fetchOwnWork(first)).ok).toBe(false)
+    await unwrap(fetchOwnWork({ code, key: renewed.token }))
+  })
+
+  test('keeps working beside the link that a replaced instructor key derives', async () => {
+    const { instructor, code, first } = await createListedClass()
+    const keys = { coInstructorHash: hashSecret('new-key'), projectorHash: '' }
+    await changeStoredRecord(instructor, record => acceptChange({ ...record, keys }))
+    const [link] = (await unwrap(api.fetchPersonalLinks({ code, key: 'new-key' }))).links
+    expect(link?.token).not.toBe(first.key)
+    for (const key of [first.key, link?.token ?? ''])
+      expect((await unwrap(fetchOwnWork({ code, key }))).student.id).toBe(first.id)
+  })
+
+  test('shares its student with merged tokens and their homework passes, until it is renewed', async () => {
+    const { instructor, code, first } = await createListedClass()
+    const { id } = await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() }))
+    const { student, token } = await unwrap(api.enrol(code, 'Otter'))
+    const otter = { code, key: token }
+    const { pass } = await unwrap(fetchOwnPass(otter, id))
+    await changeStoredRecord(instructor, record => mergeStudents(record, student.id, first.id))
+    expect((await unwrap(fetchOwnWork(otter))).student).toEqual({ id: first.id, name: ANA.name })
+    expect((await unwrap(fetchPasses(instructor, id)))[first.id]).toContain(pass)
+    await unwrap(api.renewSeatToken(instructor, first.id))
+    expect((await fetchOwnWork(otter)).ok).toBe(false)
+  })
+})
+
+describe("typing an absent student's name", () => {
+  test.for(['open', 'ended'])('in an %s class is asked about, and a claim grants nothing', async state => {
+    const { instructor, code, first, roster } = await createListedClass()
+    await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() }))
+    await unwrap(api.createPieceWriter(first, ITEM, 0).save('draft'))
+    if (state === 'ended') await endClass(instructor)
+    expect(await unwrap(api.enrol(code, 'ana garcía', 'ask'))).toEqual({ hasNamesake: true })
+    expect(await roster()).toHaveLength(1)
+    const { token } = await unwrap(api.enrol(code, 'ana garcía', 'claim'))
+    await unwrap(api.enrol(code, ANA.name))
+    expect(await unwrap(api.enrol(code, 'Ben', 'ask'))).toHaveProperty('token')
+    expect((await roster()).map(({ claims }) => claims)).toEqual([undefined, first.id, undefined, undefined])
+    expect(await unwrap(fetchOwnWork({ code, key: token }))).toMatchObject({ pieces: [], isListed: false })
+  })
+
+  test('to join a game is asked about only while that student is not connected', async () => {
+    const { code, first, roster } = await createListedClass()
+    const join = (namesake: 'ask' | 'claim') => joinAt(server.url, code, { role: 'student', name: ANA.name, namesake })
+    await expect(join('ask')).rejects.toThrow('already has a student with this name')
+    await join('claim')
+    await joinAt(server.url, code, { role: 'student', name: '', token: first.key })
+    await join('ask')
+    expect((await roster()).map(({ claims }) => claims)).toEqual([undefined, first.id, undefined])
+  })
+
+  test('claims nobody if two listed students have that name', async () => {
+    const { code, roster } = await createListedClass([ANA, { ...ANA, key: 'other' }])
+    await unwrap(api.enrol(code, ANA.name, 'claim'))
+    expect((await roster()).map(({ claims }) => claims)).toEqual([undefined, undefined, undefined])
+  })
+})
+
+describe('enrolling with a typed name', () => {
+  test('is refused while the list is closed, but joining a game is not', async () => {
+    const { instructor, code } = await createListedClass()
+    await unwrap(api.setListClosed(instructor, true))
+    expect((await unwrap(api.fetchClassWork(instructor))).isListClosed).toBe(true)
+    expect(await api.enrol(code, ANA.name, 'ask')).toMatchObject(refusal('personal link'))
+    await joinAt(server.url, code, { role: 'student', name: 'Otter' })
+    await unwrap(api.setListClosed(instructor, false))
+    await unwrap(api.enrol(code, 'Ben'))
+  })
+
+  test('ends a week after the last due date', async () => {
+    const { instructor, code } = await createListedClass()
+    const { id } = await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() - 8 * DAY_MS }))
+    expect(await api.enrol(code, 'Ben')).toMatchObject(refusal('no new names'))
+    await unwrap(updateExercise(instructor, id, { dueAtMs: Date.now() - 6 * DAY_MS }))
+    await unwrap(api.enrol(code, 'Ben'))
+  })
+})
