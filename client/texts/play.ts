@@ -74,6 +74,7 @@ export const english = {
   present: 'here',
   instructorStarts: 'Your instructor starts the round.',
   changeLaptopHint: 'To change laptops, open this address there.',
+  changeLaptopByLink: 'To change laptops, open your personal link there.',
   formsClusters: 'Your instructor forms the clusters.',
   nextMission: 'Next mission',
   // Briefing

@@ -1,5 +1,6 @@
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { formClusters, studentsToSeat } from '#shared/classroom/seats.ts'
+import { nameInGame } from '#shared/classroom/students.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
 import { CLUSTER_SIZE_MAX, STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
@@ -97,7 +98,7 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
       assign(seat, {
         node: NODE_IDS[seatIndex] ?? '',
         student: student ?? '',
-        name: names.get(student ?? '') ?? '',
+        name: nameInGame(names.get(student ?? '') ?? ''),
         here: isHere,
         role: roles[NODE_IDS[seatIndex] ?? ''] ?? '',
         playedBy:

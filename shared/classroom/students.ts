@@ -5,7 +5,8 @@ import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from './limits.ts'
 import { distinctName, findLookAlikes } from './distinct-name.ts'
-import { cleanListedName, cleanName } from './names.ts'
+import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
+import { splitCharacters } from './sanitize-text.ts'
 import { reassignSeatings } from './seatings.ts'
 import { isListed, seatOf, takeSeat, withSeat } from './seats.ts'
 
@@ -144,11 +145,25 @@ export function withToken(student: Student, tokenHash: string): Student {
   return { ...student, tokenHash, otherTokens: tokensOf(student).slice(-OTHER_TOKENS_MAX) }
 }
 
+/** Shortens a name from the class list to the length of a typed one, for which the game's screens are laid out. */
+export function nameInGame(name: string): string {
+  const characters = splitCharacters(name)
+  return characters.length <= NAME_LENGTH_MAX
+    ? name
+    : `${characters
+        .slice(0, NAME_LENGTH_MAX - 1)
+        .join('')
+        .trimEnd()}…`
+}
+
 /** Renames a student. A typed name is made distinct from all others, and a name on the class list is kept as it is. */
 export function renameStudent(record: ClassRecord, id: string, rawName: string): ClassChange {
   const isOnList = record.students.some(entry => entry.id === id && isListed(entry))
   const cleaned = isOnList ? cleanListedName(rawName) : cleanName(rawName)
   if (!cleaned.ok) return cleaned
+  // The instructor's form starts with the shortened name. Submitting it unchanged must not shorten the real one.
+  if (record.students.some(entry => entry.id === id && nameInGame(entry.name) === cleaned.name))
+    return acceptChange(record)
   const taken = isOnList ? [] : record.students.filter(entry => entry.id !== id).map(entry => entry.name)
   return updateStudent(record, id, student => ({ ...student, name: distinctName(cleaned.name, taken) }))
 }

@@ -53,6 +53,8 @@ export async function switchStudent(code: string, seat: { name: string; token: s
   const heldId = heldToken === null ? null : idOfToken(heldToken)
   if (heldId === id) return saveSeat(code, seat)
   const heldWork = heldToken === null ? null : await fetchOwnWork({ code, key: heldToken })
+  // The server may have numbered the typed name, or an instructor may have changed it.
+  if (held !== null && heldWork?.ok === true) held.name = heldWork.value.student.name
   const hasOwnLink = heldWork?.ok === true && heldWork.value.isListed && heldWork.value.student.id === heldId
   const { previous } = loadIdentities(code)
   const heldSuffix = storageSuffix(code)

@@ -52,6 +52,8 @@ export interface StudentSession {
   readonly name: ReadonlySignal<string>
   /** The student's cluster and node; null before clusters are formed. */
   readonly seating: ReadonlySignal<OwnSeating | null>
+  /** Whether the student is on the class list, and so has a personal link. */
+  readonly isListed: ReadonlySignal<boolean>
   /** Whether a bot is playing the node although the student is connected. */
   readonly isBotPlaying: ReadonlySignal<boolean>
   /** Takes the node back from the bot. Any action does the same. */
@@ -88,10 +90,14 @@ export function createStudentSession({
   isSolo,
   now = () => performance.now(),
 }: SessionOptions): StudentSession {
+  const isListed = signal(false)
   const student = createStudentModel(
     now,
     () => link.resync(),
-    onWelcome,
+    (welcomeToken, isOnList) => {
+      isListed.value = isOnList
+      onWelcome(welcomeToken, isOnList)
+    },
     outcome => controller.handleOutcome(outcome),
     missionOf,
   )
@@ -150,6 +156,7 @@ export function createStudentSession({
     theme,
     name,
     seating,
+    isListed,
     isBotPlaying,
     resumeControl: () => {
       void link.request('play', {})

@@ -6,7 +6,7 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 export function ClusterRoster({
   game,
   note,
-  detail = texts.changeLaptopHint,
+  detail = game.isListed.value ? texts.changeLaptopByLink : texts.changeLaptopHint,
 }: {
   game: StudentSession
   note: string

@@ -12,7 +12,7 @@ import { texts } from '../../texts/identity.ts'
 export function StudentHome({ access: { code, key }, own }: { access: ClassAccess; own: OwnWork }) {
   const t = texts.home
   return (
-    <>
+    <section class="identity-section">
       <div class="identity-home">
         <p>
           {t.signedInAs}{' '}
@@ -39,6 +39,6 @@ export function StudentHome({ access: { code, key }, own }: { access: ClassAcces
         )}
       </div>
       <OpenHomeworkList code={code} token={key} ownWork={own} />
-    </>
+    </section>
   )
 }

@@ -72,6 +72,7 @@ export const texts: Translation<typeof english> = {
   present: 'aquí',
   instructorStarts: 'El docente empieza la ronda.',
   changeLaptopHint: 'Para cambiar de ordenador, llévate la dirección de esta página.',
+  changeLaptopByLink: 'Para cambiar de portátil, abre allí tu enlace personal.',
   formsClusters: 'El docente forma los clústeres.',
   nextMission: 'Siguiente misión',
   // Briefing

@@ -62,7 +62,7 @@ async function changeStoredRecord(
   const record = row && recordOf(row)
   const change = record && update(record)
   assert(row !== null && change?.ok === true, 'the change is accepted')
-  await store.updateBody(row.classId, row.ownerEpoch, change.record, Date.now())
+  await store.updateBody(row.classId, (await store.acquire(row.classId)).ownerEpoch, change.record, Date.now())
 }
 
 describe('the class list', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
-import { mergeStudents, removeStudent, renameStudent, tokensOf } from '#shared/classroom/students.ts'
+import { mergeStudents, nameInGame, removeStudent, renameStudent, tokensOf } from '#shared/classroom/students.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 
 const student = (id: string, fields: Partial<Student> = {}): Student => ({ id, name: id, tokenHash: id, ...fields })
@@ -63,4 +63,11 @@ test('removeStudent drops the claims on that student', () => {
 test('renameStudent numbers a typed name that is taken, but not a listed one', () => {
   expect(unwrap(renameStudent(record, 'otter', 'fox')).students[1]?.name).toBe('fox 2')
   expect(unwrap(renameStudent(record, 'ana', 'fox')).students[0]?.name).toBe('fox')
+})
+
+test('a long listed name is shortened in the game, and renaming to that short form keeps it whole', () => {
+  const name = 'María de los Ángeles Fernández'
+  expect(nameInGame(name)).toBe('María de los Ángele…')
+  const renamed = unwrap(renameStudent(record, 'ana', name))
+  expect(unwrap(renameStudent(renamed, 'ana', nameInGame(name))).students[0]?.name).toBe(name)
 })
