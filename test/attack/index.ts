@@ -45,6 +45,7 @@ import { controlCharacters } from './cases/http/control-characters.ts'
 import { stolenToken } from './cases/class/stolen-token.ts'
 import { expansionBomb } from './cases/socket/expansion-bomb.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
+import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
@@ -92,6 +93,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'seat-link': seatLink,
   'second-window': secondWindow,
   ranks: coInstructor,
+  'locked-out': lockedOut,
   'others-work': othersWork,
   'own-mark': selfGrading,
   'replaced-token': replacedToken,
