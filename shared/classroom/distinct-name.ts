@@ -12,11 +12,41 @@ const skeletonOf = (text: string): string =>
     .replace(/(\p{M})\1+/gu, '$1')
     .replace(/([ijl])\u0307/gu, '$1')
 
+/**
+ * A long skeleton is cut to this many UTF-16 code units from its start and its end. One character can expand to 18, and
+ * the end holds the number that makes a name distinct.
+ */
+const SKELETON_START_UNITS = 96
+const SKELETON_END_UNITS = 32
+/** Maximum number of names with cached skeletons. Beyond it, the least recently used is dropped. */
+const CACHED_NAMES_MAX = 10_000
+
+const shorten = (skeleton: string): string =>
+  skeleton.length <= SKELETON_START_UNITS + SKELETON_END_UNITS
+    ? skeleton
+    : skeleton.slice(0, SKELETON_START_UNITS) + skeleton.slice(-SKELETON_END_UNITS)
+
+/** Each new name is compared with the whole roster, and computing a skeleton is slow. */
+const cachedSkeletons = new Map<string, readonly string[]>()
+
 /** Returns two skeletons, because confusables depend on case: "Ian" resembles both "lan" and "ian". */
-const skeletonsOf = (name: string): string[] => [
-  skeletonOf(skeletonOf(name.normalize('NFD')).toLowerCase()),
-  skeletonOf(name.normalize('NFKD').toLowerCase()),
-]
+function skeletonsOf(name: string): readonly string[] {
+  const skeletons = cachedSkeletons.get(name) ?? [
+    shorten(skeletonOf(skeletonOf(name.normalize('NFD')).toLowerCase())),
+    shorten(skeletonOf(name.normalize('NFKD').toLowerCase())),
+  ]
+  cachedSkeletons.delete(name)
+  cachedSkeletons.set(name, skeletons)
+  const [oldest] = cachedSkeletons.size > CACHED_NAMES_MAX ? cachedSkeletons.keys() : []
+  if (oldest !== undefined) cachedSkeletons.delete(oldest)
+  return skeletons
+}
+
+/** Returns the skeletons of `head + tail` from those of its parts. `tail` must begin with a space. */
+function joinedSkeletonsOf(head: string, tail: string): readonly string[] {
+  const tails = skeletonsOf(tail)
+  return skeletonsOf(head).map((skeleton, index) => shorten(skeleton + (tails[index] ?? '')))
+}
 
 /**
  * Returns the sanitised `name`, or `name 2`, `name 3` and so on if it resembles a name in `taken`. The name is
@@ -24,12 +54,15 @@ const skeletonsOf = (name: string): string[] => [
  */
 export function distinctName(name: string, taken: readonly string[]): string {
   const known = new Set(taken.flatMap(skeletonsOf))
+  const isFree = (skeletons: readonly string[]): boolean => !skeletons.some(skeleton => known.has(skeleton))
+  if (isFree(skeletonsOf(name))) return name
   const characters = splitCharacters(name)
-  let distinct = name
-  for (let n = 2; skeletonsOf(distinct).some(skeleton => known.has(skeleton)); n++) {
+  for (let n = 2; ; n++) {
     const tail = ` ${n}`
-    const head = characters.slice(0, NAME_LENGTH_MAX - tail.length)
-    distinct = head.join('').trimEnd() + tail
+    const head = characters
+      .slice(0, NAME_LENGTH_MAX - tail.length)
+      .join('')
+      .trimEnd()
+    if (isFree(joinedSkeletonsOf(head, tail))) return head + tail
   }
-  return distinct
 }
