@@ -2,11 +2,13 @@
 // trees are cloned between threads.
 
 import type {
+  KeyGuard,
   NewClass,
   NewRecord,
   NewRecording,
   RecordFilter,
   RecordRewrite,
+  ShareLimit,
   ShareLink,
   Store,
   StoreError,
@@ -42,7 +44,7 @@ interface ConvertedCalls {
   createRecording(recording: RecordingText, ownerEpoch: number): void
   readRecording(recordingId: string): RecordingText | null
   listRecordings(classId: string): RecordingText[]
-  createShare(share: ShareRow): void
+  createShare(share: ShareRow, limit: ShareLimit | null): boolean
   readShare(shareId: string): ShareRow | null
   listShares(recordingId: string): ShareRow[]
 }
@@ -51,7 +53,7 @@ interface ConvertedCalls {
  * The names of all other `Store` methods. Their calls reach the database unchanged and keep the signatures that `Store`
  * declares.
  */
-export type PassThroughName = Exclude<keyof Store, keyof ConvertedCalls | 'close'>
+export type PassThroughName = Exclude<keyof Store, keyof ConvertedCalls | 'guardedByKey' | 'close'>
 type PassThroughCalls = {
   [K in PassThroughName]: (...args: Parameters<Store[K]>) => Awaited<ReturnType<Store[K]>>
 }
@@ -59,7 +61,7 @@ type PassThroughCalls = {
 export type StoreCalls = ConvertedCalls & PassThroughCalls
 export type StoreCallName = keyof StoreCalls
 export type StoreCall = {
-  [K in StoreCallName]: { readonly name: K; readonly args: Parameters<StoreCalls[K]> }
+  [K in StoreCallName]: { readonly name: K; readonly args: Parameters<StoreCalls[K]>; readonly guard?: KeyGuard }
 }[StoreCallName]
 
 /** The `workerData` of the SQLite worker thread. */

@@ -102,13 +102,22 @@ export function createStore(
     },
     listRecordings: async classId =>
       (await groups.submit({ name: 'listRecordings', args: [classId] })).map(toRecording),
-    createShare: async share =>
-      groups.submit({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }] }),
+    createShare: async (share, limit) =>
+      groups.submit({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }, limit ?? null] }),
     async readShare(shareId) {
       const row = await groups.submit({ name: 'readShare', args: [shareId] })
       return row === null ? null : toShare(row)
     },
     listShares: async recordingId => (await groups.submit({ name: 'listShares', args: [recordingId] })).map(toShare),
+    guardedByKey({ classId, instructorSecretHash }) {
+      const guard = { classId, instructorSecretHash }
+      const submit = (call: StoreCall, bytes?: number): Promise<never> => {
+        const guarded: StoreCall = { ...call, guard }
+        // The cast is safe because a guard does not change the result of a call.
+        return groups.submit(guarded, bytes) as Promise<never>
+      }
+      return createStore({ ...groups, submit }, release)
+    },
     counts: () => groups.counts(),
     close: () => (closing ??= groups.close().then(release)),
   }

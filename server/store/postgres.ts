@@ -164,11 +164,13 @@ async function migrate(client: Client): Promise<void> {
  * missing that is about to commit.
  */
 function classToLock(call: StoreCall): string | null {
+  if (call.guard !== undefined) return call.guard.classId
   switch (call.name) {
     case 'acquire':
     case 'updateBody':
     case 'rewrite':
     case 'setRetention':
+    case 'extendRetention':
     case 'unbin':
     case 'trimClass':
     case 'closeClass':
@@ -180,6 +182,8 @@ function classToLock(call: StoreCall): string | null {
       return call.args[0]
     case 'createRecording':
       return call.args[0].classId
+    case 'createShare':
+      return call.args[1]?.classId ?? null
     default:
       return null
   }

@@ -72,6 +72,17 @@ export interface ShareLink {
   readonly untilMs: number
 }
 
+/** The limit on the share links of a recording: at most `activeMax` that have not expired at `nowMs`. */
+export interface ShareLimit {
+  /** The class of the recording. */
+  readonly classId: string
+  readonly activeMax: number
+  readonly nowMs: number
+}
+
+/** A class with the hash of the instructor key that it had when a request was authenticated. */
+export type KeyGuard = Pick<ClassRow, 'classId' | 'instructorSecretHash'>
+
 /**
  * One of several servers that share a database. A single lease covers all of its classes, and each class also has an
  * epoch as a fencing token.
@@ -137,6 +148,7 @@ export type StoreErrorCode =
   | 'class-taken'
   | 'recording-taken'
   | 'share-taken'
+  | 'stale-key' // the instructor key was replaced after the request was authenticated
   | 'work-changed' // a concurrent write to the same work item came first: read it again
   | 'leased' // another server holds a valid lease on the class
   | 'unknown-class'
@@ -180,6 +192,8 @@ export interface RetentionStore {
    * not depend on the owner. Rejects with 'unknown-class'.
    */
   setRetention(classId: string, untilMs: number | null): Promise<void>
+  /** Retains a class until at least `untilMs`. It never shortens the retention. Does nothing for an unknown class. */
+  extendRetention(classId: string, untilMs: number): Promise<void>
   /**
    * Moves the least recently used expired class to the bin and returns its id, or null if there is none. A class whose
    * `keepUntilMs` has not passed is exempt, and one with no recorded use counts as used now. A binned class is closed,
@@ -301,8 +315,11 @@ export interface Store extends RetentionStore, WorkStore {
   /**
    * Creates a share link. It takes no epoch, because a link belongs to an immutable recording and may be created for a
    * closed class. Rejects with 'share-taken' if the id is in use.
+   *
+   * With a `limit`, resolves to false and stores nothing if the recording has reached it. Otherwise it also retains the
+   * class until the link expires, because recordings are deleted with their class.
    */
-  createShare(share: ShareLink): Promise<void>
+  createShare(share: ShareLink, limit?: ShareLimit): Promise<boolean>
   /** Returns the link even if it has expired, or null if it is unknown or was removed. */
   readShare(shareId: string): Promise<ShareLink | null>
   /** Returns the links ordered by `untilMs`, then by id. Empty for an unknown recording. */
@@ -311,6 +328,11 @@ export interface Store extends RetentionStore, WorkStore {
   removeShare(recordingId: string, shareId: string): Promise<void>
   /** Removes all links that expired before `atMs`. */
   removeSharesBefore(atMs: number): Promise<void>
+  /**
+   * Returns a view of this store whose calls reject with 'stale-key' if the class's instructor key has been replaced.
+   * The check is part of each call's transaction.
+   */
+  guardedByKey(guard: KeyGuard): Store
   /** Finishes the pending calls, then releases the storage. Later calls reject with 'store-closed'. */
   close(): Promise<void>
 }

@@ -1,8 +1,8 @@
 import type { StoreCallName, ClassRowText, RecordingText, ShareRow, StoredRecordText } from '../calls.ts'
 import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
 import { storeErrors, findDuplicateInput } from '../errors.ts'
-import type { OwnerLocation, RawRecord } from '../types.ts'
-import { requireOpenClass, requireOwner } from './fence.ts'
+import type { KeyGuard, OwnerLocation, RawRecord } from '../types.ts'
+import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
@@ -241,9 +241,18 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     )
     if (!saved) throw storeErrors.unknownRecording(recordingId)
   },
-  *createShare({ shareId, recordingId, names, untilMs }) {
+  *createShare({ shareId, recordingId, names, untilMs }, limit) {
     if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
       throw storeErrors.unknownRecording(recordingId)
+    if (limit !== null) {
+      const active = yield* queryAll(
+        'SELECT 1 FROM shares WHERE recording_id = ? AND until_ms > ?',
+        recordingId,
+        limit.nowMs,
+      )
+      if (active.length >= limit.activeMax) return false
+      yield* retentionCalls.extendRetention(limit.classId, untilMs)
+    }
     const created = yield* executeWrite(
       'INSERT INTO shares (share_id, recording_id, names, until_ms) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1',
       shareId,
@@ -252,6 +261,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       untilMs,
     )
     if (!created) throw storeErrors.shareTaken()
+    return true
   },
   readShare: shareId => queryOne<ShareRow>(`${SELECT_SHARE} WHERE share_id = ?`, shareId),
   listShares: recordingId =>
@@ -265,12 +275,15 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
 }
 
 /** Returns the SQL program (a generator of statements) that executes a store call. */
-export function sqlProgramOf({
+export function* sqlProgramOf({
   name,
   args,
+  guard,
 }: {
   readonly name: StoreCallName
   readonly args: readonly unknown[]
+  readonly guard?: KeyGuard
 }): SqlProgram<unknown> {
-  return (sqlCalls[name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...args)
+  if (guard !== undefined) yield* requireKey(guard)
+  return yield* (sqlCalls[name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...args)
 }

@@ -1,4 +1,5 @@
 import { storeErrors } from '../errors.ts'
+import type { KeyGuard } from '../types.ts'
 import { queryOne } from './sql-program.ts'
 import type { SqlProgram } from './sql-program.ts'
 
@@ -11,6 +12,16 @@ export function* requireOwner(classId: string, ownerEpoch: number): SqlProgram<{
   if (row === null) throw storeErrors.unknownClass(classId)
   if (row.epoch !== ownerEpoch) throw storeErrors.staleOwner(classId, ownerEpoch, row.epoch)
   return { open: row.closedAtMs === null }
+}
+
+/** Throws `stale-key` if the class exists and has another instructor key. */
+export function* requireKey({ classId, instructorSecretHash }: KeyGuard): SqlProgram<void> {
+  const replaced = yield* queryOne(
+    'SELECT 1 FROM classes WHERE class_id = ? AND host_secret_hash <> ?',
+    classId,
+    instructorSecretHash,
+  )
+  if (replaced !== null) throw storeErrors.staleKey(classId)
 }
 
 /** Like `requireOwner`, but also throws if the class is closed. */

@@ -31,6 +31,14 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     )
     if (!updated) throw storeErrors.unknownClass(classId)
   },
+  *extendRetention(classId, untilMs) {
+    yield* queryAll(
+      'UPDATE classes SET keep_until_ms = ? WHERE class_id = ? AND COALESCE(keep_until_ms, 0) < ?',
+      untilMs,
+      classId,
+      untilMs,
+    )
+  },
   *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
     yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
     const unused = [nowMs, withWorkLongerMs, closedBeforeMs, openBeforeMs]

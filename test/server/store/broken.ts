@@ -75,9 +75,10 @@ export function storeWithOrphanedShares(): Store {
   const shares = new Map<string, ShareLink>()
   return {
     ...store,
-    async createShare(share) {
-      await store.createShare(share)
-      shares.set(share.shareId, share)
+    async createShare(share, limit) {
+      const isCreated = await store.createShare(share, limit)
+      if (isCreated) shares.set(share.shareId, share)
+      return isCreated
     },
     readShare: async shareId => shares.get(shareId) ?? null,
     listShares: async recordingId =>

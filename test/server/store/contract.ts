@@ -236,6 +236,27 @@ export function storeContract(
       expect(await store.readShare('S')).toEqual(share)
     })
 
+    contractTest('counts active shares in the insert, and retains the class for those that it stores', async () => {
+      await store.createClass(aClass('C'))
+      await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: {} }, 1)
+      await store.createShare(aShare('expired', 1_000))
+      const limit = { classId: 'C', activeMax: 2, nowMs: 1_000 }
+      const created = await Promise.all([6_000, 5_000, 7_000].map(ms => store.createShare(aShare(`S${ms}`, ms), limit)))
+      expect(created).toEqual([true, true, false])
+      expect(await store.listShares('R')).toHaveLength(3)
+      expect((await store.readRetention('C'))?.keepUntilMs).toBe(6_000)
+    })
+
+    contractTest('a guarded call writes only while the class has the same instructor key', async () => {
+      const row = aClass('C')
+      await store.createClass(row)
+      await store.guardedByKey(row).setRetention('C', 1_000)
+      const stale = store.guardedByKey({ ...row, instructorSecretHash: 'replaced' })
+      await expectRefusal(stale.setRetention('C', 2_000), 'stale-key')
+      await expectRefusal(stale.acquire('C'), 'stale-key')
+      expect((await store.readRetention('C'))?.keepUntilMs).toBe(1_000)
+    })
+
     contractTest('removes a share by id only from its own recording, or after it expires', async () => {
       await store.createClass(aClass('C'))
       for (const [cluster, recordingId] of ['R', 'Q'].entries())
