@@ -23,7 +23,7 @@ export const english = {
     ],
     survey: [
       'The questions before and after a course',
-      'Only totals of the whole class, and a receipt that somebody has answered. Only the key in your browser tells that it is yours. Your instructor sees totals of five students or more.',
+      'Only totals of the whole class, and a receipt that somebody has answered. Only the key in your browser tells that it is yours. Your instructor sees totals of five students or more. Until then your answers are also in the server’s memory, so that they can be subtracted if you are taken off the list.',
     ],
     address: [
       'Your IP address',

@@ -34,6 +34,11 @@ export const english = {
     sure: { before: 'Close it, and see the totals?', after: 'Close it for good, and show students the right answers?' },
     yes: 'Yes, close it',
     no: 'Leave it open',
+    discard: 'Discard',
+    discardAndRestart: 'Delete all its answers? You can then start again.',
+    discardForGood: 'Delete all its answers? It cannot be repeated, because the second survey has begun.',
+    confirmDiscard: 'Yes, delete them',
+    cancelDiscard: 'Keep them',
     results: 'See the results',
   },
   results: {

@@ -159,7 +159,7 @@ export class Questions {
     if (context.record.question?.n !== question.n) return null
     this.#answers.set(`${place.cluster}.${place.seat}`, { option: response.option, confidence: response.confidence })
     this.sendToStudent(id)
-    this.#scheduleTallyUpdate()
+    this.scheduleTallyUpdate()
     return null
   }
 
@@ -171,7 +171,7 @@ export class Questions {
     const result = await queued.result
     if (!result.ok) return result.reason
     this.sendToStudent(id)
-    this.#scheduleTallyUpdate()
+    this.scheduleTallyUpdate()
     return null
   }
 
@@ -275,7 +275,7 @@ export class Questions {
   /** Sends the question to a student who has joined, and updates the instructors' counts. */
   enter(id: string): void {
     this.sendToStudent(id)
-    this.#scheduleTallyUpdate()
+    this.scheduleTallyUpdate()
   }
 
   sendToStudent(id: string): void {
@@ -286,7 +286,8 @@ export class Questions {
     this.#context.connections.sendToInstructors('question', { question: this.viewFor({ role: 'instructor' }) })
   }
 
-  #scheduleTallyUpdate(): void {
+  /** Sends the tally to instructors soon, merged with other updates. */
+  scheduleTallyUpdate(): void {
     this.#tallyTimer ??= setTimeout(() => {
       this.#tallyTimer = null
       this.#sendToInstructors()

@@ -99,7 +99,7 @@ export async function handleMessage(
     case 'survey': {
       const { seq, time, choices } = message.body
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, () => session.survey.answer(page, time, choices))
+      return replyWith(page, seq, () => session.survey.answer(who.id, page, time, choices))
     }
     case 'bet': {
       const { seq, ...bet } = message.body

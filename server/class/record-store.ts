@@ -23,9 +23,11 @@ export class RecordStore {
   readonly #ownerEpoch: number
   readonly #onOwnershipLost: (why: string) => void
   readonly wallMs: () => number
+  readonly #reconcile: (record: ClassRecord) => ClassRecord
   #record: ClassRecord
   readonly #changes = new SerialQueue()
 
+  /** `reconcile` is applied to every changed record, so that what follows from a change is part of the same write. */
   constructor(
     store: Store,
     classId: string,
@@ -33,6 +35,7 @@ export class RecordStore {
     record: ClassRecord,
     onOwnershipLost: (why: string) => void,
     wallMs: () => number = Date.now,
+    reconcile = (changed: ClassRecord): ClassRecord => changed,
   ) {
     this.#store = store
     this.#classId = classId
@@ -40,6 +43,7 @@ export class RecordStore {
     this.#record = record
     this.#onOwnershipLost = onOwnershipLost
     this.wallMs = wallMs
+    this.#reconcile = reconcile
   }
 
   get record(): ClassRecord {
@@ -85,7 +89,7 @@ export class RecordStore {
     if (!change.ok || change.record === this.#record) return change
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
-    const record = syncSession(change.record, nowMs)
+    const record = syncSession(this.#reconcile(change.record), nowMs)
     try {
       await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
     } catch (error) {

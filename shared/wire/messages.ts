@@ -145,6 +145,8 @@ export type InstructorCommand =
   | { kind: 'dismiss' }
   /** Opens or closes the pre- or post-course survey. */
   | { kind: 'survey'; time: SurveyTime; open: boolean }
+  /** Deletes all answers to that survey, so that it can be opened afresh. */
+  | { kind: 'discard-survey'; time: SurveyTime }
   /** Sets whether students and the projector view see safety and p99 during the round or only after it. */
   | { kind: 'scores'; live: boolean }
   /** Ends the class permanently. */

@@ -136,6 +136,7 @@ const command = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswer.nullable() }),
   z.strictObject({ kind: z.literal('dismiss') }),
   z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
+  z.strictObject({ kind: z.literal('discard-survey'), time: z.enum(SURVEY_TIMES) }),
   z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
   z.strictObject({ kind: z.literal('close') }),

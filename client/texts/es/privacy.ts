@@ -19,7 +19,7 @@ export const texts: Translation<typeof english> = {
     ],
     survey: [
       'Las preguntas antes y después de un curso',
-      'Solo totales de toda la clase, y un recibo de que alguien ha respondido. Solo la clave de tu navegador dice que es tuyo. El docente ve totales de cinco estudiantes o más.',
+      'Solo totales de toda la clase, y un recibo de que alguien ha respondido. Solo la clave de tu navegador dice que es tuyo. El docente ve totales de cinco estudiantes o más. Hasta entonces tus respuestas están también en la memoria del servidor, para restarlas si te quitan de la lista.',
     ],
     address: [
       'Tu dirección IP',

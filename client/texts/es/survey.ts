@@ -36,6 +36,11 @@ export const texts: Translation<typeof english> = {
     },
     yes: 'Sí, cerrarlas',
     no: 'Dejarlas abiertas',
+    discard: 'Descartar',
+    discardAndRestart: '¿Borrar todas sus respuestas? Después puedes empezar de nuevo.',
+    discardForGood: '¿Borrar todas sus respuestas? No se puede repetir, porque la segunda encuesta ya ha empezado.',
+    confirmDiscard: 'Sí, borrarlas',
+    cancelDiscard: 'Conservarlas',
     results: 'Ver los resultados',
   },
   results: {

@@ -71,6 +71,7 @@ type RoundCommand = Exclude<
       | 'vote-again'
       | 'mark-answer'
       | 'survey'
+      | 'discard-survey'
       | 'dismiss'
       | 'scores'
       | 'stand-in'

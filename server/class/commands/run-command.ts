@@ -132,6 +132,8 @@ export async function runCommand(
       return context.questions.dismiss(commandId)
     case 'survey':
       return context.survey.setOpen(commandId, command.time, command.open)
+    case 'discard-survey':
+      return context.survey.discard(commandId, command.time)
     case 'scores':
       return context.scores.setLive(commandId, command.live)
     case 'stand-in':

@@ -33,7 +33,26 @@ export function answerOutsideRound(record: ClassRecord, student: string, n: numb
   if (question?.answers === undefined || question.n !== n || !question.open)
     return rejectChange({ code: 'question-closed' })
   if (question.options[answer.option] === undefined) return rejectChange({ code: 'answer-not-found' })
+  if (!record.students.some(({ id }) => id === student)) return rejectChange({ code: 'student-not-found' })
   return acceptChange({ ...record, question: { ...question, answers: { ...question.answers, [student]: answer } } })
+}
+
+/**
+ * Returns `record` without the answers, in either vote, of students who were on the roster `before` and no longer are.
+ * Answers given during a round need no such care, because they count once per seat.
+ */
+export function withoutRemovedVoters(before: ClassRecord, record: ClassRecord): ClassRecord {
+  const { question, students } = record
+  if (question === undefined || students === before.students) return record
+  const rosterIds = new Set(students.map(({ id }) => id))
+  const removedIds = before.students.map(({ id }) => id).filter(id => !rosterIds.has(id))
+  const filter = (answers: Answers): Answers =>
+    Object.fromEntries(Object.entries(answers).filter(([voter]) => !removedIds.includes(voter)))
+  const { answers, first } = question
+  return {
+    ...record,
+    question: { ...question, ...(answers && { answers: filter(answers) }), ...(first && { first: filter(first) }) },
+  }
 }
 
 /** Closes the vote and discloses results up to `disclosure`. Never hides what has already been disclosed. */

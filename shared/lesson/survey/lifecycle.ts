@@ -7,11 +7,18 @@ import type { SurveySummaries, SurveySummary, StudentSurveyView } from '../../wi
 import { CORRECT_OPTIONS } from './answer-key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS, SURVEY_STUDENTS_MIN } from './questions.ts'
 
-/**
- * Maximum receipts per survey. A receipt is an anonymous proof that a student has answered. Receipts remain when
- * students leave, so the roster's limit does not bound them.
- */
-export const RECEIPTS_MAX = 500
+/** One student's answers, one option per question, with the receipt under which they were counted. */
+export interface Ballot {
+  readonly receipt: string
+  readonly choices: readonly number[]
+}
+
+/** Returns whether instructors can see the counts of a survey. */
+export const areCountsShown = ({ open, receipts }: SurveyState): boolean =>
+  !open && receipts.length >= SURVEY_STUDENTS_MIN
+
+const addChoices = (sums: SurveyState['sums'], choices: readonly number[], weight: 1 | -1): SurveyState['sums'] =>
+  sums.map((row, index) => row.map((count, option) => count + (choices[index] === option ? weight : 0)))
 
 const withSurveyState = (record: ClassRecord, time: SurveyTime, state: SurveyState): ClassChange =>
   acceptChange({ ...record, survey: { ...record.survey, [time]: state } })
@@ -54,12 +61,32 @@ export function answerSurvey(
   if (state?.open !== true) return rejectChange({ code: 'survey-not-open' })
   if (choices.length !== state.sums.length || choices.some(option => option > DO_NOT_KNOW))
     return rejectChange({ code: 'survey-incomplete' })
-  if (state.receipts.length >= RECEIPTS_MAX) return rejectChange({ code: 'survey-full' })
   return withSurveyState(record, time, {
     open: true,
     receipts: [...state.receipts, receipt].toSorted(),
-    sums: state.sums.map((row, index) => row.map((count, option) => count + (choices[index] === option ? 1 : 0))),
+    sums: addChoices(state.sums, choices, 1),
   })
+}
+
+/**
+ * Takes a ballot out of the counts. Does nothing if it is not in them, or if they have been shown, because the
+ * difference would reveal the ballot.
+ */
+export function withdrawBallot(record: ClassRecord, time: SurveyTime, { receipt, choices }: Ballot): ClassRecord {
+  const state = record.survey?.[time]
+  if (state === undefined || areCountsShown(state) || !state.receipts.includes(receipt)) return record
+  const receipts = state.receipts.filter(other => other !== receipt)
+  return {
+    ...record,
+    survey: { ...record.survey, [time]: { ...state, receipts, sums: addChoices(state.sums, choices, -1) } },
+  }
+}
+
+/** Deletes all answers to a survey, open or closed. It is then as if it had never been opened. */
+export function discardSurvey(record: ClassRecord, time: SurveyTime): ClassChange {
+  if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
+  const { [time]: discarded, ...survey } = record.survey ?? {}
+  return acceptChange(discarded === undefined ? record : { ...record, survey })
 }
 
 /**

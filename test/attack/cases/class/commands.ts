@@ -37,6 +37,7 @@ const commandBuilders: {
   'vote-again': () => ({ kind: 'vote-again' }),
   'mark-answer': () => ({ kind: 'mark-answer', right: { option: 0, why: '' } }),
   survey: () => ({ kind: 'survey', time: 'after', open: true }),
+  'discard-survey': () => ({ kind: 'discard-survey', time: 'after' }),
   dismiss: () => ({ kind: 'dismiss' }),
   catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', duplicateIndex: 0, how: 'lose' }),
   'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),

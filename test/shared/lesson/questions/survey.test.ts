@@ -8,10 +8,11 @@ import { trendOf, normalizedGain, computeSurveyResults } from '#shared/lesson/su
 import {
   answerSurvey,
   closeSurvey,
+  discardSurvey,
   openSurvey,
-  RECEIPTS_MAX,
   summarizeSurveys,
   studentSurveyView,
+  withdrawBallot,
 } from '#shared/lesson/survey/lifecycle.ts'
 import { surveyText } from '#shared/lesson/survey/text/en.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
@@ -66,7 +67,7 @@ describe('survey', () => {
     expect(both(['a', oneWrong], ['b', allUnknown])).toEqual(both(['b', oneWrong], ['a', allUnknown]))
   })
 
-  test('counts a receipt once, and rejects invalid or excess responses', () => {
+  test('counts a receipt once, and rejects invalid responses', () => {
     const open = answered(empty, 'before', [oneWrong])
     const closed = unwrap(closeSurvey(open, 'before'))
     expect(unwrap(answerSurvey(open, 'before', 'r0', allUnknown))).toBe(open)
@@ -75,8 +76,23 @@ describe('survey', () => {
     expect(rejectionOf(answerSurvey(open, 'after', 'new', oneWrong))).toBe('This survey is not open.')
     for (const bad of [[], oneWrong.slice(1), [...oneWrong, 0], oneWrong.with(3, DO_NOT_KNOW + 1)])
       expect(rejectionOf(answerSurvey(open, 'before', 'new', bad))).toBe('Choose one answer for each question.')
-    const full = answered(empty, 'before', times(RECEIPTS_MAX, oneWrong))
-    expect(rejectionOf(answerSurvey(full, 'before', 'new', oneWrong))).toMatch(/limit of responses/)
+  })
+
+  test('withdraws a ballot once, and never after the counts were shown', () => {
+    const ballot = { receipt: 'r5', choices: allUnknown }
+    const six = answered(empty, 'before', [...times(5, oneWrong), allUnknown])
+    const five = withdrawBallot(six, 'before', ballot)
+    expect(five).toEqual(answered(empty, 'before', times(5, oneWrong)))
+    expect(withdrawBallot(five, 'before', ballot)).toBe(five)
+    const shown = unwrap(closeSurvey(six, 'before'))
+    expect(withdrawBallot(shown, 'before', ballot)).toBe(shown)
+  })
+
+  test('opens a discarded survey afresh, and leaves the other as it is', () => {
+    const first = completed(empty, 'before', times(5, oneWrong))
+    const discarded = unwrap(discardSurvey(completed(first, 'after', times(500, allUnknown)), 'after'))
+    expect(discarded).toEqual(first)
+    expect(summarizeSurveys(answered(discarded, 'after', [oneWrong])).after?.responseCount).toBe(1)
   })
 
   test('discloses counts only after closing, and only for five or more students', () => {

@@ -32,28 +32,51 @@ export function SurveyPanel({ session }: { session: InstructorSession }) {
 function SurveyRow({ session, time }: { session: InstructorSession; time: SurveyTime }) {
   const { before, after } = session.surveys.value
   const survey = session.surveys.value[time]
-  const [isClosing, setIsClosing] = useState(false)
+  const [pendingAction, setPendingAction] = useState<'close' | 'discard' | null>(null)
   const setOpen = (open: boolean): void => {
-    setIsClosing(false)
+    setPendingAction(null)
     void session.command({ kind: 'survey', time, open })
   }
+  const discard = (): void => {
+    setPendingAction(null)
+    void session.command({ kind: 'discard-survey', time })
+  }
   const isOpen = survey?.open === true
-  const isConfirming = isOpen && isClosing
+  const isClosing = isOpen && pendingAction === 'close'
+  const isDiscarding = survey !== null && pendingAction === 'discard'
   const mayOpen = after === null && before?.open !== true && (survey?.counts ?? null) === null
+  // The first survey cannot be opened again once the second has begun.
+  const discardQuestion = time === 'before' && after !== null ? texts.discardForGood : texts.discardAndRestart
   return (
     <section class="ask-sitting" aria-label={all.times[time]}>
       <div>
         <h3>{all.times[time]}</h3>
-        <p role="status">{isConfirming ? texts.sure[time] : describeSurveyStatus(survey)}</p>
+        <p role="status">
+          {isDiscarding ? discardQuestion : isClosing ? texts.sure[time] : describeSurveyStatus(survey)}
+        </p>
       </div>
-      {isConfirming && (
+      {isDiscarding && (
+        <Button kind="halt" onClick={discard}>
+          {texts.confirmDiscard}
+        </Button>
+      )}
+      {survey !== null && !isClosing && (
+        <Button
+          key="discard"
+          kind={isDiscarding ? 'plain' : 'quiet'}
+          onClick={() => setPendingAction(isDiscarding ? null : 'discard')}
+        >
+          {isDiscarding ? texts.cancelDiscard : texts.discard}
+        </Button>
+      )}
+      {isClosing && (
         <Button kind="primary" onClick={() => setOpen(false)}>
           {texts.yes}
         </Button>
       )}
-      {(isOpen || mayOpen) && (
-        <Button key="open" onClick={() => (isOpen ? setIsClosing(!isClosing) : setOpen(true))}>
-          {isConfirming ? texts.no : isOpen ? texts.end : survey === null ? texts.start : texts.reopen}
+      {(isOpen || mayOpen) && !isDiscarding && (
+        <Button key="open" onClick={() => (isOpen ? setPendingAction(isClosing ? null : 'close') : setOpen(true))}>
+          {isClosing ? texts.no : isOpen ? texts.end : survey === null ? texts.start : texts.reopen}
         </Button>
       )}
     </section>
