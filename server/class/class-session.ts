@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { withoutRemovedVoters } from '#shared/classroom/questions/questions.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
@@ -98,7 +99,7 @@ export class ClassSession implements CommandContext {
   readonly roundLoader: RoundLoader
   readonly quota: DiskQuota
   /**
-   * The client network (derived from an IP address) to which this class's memory and disk usage is charged: that of the
+   * The client network (derived from an IP address) to which this class's memory usage is charged: that of the
    * class's creator or, after a restart, of the first connection to join. Empty until known.
    */
   network = ''
@@ -119,6 +120,7 @@ export class ClassSession implements CommandContext {
       config.record,
       why => this.stopServing(why),
       config.wallMs,
+      record => withoutRemovedVoters(this.record, this.survey.withoutRemovedStudents(record)),
     )
     this.quota = new DiskQuota(config.disk, {
       low: reason => this.connections.notifyInstructors({ reason, kind: 'warning' }),
@@ -126,7 +128,7 @@ export class ClassSession implements CommandContext {
     })
     this.#isLogUnread = config.record.round > 0
     this.log = new ClassLog(config.store, config.classId, config.ownerEpoch, {
-      admit: records => this.quota.admit(records, this.network, config.now()),
+      admit: records => this.quota.admit(records),
       failed: why => this.failures.diskFailed(why),
       recovered: wasFull => this.failures.diskRecovered(wasFull),
       lost: why => this.stopServing(why),
@@ -246,9 +248,9 @@ export class ClassSession implements CommandContext {
           keys: { coInstructorHash: hashSecret(links.coInstructor), projectorHash: hashSecret(links.projector) },
         }),
       )
-    this.#requireAdmission(options)
-    if (!this.rateLimits.takeOpening(who.rank, performance.now()))
+    if (!(await this.rateLimits.takeOpening(who.rank)))
       throw new JoinRefused(JOIN_ERROR_CODES.full, { code: 'too-many-joins' })
+    this.#requireAdmission(options)
     const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.unsubscribeInstructor(before)
     this.connections.register(who, page)
@@ -320,6 +322,8 @@ export class ClassSession implements CommandContext {
   disconnectStudent(id: string, why: keyof typeof REMOVAL_REASONS = 'removed'): void {
     this.newcomers.forget(id)
     this.rateLimits.forget(id)
+    this.survey.forget(id)
+    if (this.record.question !== undefined) this.questions.scheduleTallyUpdate()
     this.connections.disconnectStudent(id, why)
     this.changed()
   }

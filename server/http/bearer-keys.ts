@@ -78,7 +78,3 @@ export function identifyRequester(
   }
   return { requester, wrongKeys }
 }
-
-/** Returns whether a request has the key of an instructor or student of this class. False if `row` is null. */
-export const isClassMember = (row: ClassRow | null, headers: IncomingHttpHeaders): boolean =>
-  row !== null && identifyRequester(row, readBearerKeys(headers) ?? []).requester.role !== 'anyone'

@@ -3,18 +3,19 @@ import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
-import { authenticate, isPlaying, sendUnauthorized } from './recording-access.ts'
+import { isPlaying } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { Requester } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
-import { parseClassCode } from '#shared/classroom/class-code.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { sendError } from './errors.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { simVersionMismatch } from '#shared/recording/header.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(router: Express, ports: RouteDependencies): void {
-  const { classes, store } = ports
+  const { classes, store, access } = ports
 
   /**
    * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
@@ -31,13 +32,10 @@ export function roundRoutes(router: Express, ports: RouteDependencies): void {
     ) => PlayedRounds | SeatedRounds,
   ): void => {
     router.get(`/api/classes/:code/${resource}`, async (request, response) => {
-      response.setHeader('Cache-Control', 'no-store')
-      const code = parseClassCode(request.params.code)
-      const row = code === null ? null : await store.readClass(code)
-      const requester: Requester | null =
-        row === null ? { role: 'anyone' } : authenticate(ports, row, request, response)
-      if (requester === null) return
-      if (row === null || !isAllowed(requester)) return void sendUnauthorized(ports, row, request, response, refusal)
+      const authenticated = await access.authenticate(request, response)
+      if (authenticated === null) return
+      const { row, requester } = authenticated
+      if (!isAllowed(requester)) return sendError(response, JOIN_ERROR_CODES.badSecret, refusal)
       const played = (await store.listRecordings(row.classId)).filter(
         ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
       )

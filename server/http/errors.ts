@@ -2,9 +2,6 @@ import type { Response } from 'express'
 import type { ErrorBody, ServerError } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 
-/** The error for a network that has exceeded its limit of failed attempts. */
-export const TOO_MANY_ATTEMPTS: ServerError = { code: 'too-many-attempts' }
-
 /** Sends an uncacheable JSON error response, an `ErrorBody`. */
 export function sendError(response: Response, status: number, reason: ServerError): void {
   const body: ErrorBody = { code: status, error: formatServerReason(reason), reason }

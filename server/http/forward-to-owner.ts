@@ -12,6 +12,10 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { logger } from '../infra/logger.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
+import { networkOf } from '../infra/networks.ts'
+import type { ClassAccess } from './class-access.ts'
+import { FairLookups } from './fair-lookups.ts'
+import { LIMIT_REACHED_HEADER } from './guess-limit.ts'
 import { sendError } from './errors.ts'
 import type { Store } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
@@ -23,37 +27,52 @@ const CLASS_PATHS = ['/api/classes/:code', '/api/projector/:code', '/matchmake/:
 /** Timeout for a stalled owner, after which pages retry. Deleting a class is slow and has a longer timeout. */
 const PROXY_TIMEOUT_MS = 4_000
 const DELETE_TIMEOUT_MS = 120_000
-/**
- * Maximum number of concurrent owner lookups. Otherwise a flood of guessed codes could starve running classes of
- * database access.
- */
-const LOOKUPS_MAX = 32
+/** How long the address of a class's owner is reused. After a failover, pages retry for much longer than this. */
+const OWNER_CACHE_MS = 1_000
 const WARNING_INTERVAL_MS = 60_000
 
 export interface Forwarder {
   /** Registers the forwarding middleware. Call it before registering the class routes. */
-  routes(router: Express): void
+  routes(router: Express, access: ClassAccess): void
   /**
-   * Takes over a WebSocket upgrade unless this server has the class in memory, and returns whether it did. The socket
-   * is proxied to the owner, or destroyed if there is no other server to forward to.
+   * Proxies a WebSocket upgrade to the owner of the class, or calls `handleLocally` if no other server owns it. An
+   * unknown code is handled locally too, so that an upgrade without a reservation does not reveal which codes exist.
    */
-  readonly forwardUpgrade: (code: string, request: IncomingMessage, socket: Duplex, head: Buffer) => boolean
+  readonly forwardUpgrade: (
+    code: string,
+    request: IncomingMessage,
+    socket: Duplex,
+    head: Buffer,
+    handleLocally: () => void,
+  ) => void
 }
 
 export function createForwarder(classes: ClassRegistry, store: Store, trust: ProxyTrust): Forwarder {
   const proxy = createProxyServer({})
-  let activeLookups = 0
+  /** The addresses of owners, by class code. */
+  const cachedOwners = new Map<string, string>()
+  const owners = new FairLookups(async code => {
+    const owner = await store.findOwner(code)
+    if (typeof owner?.address === 'string') {
+      cachedOwners.set(code, owner.address)
+      setTimeout(() => cachedOwners.delete(code), OWNER_CACHE_MS).unref()
+    }
+    return owner
+  })
   let lastWarningMs = -Infinity
 
   /** Returns the owner's address, null if the class is temporarily unavailable, or undefined to handle it locally. */
-  async function findOwnerAddress(code: string, { headers }: IncomingMessage): Promise<string | null | undefined> {
+  async function findOwnerAddress(
+    code: string,
+    request: IncomingMessage,
+    isKnown = false,
+  ): Promise<string | null | undefined> {
     if (classes.find(code) !== null || classes.isDormant(code)) return undefined
-    if (activeLookups >= LOOKUPS_MAX) return null
-    activeLookups++
-    const owner = await store.findOwner(code).finally(() => {
-      activeLookups--
-    })
-    return owner === null ? undefined : headers[FORWARDED_HEADER] === undefined ? owner.address : null
+    const isForwarded = request.headers[FORWARDED_HEADER] !== undefined
+    const cached = isForwarded ? undefined : cachedOwners.get(code)
+    if (cached !== undefined) return cached
+    const owner = await owners.read(networkOf(requesterAddress(request, trust)), code, isKnown)
+    return owner === null ? undefined : isForwarded ? null : owner.address
   }
 
   const warnUnreachable = (address: string, error: unknown): void => {
@@ -75,10 +94,19 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
   })
 
   return {
-    routes(router) {
+    routes(router, { guesses, knownNetworks }) {
       router.use(CLASS_PATHS, async (request, response, next) => {
         const code = parseClassCode(String(request.params['code']))
-        const target = code === null ? undefined : await findOwnerAddress(code, request)
+        if (code === null || classes.find(code) !== null || classes.isDormant(code)) return next()
+        const network = networkOf(request.ip)
+        const isKnown = knownNetworks.has(code, network)
+        const lookup = findOwnerAddress(code, request, isKnown)
+        // A code that no server owns is counted by the route that handles it.
+        const isBelowLimit = guesses.admits(
+          request,
+          lookup.then(owner => ({ wrongGuesses: 0, isExempt: isKnown || owner === undefined })),
+        )
+        const [target, isAdmitted] = await Promise.all([lookup, isBelowLimit])
         if (target === undefined) return next()
         const sendUnavailable = (): void => {
           if (response.headersSent) response.destroy()
@@ -87,16 +115,19 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
         if (target === null) return sendUnavailable()
         request.url = request.originalUrl
         const proxyTimeout = request.method === 'DELETE' ? DELETE_TIMEOUT_MS : PROXY_TIMEOUT_MS
-        await proxy
-          .web(request, response, { target, proxyTimeout, headers: forwardedHeaders(request) })
-          .catch((error: unknown) => {
-            warnUnreachable(target, error)
-            sendUnavailable()
-          })
+        const headers = { ...forwardedHeaders(request), ...(isAdmitted ? {} : { [LIMIT_REACHED_HEADER]: '1' }) }
+        response.once('finish', () => {
+          if (response.statusCode < 300) knownNetworks.add(code, network)
+        })
+        await proxy.web(request, response, { target, proxyTimeout, headers }).catch((error: unknown) => {
+          cachedOwners.delete(code)
+          warnUnreachable(target, error)
+          sendUnavailable()
+        })
       })
     },
-    forwardUpgrade: (code, request, socket, head) => {
-      if (classes.find(code) !== null) return false
+    forwardUpgrade: (code, request, socket, head, handleLocally) => {
+      if (classes.find(code) !== null) return handleLocally()
       const end = (): void => {
         socket.destroy()
       }
@@ -104,7 +135,7 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
       findOwnerAddress(code, request)
         .then(target =>
           target === undefined || target === null
-            ? end()
+            ? handleLocally()
             : proxy.ws(
                 request,
                 socket as never,
@@ -113,7 +144,6 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
               ),
         )
         .catch(end)
-      return true
     },
   }
 }

@@ -5,12 +5,11 @@ import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { matchesHash, hashSecret } from '../infra/secrets.ts'
-import { networkOf } from '../infra/networks.ts'
-import { FixedWindowLimiter } from '../infra/rate-limits.ts'
 import { logger } from '../infra/logger.ts'
 import { metricsRegistry } from '../infra/metrics.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
+import { GuessLimit } from './guess-limit.ts'
 import type { Store } from '../store/types.ts'
 
 /** Timeout for the store's readiness check, in ms. Results are cached briefly so that frequent probes are cheap. */
@@ -56,18 +55,16 @@ export function healthRoutes(
 
   const gauges = createGauges(classes)
   const renderMetrics = cachedBriefly(async () => `${await gauges.metrics()}\n${await metricsRegistry.metrics()}`)
-  const failures = new FixedWindowLimiter()
+  const guesses = new GuessLimit()
   const tokenHash = hashSecret(metricsToken)
   router.get('/metrics', async (request, response) => {
-    const network = networkOf(request.ip)
     if (metricsToken === '') return sendError(response, 403, { code: 'metrics-disabled' })
-    if (failures.isLimitReached(network, performance.now()))
+    const isValid = matchesHash(readSingleKey(request.headers), tokenHash)
+    // The operator chooses the token, and it may be weak, so even the right one is refused at the limit.
+    if (!(await guesses.admits(request, { wrongGuesses: isValid ? 0 : 1, isExempt: false })))
       return sendError(response, 429, { code: 'too-many-wrong-tokens' })
-    const token = readSingleKey(request.headers)
-    if (!matchesHash(token, tokenHash)) {
-      failures.record(network, performance.now())
+    if (!isValid)
       return sendError(response.setHeader('WWW-Authenticate', 'Bearer'), 401, { code: 'metrics-token-required' })
-    }
     response
       .setHeader('Cache-Control', 'no-store')
       .type(metricsRegistry.contentType)

@@ -1,18 +1,16 @@
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { matchesHash } from '../infra/secrets.ts'
 import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
 
 /** Returns whether a key grants access to the projector view: the projector key or either instructor key. */
-export function isProjectorKey(session: ClassSession, key: string): boolean {
-  const { keys } = session.record
-  const known = [
-    session.instructorSecretHash,
-    ...(keys === undefined ? [] : [keys.coInstructorHash, keys.projectorHash]),
-  ]
+export function isProjectorKey(record: ClassRecord | null, instructorSecretHash: string, key: string): boolean {
+  const keys = record?.keys
+  const known = [instructorSecretHash, ...(keys === undefined ? [] : [keys.coInstructorHash, keys.projectorHash])]
   return known.some(hash => matchesHash(key, hash))
 }
 

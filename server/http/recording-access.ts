@@ -1,25 +1,21 @@
 import type { json, Request, Response } from 'express'
-import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
-import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { networkOf } from '../infra/networks.ts'
-import type { FixedWindowLimiter } from '../infra/rate-limits.ts'
-import type { RecordingReader } from './recording-reader.ts'
-import { sendError, TOO_MANY_ATTEMPTS } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
-import { readBearerKeys, identifyRequester } from './bearer-keys.ts'
-import type { Requester } from './bearer-keys.ts'
-import type { ClassRow, NewRecording, ShareLink, Store } from '../store/types.ts'
+import type { NewRecording, ShareLink, Store } from '../store/types.ts'
+import type { ClassAccess } from './class-access.ts'
+import { sendError } from './errors.ts'
+import { FairLookups } from './fair-lookups.ts'
+import { GuessLimit } from './guess-limit.ts'
 
 /** Dependencies of the routes for recordings and other stored data of a class. */
 export interface RouteDependencies {
   classes: ClassRegistry
   store: Store
-  reader: RecordingReader
-  /** Failed attempts to guess a code or key, by network. Shared by all class routes. */
-  failures: FixedWindowLimiter
+  access: ClassAccess
+  recordings: RecordingFinder
   /** The JSON body parser. */
   json: ReturnType<typeof json>
   /** The wall clock, in ms since 1970. */
@@ -36,23 +32,51 @@ export interface RecordingLookup {
   isErased: boolean
 }
 
+/** What an id refers to. `stored` is null if it is neither a recording's nor that of a share link to one. */
+interface IdTarget {
+  stored: NewRecording | null
+  share: ShareLink | null
+}
+
+/** Resolves the ids of recordings and share links, subject to a limit on wrong guesses. */
+export class RecordingFinder {
+  /** Separate from the limit on codes and keys, so that a class that opens a dead link can still join. */
+  readonly #guesses = new GuessLimit()
+  readonly #targets: FairLookups<IdTarget>
+
+  constructor(store: Store) {
+    this.#targets = new FairLookups(async id => {
+      const direct = id.length > ID_LENGTH_MAX ? null : await store.readRecording(id)
+      const share = direct !== null || id.length > ID_LENGTH_MAX ? null : await store.readShare(id)
+      return { share, stored: share === null ? direct : await store.readRecording(share.recordingId) }
+    })
+  }
+
+  /** Resolves the path parameter `:id`. Rejects with `TooManyGuesses`, but never for an id that exists. */
+  find(request: Request<{ id: string }>): Promise<IdTarget> {
+    const lookup = this.#targets.read(networkOf(request.ip), request.params.id).then(target => {
+      const exists = target.stored !== null || target.share !== null
+      return { ...target, wrongGuesses: exists ? 0 : 1, isExempt: exists }
+    })
+    return this.#guesses.require(request, lookup)
+  }
+}
+
 /**
  * Finds a recording by its own id or a share link's. Returns null after sending an error response, or if the requester
  * has disconnected. The recording of a round in progress is refused to all requesters.
  */
 export async function findRecording(
-  { classes, store, reader, wallMs }: RouteDependencies,
-  id: string,
+  { classes, access, recordings, wallMs }: RouteDependencies,
+  request: Request<{ id: string }>,
   response: Response,
 ): Promise<RecordingLookup | null> {
-  const direct = id.length > ID_LENGTH_MAX ? null : await reader.read(id)
-  const share = direct !== null || id.length > ID_LENGTH_MAX ? null : await store.readShare(id)
+  const { stored, share } = await recordings.find(request)
   if (share !== null && wallMs() >= share.untilMs) return reject(response, 410, { code: 'link-expired' })
-  const stored = share === null ? direct : await reader.read(share.recordingId)
   // Skip the remaining reads if the requester has disconnected.
   if (response.destroyed) return null
   if (stored === null) return reject(response, 404, { code: 'recording-not-found' })
-  const row = classes.find(stored.classId) === null ? await store.readClass(stored.classId) : null
+  const row = classes.find(stored.classId) === null ? await access.readClass(request, stored.classId) : null
   const record = classes.find(stored.classId)?.record ?? (row === null ? null : recordOf(row))
   if (row?.open !== false && isPlaying(record, stored.round))
     return reject(response, 409, { code: 'recording-in-progress' })
@@ -66,46 +90,6 @@ export async function findRecording(
  */
 export function isPlaying(record: ClassRecord | null, round: number): boolean {
   return record?.phase === 'round' && record.round === round
-}
-
-/**
- * Authenticates a request to this class and counts its wrong keys. Returns null after sending an error response. A
- * valid key is accepted even if the network has exceeded its limit of failed attempts.
- */
-export function authenticate(
-  { failures }: RouteDependencies,
-  row: ClassRow,
-  request: Pick<Request, 'headers' | 'ip'>,
-  response: Response,
-): Requester | null {
-  const keys = readBearerKeys(request.headers)
-  if (keys === null) return reject(response, 400, { code: 'too-many-keys', max: KEYS_PER_REQUEST_MAX })
-  const { requester, wrongKeys } = identifyRequester(row, keys)
-  const network = networkOf(request.ip)
-  const nowMs = performance.now()
-  if (requester.role === 'anyone' && wrongKeys > 0 && failures.isLimitReached(network, nowMs))
-    return reject(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
-  for (let n = 0; n < wrongKeys; n++) failures.record(network, nowMs)
-  return requester
-}
-
-/**
- * Sends the error response for an unauthorised request. `row` is null if the code matches no class. A network that has
- * exceeded its limit of failed attempts gets the same response either way, so it cannot discover valid codes.
- */
-export function sendUnauthorized(
-  { failures }: RouteDependencies,
-  row: ClassRow | null,
-  request: Pick<Request, 'ip'>,
-  response: Response,
-  why: ServerError,
-): null {
-  const network = networkOf(request.ip)
-  const nowMs = performance.now()
-  if (failures.isLimitReached(network, nowMs)) return reject(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
-  if (row !== null) return reject(response, JOIN_ERROR_CODES.badSecret, why)
-  failures.record(network, nowMs)
-  return reject(response, JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
 }
 
 function reject(response: Response, status: number, error: ServerError): null {

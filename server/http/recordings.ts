@@ -1,15 +1,15 @@
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import type { Express, Response } from 'express'
+import type { Express, Request, Response } from 'express'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import { identifyRequester, readBearerKeys } from './bearer-keys.ts'
 import type { Requester } from './bearer-keys.ts'
 import type { NewRecording, ShareLink } from '../store/types.ts'
-import { authenticate, findRecording } from './recording-access.ts'
+import { findRecording } from './recording-access.ts'
 import type { RecordingLookup, RouteDependencies } from './recording-access.ts'
-import { isClassMember } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
 import { RecordingDownloads } from './downloads/downloads.ts'
@@ -85,22 +85,31 @@ function seatsOf(
  * responses are not cacheable, so that they cannot outlive the link.
  */
 export function recordingRoutes(router: Express, ports: RouteDependencies): void {
-  const { store } = ports
+  const { store, access } = ports
   const downloads = new RecordingDownloads(store)
 
+  /** Returns whether a request has a key of the class. Wrong keys are counted, but the recording does not need one. */
+  async function isClassMember(request: Request, classId: string): Promise<boolean> {
+    const row = await access.readClass(request, classId)
+    if (row === null) return false
+    const { requester, wrongKeys } = identifyRequester(row, readBearerKeys(request.headers) ?? [])
+    await access.guesses.require(request, { wrongGuesses: wrongKeys, isExempt: true })
+    return requester.role !== 'anyone'
+  }
+
   router.get('/api/recordings/:id', async (request, response) => {
-    const lookup = await findRecording(ports, request.params.id, response)
+    const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
     const { stored, share, isErased } = lookup
     // A question typed by the instructor may name a student, so typed text is sent only to class members and through
     // share links that were created with student names enabled.
-    const includesTypedText = share?.names ?? isClassMember(await store.readClass(stored.classId), request.headers)
+    const includesTypedText = share?.names ?? (await isClassMember(request, stored.classId))
     const text = await downloads.text(stored, { includesTypedText, isErased }, response)
     if (text !== null) sendCompressed(response.type('text/plain; charset=utf-8'), lookup, text.packed)
   })
 
   router.get('/api/recordings/:id/facts', async (request, response) => {
-    const lookup = await findRecording(ports, request.params.id, response)
+    const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
     const facts = await downloads.facts(lookup.stored, response)
     if (facts === null) return
@@ -109,20 +118,20 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
   })
 
   router.get('/api/recordings/:id/about', async (request, response) => {
-    const lookup = await findRecording(ports, request.params.id, response)
+    const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
     const text = await downloads.text(lookup.stored, { includesTypedText: true, isErased: lookup.isErased }, response)
     if (text === null) return
     const { share } = lookup
     const stored = { ...lookup.stored, playedSeats: text.playedSeats }
     // Read the stored record, because the class may be closed. It is persisted before pages see it, so it is current.
-    const row = await store.readClass(stored.classId)
+    const row = await access.readClass(request, stored.classId)
     if (row === null) return sendError(response, 404, { code: 'recording-not-found' })
     const record = recordOf(row)
     response.setHeader('Cache-Control', 'no-store')
     // A share link gives every requester the same response, so keys are ignored.
     if (share !== null) return void response.json(metadataForShare(share, stored, record))
-    const requester = authenticate(ports, row, request, response)
+    const requester = await access.authenticateIn(row, request, response)
     if (requester === null) return
     const round = (await store.listRecordings(stored.classId)).filter(recording => recording.round === stored.round)
     response.json(metadataFor({ stored, record, round }, requester))

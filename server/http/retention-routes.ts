@@ -1,10 +1,10 @@
 import type { Express, Request, Response } from 'express'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseRetention } from '#shared/wire/parse.ts'
 import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/retention.ts'
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { logger } from '../infra/logger.ts'
 import { eraseClass, erasePersonalData } from '../ownership/erase.ts'
-import { authenticate, sendUnauthorized } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
 import {
@@ -19,7 +19,6 @@ import { recordOf } from '../class/record-store.ts'
 import { FOREVER_MS } from '../store/limits.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow } from '../store/types.ts'
-import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /**
  * Registers the routes that set the retention of an open or closed class, delete it and restore it. Except for
@@ -47,7 +46,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     // A repeated request finds the class already restored.
     if ((await store.readClass(row.classId)) === null) {
       try {
-        await store.unbin(row.classId, wallMs())
+        await store.guardedByKey(row).unbin(row.classId, wallMs())
         logger.info({ class: row.classId }, 'A deleted class was restored by its instructor.')
       } catch (error) {
         if (!(error instanceof StoreError) || error.code !== 'unknown-class') throw error
@@ -63,17 +62,14 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     if (row === null) return
     const parsed = parseRetention(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
-    // The default retention must still cover the class's share links and the submission period of its homework.
-    const endsMs = [
-      await lastShareExpiryMs(store, row.classId),
-      homeworkRetentionEndMs(recordOf(row), wallMs()),
-    ].filter(ms => ms !== null)
     const untilMs = {
-      usual: endsMs.length === 0 ? null : Math.max(...endsMs),
+      usual: await requiredRetentionMs(row.classId),
       year: wallMs() + EXTENDED_RETENTION_DAYS * DAY_MS,
       always: FOREVER_MS,
     } satisfies { [K in RetentionOption]: number | null }
-    await store.setRetention(row.classId, untilMs[parsed.value.retention])
+    await store.guardedByKey(row).setRetention(row.classId, untilMs[parsed.value.retention])
+    // A link or homework may have been added since the dates were read.
+    await store.extendRetention(row.classId, (await requiredRetentionMs(row.classId)) ?? 0)
     await sendRetention(row, response)
   })
 
@@ -89,10 +85,20 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
         erase === eraseClass ? 'binned too' : 'found',
       )
       if (row === null) return
-      const refusal = await erase(ports, row.classId)
+      const refusal = await erase({ classes, store, guardedStore: store.guardedByKey(row) }, row.classId)
       if (refusal === null) response.status(204).end()
       else sendError(response, 409, refusal)
     })
+  }
+
+  /** Returns the time until which share links and homework need the class, in Unix ms, or null if there are none. */
+  async function requiredRetentionMs(classId: string): Promise<number | null> {
+    const row = await store.readClass(classId)
+    const endsMs = [
+      await lastShareExpiryMs(store, classId),
+      homeworkRetentionEndMs(row === null ? null : recordOf(row), wallMs()),
+    ].filter(ms => ms !== null)
+    return endsMs.length === 0 ? null : Math.max(...endsMs)
   }
 
   async function sendRetention(row: ClassRow, response: Response): Promise<void> {
@@ -129,13 +135,9 @@ async function requirePrimaryInstructor(
   response: Response,
   which: 'found' | 'binned too' = 'found',
 ): Promise<ClassRow | null> {
-  const { store } = ports
-  response.setHeader('Cache-Control', 'no-store')
-  const code = parseClassCode(request.params.code)
-  const liveRow = code === null ? null : await store.readClass(code)
-  const row = liveRow === null && code !== null && which === 'binned too' ? await store.readBinned(code) : liveRow
-  const requester = row === null ? null : authenticate(ports, row, request, response)
-  if (row !== null && requester === null) return null
-  if (requester?.role === 'instructor' && requester.rank === 'primary') return row
-  return sendUnauthorized(ports, row, request, response, { code: 'owner-only' })
+  const found = await ports.access.authenticate(request, response, { includesBinned: which === 'binned too' })
+  if (found === null) return null
+  if (found.requester.role === 'instructor' && found.requester.rank === 'primary') return found.row
+  sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'owner-only' })
+  return null
 }

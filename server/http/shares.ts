@@ -4,12 +4,11 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { newSecret } from '../infra/secrets.ts'
-import { authenticate, findRecording } from './recording-access.ts'
+import { findRecording } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
-import { extendRetention } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
-import type { NewRecording, ShareLink } from '../store/types.ts'
+import type { NewRecording, ShareLink, Store } from '../store/types.ts'
 
 const toShareResponse = ({ shareId, names, untilMs }: ShareLink): RecordingShare => ({ id: shareId, names, untilMs })
 
@@ -19,63 +18,58 @@ const toShareResponse = ({ shareId, names, untilMs }: ShareLink): RecordingShare
  */
 export function shareRoutes(router: Express, ports: RouteDependencies): void {
   const { store, json, wallMs } = ports
-  const activeShares = async ({ recordingId }: NewRecording): Promise<ShareLink[]> =>
-    (await store.listShares(recordingId)).filter(({ untilMs }) => untilMs > wallMs())
 
   router.get('/api/recordings/:id/shares', async (request, response) => {
-    const stored = await requireInstructorRecording(ports, request, response)
-    if (stored !== null)
-      response
-        .setHeader('Cache-Control', 'no-store')
-        .json({ shares: (await activeShares(stored)).map(toShareResponse) })
+    const authorized = await requireInstructorRecording(ports, request, response)
+    if (authorized === null) return
+    const shares = (await store.listShares(authorized.stored.recordingId)).filter(({ untilMs }) => untilMs > wallMs())
+    response.setHeader('Cache-Control', 'no-store').json({ shares: shares.map(toShareResponse) })
   })
 
   router.post('/api/recordings/:id/shares', json, async (request, response) => {
-    const stored = await requireInstructorRecording(ports, request, response)
-    if (stored === null) return
+    const authorized = await requireInstructorRecording(ports, request, response)
+    if (authorized === null) return
+    const { stored, guardedStore } = authorized
     const parsed = parseShareRequest(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
-    if ((await activeShares(stored)).length >= SHARES_MAX)
-      return sendError(response, 409, { code: 'too-many-links', max: SHARES_MAX })
     const share = {
       shareId: newSecret(),
       recordingId: stored.recordingId,
       names: parsed.value.names,
       untilMs: wallMs() + parsed.value.days * DAY_MS,
     }
-    // Recordings are deleted with their class, so retain the class until the link expires.
-    await extendRetention(store, stored.classId, share.untilMs)
-    await store.createShare(share)
+    if (!(await guardedStore.createShare(share, { classId: stored.classId, activeMax: SHARES_MAX, nowMs: wallMs() })))
+      return sendError(response, 409, { code: 'too-many-links', max: SHARES_MAX })
     response.status(201).setHeader('Cache-Control', 'no-store').json(toShareResponse(share))
   })
 
   router.delete('/api/recordings/:id/shares/:shareId', async (request, response) => {
-    const stored = await requireInstructorRecording(ports, request, response)
-    if (stored === null) return
-    await store.removeShare(stored.recordingId, request.params.shareId)
+    const authorized = await requireInstructorRecording(ports, request, response)
+    if (authorized === null) return
+    await authorized.guardedStore.removeShare(authorized.stored.recordingId, request.params.shareId)
     response.status(204).end()
   })
 }
 
 /**
  * Returns the recording if the request has its own id (not a link's) and an instructor's key. Otherwise sends an error
- * response and returns null.
+ * response and returns null. `guardedStore` checks the key again when it writes.
  */
 async function requireInstructorRecording(
   ports: RouteDependencies,
   request: Request<{ id: string }>,
   response: Response,
-): Promise<NewRecording | null> {
-  const lookup = await findRecording(ports, request.params.id, response)
+): Promise<{ stored: NewRecording; guardedStore: Store } | null> {
+  const lookup = await findRecording(ports, request, response)
   if (lookup === null) return null
-  const row = lookup.share === null ? await ports.store.readClass(lookup.stored.classId) : null
+  const row = lookup.share === null ? await ports.access.readClass(request, lookup.stored.classId) : null
   if (row === null) {
     sendError(response, 404, { code: 'recording-not-found' })
     return null
   }
-  const requester = authenticate(ports, row, request, response)
+  const requester = await ports.access.authenticateIn(row, request, response)
   if (requester === null) return null
-  if (requester.role === 'instructor') return lookup.stored
+  if (requester.role === 'instructor') return { stored: lookup.stored, guardedStore: ports.store.guardedByKey(row) }
   sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
   return null
 }

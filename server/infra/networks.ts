@@ -1,4 +1,4 @@
-/** Maximum number of remembered (class, network) pairs. Beyond it, the oldest is evicted. */
+/** Maximum number of remembered (class, network) pairs. Beyond it, the least recently added is evicted. */
 const NETWORKS_MAX = 10_000
 
 /**
@@ -23,11 +23,12 @@ export function networkOf(address: string | undefined): string {
   return plain.includes(':') ? groupsOf(plain).slice(0, 4).join(':') : plain
 }
 
-/** The networks from which each class has been created or joined. */
+/** The networks from which each class has been created, joined or used with a valid key or exercise id. */
 export class KnownNetworks {
   readonly #known = new Set<string>()
 
   add(code: string, network: string): void {
+    this.#known.delete(`${code} ${network}`)
     this.#known.add(`${code} ${network}`)
     if (this.#known.size > NETWORKS_MAX)
       for (const oldest of this.#known) {

@@ -193,8 +193,8 @@ export class ClassRegistry {
   }
 
   /** Takes ownership of a class that has no session on this server, and returns the new epoch. */
-  acquire(classId: string): Promise<{ readonly ownerEpoch: number }> {
-    return this.#store.acquire(classId, this.#lease?.serverId)
+  acquire(classId: string, store = this.#store): Promise<{ readonly ownerEpoch: number }> {
+    return store.acquire(classId, this.#lease?.serverId)
   }
 
   /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */

@@ -13,20 +13,26 @@ import type { RecordRewrite, Store } from '../store/types.ts'
 interface Dependencies {
   classes: ClassRegistry
   store: Store
+  /** Checks the requester's key again at the first write. Once begun, the operation is completed regardless. */
+  guardedStore?: Store
 }
 
 const ROUND_IN_PROGRESS: ServerError = { code: 'round-in-progress' }
 
 /** Deletes a class and all its data. If the class is open, ends it and disconnects everyone. */
-export async function eraseClass({ classes, store }: Dependencies, classId: string): Promise<ServerError | null> {
+export async function eraseClass(
+  { classes, store, guardedStore }: Dependencies,
+  classId: string,
+): Promise<ServerError | null> {
   const session = classes.find(classId)
   if (session?.record.phase === 'round') return ROUND_IN_PROGRESS
   // After this, the session writes nothing and accepts no joins.
   await session?.dispose()
   try {
-    await classes.runExclusive(classId, async () =>
-      deleteClassNow(store, classId, (await classes.acquire(classId)).ownerEpoch, classes.clock.nowMs()),
-    )
+    await classes.runExclusive(classId, async () => {
+      const { ownerEpoch } = await classes.acquire(classId, guardedStore)
+      await deleteClassNow(store, classId, ownerEpoch, classes.clock.nowMs())
+    })
     return null
   } finally {
     session?.disconnectAll()
@@ -38,7 +44,7 @@ export async function eraseClass({ classes, store }: Dependencies, classId: stri
  * text in its recordings. An open class is closed, because a later join would add a name again.
  */
 export async function erasePersonalData(
-  { classes, store }: Dependencies,
+  { classes, store, guardedStore }: Dependencies,
   classId: string,
 ): Promise<ServerError | null> {
   const session = classes.find(classId)
@@ -51,7 +57,7 @@ export async function erasePersonalData(
     // After this, the session writes nothing, so the writes below are the last.
     await session?.dispose()
     await classes.runExclusive(classId, async () => {
-      const { ownerEpoch } = await classes.acquire(classId)
+      const { ownerEpoch } = await classes.acquire(classId, guardedStore)
       await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
       // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
       let hasWork = true

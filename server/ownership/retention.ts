@@ -130,11 +130,6 @@ export function homeworkRetentionEndMs(record: ClassRecord | null, nowMs: number
     : Math.min(Math.max(...dueDatesMs) + LATE_DAYS * DAY_MS, nowMs + EXTENDED_RETENTION_DAYS * DAY_MS)
 }
 
-/** Extends the retention of a class to at least `untilMs` (Unix ms). */
-export async function extendRetention(store: Store, classId: string, untilMs: number): Promise<void> {
-  if (((await store.readRetention(classId))?.keepUntilMs ?? 0) < untilMs) await store.setRetention(classId, untilMs)
-}
-
 /** Deletes share links that expired long ago. */
 export async function deleteExpiredShares(store: Store, wallMs: number): Promise<void> {
   await store.removeSharesBefore(wallMs - EXPIRED_SHARE_RETENTION_MS)

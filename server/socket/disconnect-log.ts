@@ -1,4 +1,4 @@
-import { TokenBucket } from '../infra/rate-limits.ts'
+import { RateLimiter } from '../infra/rate-limiter.ts'
 import { logger } from '../infra/logger.ts'
 import type { LogFields } from '../infra/logger.ts'
 import { disconnectsCounter } from '../infra/metrics.ts'
@@ -14,13 +14,13 @@ const REASONS = {
 } as const
 export type DisconnectReason = keyof typeof REASONS
 
-/** Burst size and rate for logging these disconnects, so that an attacker cannot fill the disk with log lines. */
-const LOG_BURST = 20
-const LOGS_PER_SECOND = 0.2
-const logLimiter = new TokenBucket(LOG_BURST, LOGS_PER_SECOND, performance.now())
+/** Limits the logging of these disconnects, so that an attacker cannot fill the disk with log lines. */
+const logLimiter = new RateLimiter({ points: 20, windowS: 100 })
 
 /** Counts a connection that the server closed, and logs it subject to the rate limit. */
 export function recordDisconnect(reason: DisconnectReason, fields: LogFields = {}): void {
   disconnectsCounter.inc({ reason })
-  if (logLimiter.take(performance.now())) logger.info(fields, `Closed a connection: ${REASONS[reason]}.`)
+  void logLimiter.consume('log').then(isAllowed => {
+    if (isAllowed) logger.info(fields, `Closed a connection: ${REASONS[reason]}.`)
+  })
 }

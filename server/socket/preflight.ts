@@ -10,7 +10,7 @@ import {
   PROBE_REQUEST_BYTES,
 } from '#shared/wire/preflight.ts'
 import { networkOf } from '../infra/networks.ts'
-import { TokenBucket } from '../infra/rate-limits.ts'
+import { TokenBucket } from '../infra/token-bucket.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { getMessageBytes, Protocol } from '@colyseus/core'
@@ -82,11 +82,12 @@ export class PreflightConnections {
    * because a browser cannot distinguish a refused upgrade from a network that blocks WebSockets.
    */
   handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    // A hard limit that includes the connections being closed as busy. Beyond it, drop the socket without a reply.
-    if (this.#server.clients.size >= CONNECTIONS_MAX * 2) return void socket.destroy()
     const network = networkOf(requesterAddress(request, this.#trust))
-    const open = this.#open.get(network) ?? 0
-    const isBusy = this.#server.clients.size >= CONNECTIONS_MAX || open >= CONNECTIONS_PER_NETWORK_MAX
+    // Connections that are being closed as busy do not count, or one network could make the server busy for all.
+    const openTotal = [...this.#open.values()].reduce((sum, count) => sum + count, 0)
+    const isBusy = openTotal >= CONNECTIONS_MAX || (this.#open.get(network) ?? 0) >= CONNECTIONS_PER_NETWORK_MAX
+    // A hard limit that includes those connections. Beyond it, drop the socket without a reply.
+    if (isBusy && this.#server.clients.size >= CONNECTIONS_MAX * 2) return void socket.destroy()
     this.#server.handleUpgrade(request, socket, head, connection => {
       connection.on('error', () => connection.terminate())
       if (isBusy) {

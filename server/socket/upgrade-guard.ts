@@ -45,8 +45,11 @@ export function guardUpgrades(
     }
     if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
       return preflight.handleUpgrade(request, socket, head)
-    if (code !== undefined && forwardUpgrade?.(code, request, socket, head) === true) return
-    for (const listener of listeners) listener.call(http, request, socket, head)
+    const handleLocally = (): void => {
+      for (const listener of listeners) listener.call(http, request, socket, head)
+    }
+    if (code === undefined || forwardUpgrade === null) handleLocally()
+    else forwardUpgrade(code, request, socket, head, handleLocally)
   })
   return () => preflight.terminateAll()
 }

@@ -1,6 +1,6 @@
 import { PIECES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { FixedWindowLimiter } from '../infra/rate-limits.ts'
+import { RateLimiter } from '../infra/rate-limiter.ts'
 import type { Store } from '../store/types.ts'
 import type { WorkRow } from '../store/work/types.ts'
 
@@ -17,11 +17,11 @@ const CLASS_BYTES_FREE = MB
 /** Disk quota for students' work. Each student's usage is read from the store, so a restart does not reset it. */
 export class WorkQuota {
   readonly #store: Store
-  readonly #growthMb: FixedWindowLimiter
+  readonly #growthMb: RateLimiter
 
   constructor(store: Store, networkMbMax = NETWORK_MB_MAX) {
     this.#store = store
-    this.#growthMb = new FixedWindowLimiter(networkMbMax, HOUR_MS)
+    this.#growthMb = new RateLimiter({ points: networkMbMax, windowS: HOUR_MS / 1_000 })
   }
 
   /**
@@ -32,15 +32,14 @@ export class WorkQuota {
     const [own, classUsage] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
     const before = own.find(({ item }) => item === row.item)
     const addedBytes = row.bytes - (before?.bytes ?? 0)
-    const nowMs = performance.now()
     if (addedBytes <= 0) return null
     if (before === undefined && own.length >= PIECES_MAX) return { code: 'too-many-work-items', max: PIECES_MAX }
     if (own.reduce((sum, { bytes }) => sum + bytes, addedBytes) > STUDENT_BYTES_MAX)
       return { code: 'student-quota-exceeded', maxMb: STUDENT_BYTES_MAX / MB }
     const afterBytes = classUsage.bytes + addedBytes
-    if (afterBytes > CLASS_BYTES_FREE && this.#growthMb.isLimitReached(network, nowMs))
+    if (afterBytes > CLASS_BYTES_FREE && !(await this.#growthMb.consume(network, 0)))
       return { code: 'network-quota-exceeded' }
-    if (Math.floor(afterBytes / MB) > Math.floor(classUsage.bytes / MB)) this.#growthMb.record(network, nowMs)
+    if (Math.floor(afterBytes / MB) > Math.floor(classUsage.bytes / MB)) await this.#growthMb.consume(network)
     return null
   }
 }

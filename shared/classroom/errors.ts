@@ -32,7 +32,6 @@ export type ServerError =
   | { code: 'class-moved' }
   | { code: 'class-quota-exceeded'; maxMb: number }
   | { code: 'plan-quota-exceeded'; maxMb: number }
-  | { code: 'too-many-plans' }
   // Permissions
   | { code: 'instructor-only' }
   | { code: 'owner-only' }
@@ -129,7 +128,6 @@ export type ServerError =
   | { code: 'survey-finished' }
   | { code: 'survey-not-open' }
   | { code: 'survey-incomplete' }
-  | { code: 'survey-full' }
   // Session plans
   | { code: 'no-session-plan' }
   | { code: 'step-not-found' }

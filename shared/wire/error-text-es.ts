@@ -27,8 +27,6 @@ export const spanish: ServerText = {
     `Esta clase ha usado sus ${maxMb} MB en el servidor. Sus rondas se conservan. Abre otra clase para seguir jugando.`,
   'plan-quota-exceeded': ({ maxMb }) =>
     `Esta clase ha usado sus ${maxMb} MB para planes. Inyecta los fallos manualmente o abre otra clase.`,
-  'too-many-plans': () =>
-    'Llegaron demasiados planes desde esta red. Inyecta los fallos manualmente o inténtalo en una hora.',
   // Permissions
   'instructor-only': () => 'Solo el docente puede hacer esto.',
   'owner-only': () => 'Solo el docente que abrió la clase puede hacer esto.',
@@ -132,7 +130,6 @@ export const spanish: ServerText = {
   'survey-finished': () => 'Esta encuesta está cerrada definitivamente.',
   'survey-not-open': () => 'Esta encuesta no está abierta.',
   'survey-incomplete': () => 'Elige una respuesta para cada pregunta.',
-  'survey-full': () => 'Esta encuesta ha alcanzado su límite de respuestas.',
   // Session plans
   'no-session-plan': () => 'Esta clase no tiene plan de sesión.',
   'step-not-found': () => 'El plan de sesión no tiene ese paso.',

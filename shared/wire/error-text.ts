@@ -35,7 +35,6 @@ export const englishServerText: ServerText = {
     `This class has used its ${maxMb} MB on the server. Its rounds are kept. Open a new class to keep playing.`,
   'plan-quota-exceeded': ({ maxMb }) =>
     `This class has used its ${maxMb} MB for plans. Inject faults manually, or open a new class.`,
-  'too-many-plans': () => 'Too many plans came from this network. Inject faults manually, or try again in an hour.',
   // Permissions
   'instructor-only': () => 'Only the instructor can do this.',
   'owner-only': () => 'Only the instructor who opened the class can do this.',
@@ -139,7 +138,6 @@ export const englishServerText: ServerText = {
   'survey-finished': () => 'This survey is permanently closed.',
   'survey-not-open': () => 'This survey is not open.',
   'survey-incomplete': () => 'Choose one answer for each question.',
-  'survey-full': () => 'This survey has reached its limit of responses.',
   // Session plans
   'no-session-plan': () => 'This class has no session plan.',
   'step-not-found': () => 'The session plan has no such step.',

@@ -48,6 +48,9 @@ import { draftQuota } from './cases/work/draft-quota.ts'
 import { othersWork } from './cases/work/others-work.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
+import { parallelRequests } from './cases/quotas/parallel-requests.ts'
+import { homeworkLockout } from './cases/work/homework-lockout.ts'
+import { ballotStuffing } from './cases/class/ballot-stuffing.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
 
 /**
@@ -61,6 +64,9 @@ export const attacks: { readonly [name: string]: Attack } = {
   token: stolenToken,
   repeated: duplicateCommands,
   guessing: codeGuessing,
+  'parallel-requests': parallelRequests,
+  'homework-lockout': homeworkLockout,
+  'ballot-stuffing': ballotStuffing,
   'made-up-names': fakeNames,
   secrets,
   floods,

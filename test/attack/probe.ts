@@ -1,4 +1,4 @@
-import { TokenBucket } from '#server/infra/rate-limits.ts'
+import { TokenBucket } from '#server/infra/token-bucket.ts'
 
 /** Preloaded into the server with `node --import`. Reports resource usage on request, and exits with its parent. */
 

@@ -8,10 +8,7 @@ import type { ClassAccess } from './access.ts'
 
 const exerciseApiPath = (id: string): string => `/homework/${encodeURIComponent(id)}`
 
-/**
- * Fetches an exercise. `access.key` may be empty, but a seat token exempts the request from the rate limit on wrong
- * guesses, which applies per network address.
- */
+/** Fetches an exercise. `access.key` may be empty. */
 export const fetchExercise = (access: ClassAccess, id: string): Promise<ApiResult<PublicExercise>> =>
   fetchWorkJson(access, exerciseApiPath(id))
 

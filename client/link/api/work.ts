@@ -51,9 +51,15 @@ export async function retryWithBackoff<T>(
 
 // Requests of a student.
 
-/** Adds a student who has no seat to the roster. The caller must store the returned token. */
-export const enrol = (code: string, name: string): Promise<ApiResult<StudentCredentials>> =>
-  fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name } })
+/**
+ * Adds a student who has no seat to the roster. The caller must store the returned token. The id of one of the class's
+ * exercises exempts the request from the limit on wrong guesses.
+ */
+export const enrol = (code: string, name: string, exercise?: string): Promise<ApiResult<StudentCredentials>> =>
+  fetchWorkJson({ code, key: '' }, exercise === undefined ? '/students' : `/students?exercise=${exercise}`, {
+    method: 'POST',
+    body: { name },
+  })
 
 /** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */
 export const fetchOwnPiece = (access: ClassAccess, item: WorkItem): Promise<ApiResult<OwnPiece>> =>

@@ -79,7 +79,7 @@ export function createHomework(loaded: LoadedExercise): Homework {
   let pendingEnrolment: Promise<ApiResult<OwnSeat>> | null = null
   async function enrolStudent(): Promise<ApiResult<OwnSeat>> {
     if (token === null) {
-      const enrolment = await enrol(code, stored.peek().name)
+      const enrolment = await enrol(code, stored.peek().name, task.exercise.id)
       if (!enrolment.ok) return enrolment
       token = enrolment.value.token
       saveSeat(code, { name: enrolment.value.student.name, token })

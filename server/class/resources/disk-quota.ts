@@ -1,6 +1,5 @@
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
-import { FixedWindowLimiter } from '../../infra/rate-limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
 const MB = 1_000_000
@@ -13,9 +12,6 @@ const WARNING_SHARE = 0.8
  * plan changes in the largest class.
  */
 const PLANS_BYTES_MAX = 10 * MB
-/** Hourly limit on fault plans from all classes of one network, in whole MB. The first MB of each class is exempt. */
-const NETWORK_PLANS_MB_MAX = 50
-const HOUR_MS = 3_600_000
 /** Storage overhead of a log record: its other columns and its entries in three indexes. */
 const ROW_BYTES = 100
 /**
@@ -25,17 +21,12 @@ const ROW_BYTES = 100
 const HEADER_BYTES = 1_000
 const STORED_FACT_BYTES = 16
 
-/** Disk limits that apply to all classes on a server. */
+/** The disk limits of each class on a server. Classes share no allowance, so none can use up another's. */
 export interface DiskLimits {
   readonly classBytesMax: number
-  /** MB of fault plans written, by network. */
-  readonly plansMb: FixedWindowLimiter
 }
 
-export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({
-  classBytesMax,
-  plansMb: new FixedWindowLimiter(NETWORK_PLANS_MB_MAX, HOUR_MS),
-})
+export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({ classBytesMax })
 
 export interface QuotaEvents {
   /** Called once when the quota is nearly used up. `reason` is a warning for the instructor. */
@@ -83,17 +74,13 @@ export class DiskQuota {
 
   /**
    * Counts records that are about to be written and returns null, or returns the reason for refusing them. Only fault
-   * plans are ever refused. `nowMs` is wall-clock time.
+   * plans are ever refused.
    */
-  admit(records: readonly NewRecord[], network: string, nowMs: number): ServerError | null {
-    const { plansMb, classBytesMax } = this.#limits
-    const beforeMb = Math.floor(this.#plansBytes / MB)
-    if (records.map(entryOf).some(isPlan)) {
-      if (this.#plansBytes >= PLANS_BYTES_MAX) return { code: 'plan-quota-exceeded', maxMb: PLANS_BYTES_MAX / MB }
-      if (beforeMb > 0 && plansMb.isLimitReached(network, nowMs)) return { code: 'too-many-plans' }
-    }
+  admit(records: readonly NewRecord[]): ServerError | null {
+    const { classBytesMax } = this.#limits
+    if (this.#plansBytes >= PLANS_BYTES_MAX && records.map(entryOf).some(isPlan))
+      return { code: 'plan-quota-exceeded', maxMb: PLANS_BYTES_MAX / MB }
     this.count(records)
-    if (this.#plansBytes >= (beforeMb + 1) * MB) plansMb.record(network, nowMs)
     if (this.refusal !== null) this.#events.exceeded(this.refusal)
     else if (!this.#hasWarned && this.#bytes >= classBytesMax * WARNING_SHARE) {
       this.#hasWarned = true

@@ -1,26 +1,25 @@
 import express from 'express'
 import type { Request, RequestHandler, Response } from 'express'
-import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
 import { CONTENT_BYTES_MAX, parseItemKey } from '#shared/wire/work.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
-import { FixedWindowLimiter } from '../../infra/rate-limits.ts'
+import { RateLimiter } from '../../infra/rate-limiter.ts'
+import type { KeyGuard } from '../../store/types.ts'
 import { tooManyRequestsError, WorkRefused } from '../../work/refusal.ts'
 import type { WorkContext } from '../../work/roster.ts'
 import type { Requester } from '../bearer-keys.ts'
-import { sendError, TOO_MANY_ATTEMPTS } from '../errors.ts'
-import { authenticate, sendUnauthorized } from '../recording-access.ts'
+import { sendError } from '../errors.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 
 /**
- * Maximum requests per user in each window of `WINDOW_MS`. A page that autosaves makes about 10, an instructor who
+ * Maximum requests per user in each window of `WINDOW_S`. A page that autosaves makes about 10, an instructor who
  * grades quickly about 100.
  */
 const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Requester['role'], number>
-const WINDOW_MS = 10_000
+const WINDOW_S = 10
 /** The largest allowed content plus room for the other fields of the body. */
 const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
 
@@ -54,9 +53,9 @@ const ROLE_ERRORS = {
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
 export function createRoleGuard(ports: RouteDependencies): RoleGuard {
   const limiters = {
-    student: new FixedWindowLimiter(REQUESTS_MAX.student, WINDOW_MS),
-    instructor: new FixedWindowLimiter(REQUESTS_MAX.instructor, WINDOW_MS),
-    anyone: new FixedWindowLimiter(REQUESTS_MAX.anyone, WINDOW_MS),
+    student: new RateLimiter({ points: REQUESTS_MAX.student, windowS: WINDOW_S }),
+    instructor: new RateLimiter({ points: REQUESTS_MAX.instructor, windowS: WINDOW_S }),
+    anyone: new RateLimiter({ points: REQUESTS_MAX.anyone, windowS: WINDOW_S }),
   }
 
   /** Authorises a request. On refusal, either sends an error response and returns null, or throws `WorkRefused`. */
@@ -64,27 +63,24 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     role: Requester['role'],
     request: Request,
     response: Response,
-  ): Promise<{ context: WorkContext; requester: Requester } | null> {
-    const code = parseClassCode(String(request.params['code']))
-    const row = code === null ? null : await ports.store.readClass(code)
-    const network = networkOf(request.ip)
-    const nowMs = performance.now()
-    if (row === null) return sendUnauthorized(ports, row, request, response, { code: 'class-not-found' })
-    const requester = authenticate(ports, row, request, response)
-    if (requester === null) return null
+  ): Promise<{ context: WorkContext; requester: Requester; row: KeyGuard } | null> {
+    const authenticated = await ports.access.authenticate(request, response, {
+      exercise: exerciseOf(request),
+      isPublic: role === 'anyone',
+    })
+    if (authenticated === null) return null
+    const { row, requester } = authenticated
     if (role !== 'anyone' && requester.role !== role)
-      return sendUnauthorized(ports, row, request, response, ROLE_ERRORS[role])
-    // Admitting a request without a key reveals that the class code exists, so the limit on failed attempts applies.
-    if (requester.role === 'anyone' && ports.failures.isLimitReached(network, nowMs))
-      throw new WorkRefused(JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
+      throw new WorkRefused(JOIN_ERROR_CODES.badSecret, ROLE_ERRORS[role])
+    const network = networkOf(request.ip)
     const record = recordOf(row)
     const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
     if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
-    if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequestsError()
-    limiters[requester.role].record(key, nowMs)
+    if (!(await limiters[requester.role].consume(key))) throw tooManyRequestsError()
     return {
       context: { code: row.classId, open: row.open, record, network },
       requester: role === 'anyone' ? { role } : requester,
+      row,
     }
   }
 
@@ -100,7 +96,13 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
         student: String(request.params['student']),
         exercise: String(request.params['exercise']),
         item: () => itemOf(request),
-        body: parse => bodyOf(request, response, parse),
+        body: async parse => {
+          const body = await bodyOf(request, response, parse)
+          // The sender decides how long the body takes, and the key may have been replaced meanwhile.
+          if (role === 'instructor')
+            await ports.store.guardedByKey(authorized.row).readRetention(authorized.row.classId)
+          return body
+        },
       })
       response.json(result)
     } catch (error) {
@@ -108,6 +110,12 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
       sendError(response, error.status, error.reason)
     }
   }
+}
+
+/** Returns the exercise id in the path or, for an enrolment from the homework page, in the query. */
+function exerciseOf({ params, query }: Request): string | undefined {
+  const id = params['exercise'] ?? query['exercise']
+  return typeof id === 'string' ? id : undefined
 }
 
 function itemOf(request: Request): WorkItem {

@@ -5,7 +5,7 @@ import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
-import { homeworkRetentionEndMs, extendRetention } from '../../ownership/retention.ts'
+import { homeworkRetentionEndMs } from '../../ownership/retention.ts'
 import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
 import { rowToSubmittedPiece } from '../../work/piece.ts'
 import { notInClassError, UNPROCESSABLE, WorkRefused } from '../../work/refusal.ts'
@@ -33,7 +33,7 @@ export function homeworkRoutes(
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
     const record = await roster.change(context, update)
-    await extendRetention(store, context.code, homeworkRetentionEndMs(record, ports.wallMs()) ?? 0)
+    await store.extendRetention(context.code, homeworkRetentionEndMs(record, ports.wallMs()) ?? 0)
     return record
   }
 

@@ -6,7 +6,7 @@ import { RecordingDownloads } from '#server/http/downloads/downloads.ts'
 import { chooseClassToEvict } from '#server/ownership/eviction.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test("limits fault plans per class and per network, exempting each class's first MB and other inputs", () => {
+test('gives every class its full allowance of fault plans, and exempts other inputs', () => {
   const limits = createDiskLimits()
   const record = (input: object) => ({
     round: 1,
@@ -16,14 +16,14 @@ test("limits fault plans per class and per network, exempting each class's first
     body: { t: 'input', input },
   })
   const halfMb = record({ kind: 'plan', id: 'p'.repeat(500_000) })
-  const admittedMb = (network: string): number => {
+  const admittedMb = (): number => {
     const quota = new DiskQuota(limits, { low() {}, exceeded() {} })
     let mb = 0
-    while (mb < 20 && quota.admit([halfMb], network, 0) === null) mb += 0.5
-    expect(quota.admit([record({ kind: 'act' })], network, 0)).toBeNull()
+    while (mb < 20 && quota.admit([halfMb]) === null) mb += 0.5
+    expect(quota.admit([record({ kind: 'act' })])).toBeNull()
     return mb
   }
-  expect(['a', 'a', 'a', 'a', 'a', 'a', 'b'].map(admittedMb)).toEqual([10, 10, 10, 10, 10, 1, 10])
+  expect(Array.from({ length: 7 }, admittedMb)).toEqual([10, 10, 10, 10, 10, 10, 10])
 })
 
 test('evicts an idle class first, then from the largest network, and never an active class for a peer', () => {

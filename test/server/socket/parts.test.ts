@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { reachableAddresses } from '#server/infra/reachable-addresses.ts'
 import { matchesHash, hashSecret, studentIdOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
 import { networkOf } from '#server/infra/networks.ts'
-import { TokenBucket, FixedWindowLimiter } from '#server/infra/rate-limits.ts'
+import { TokenBucket } from '#server/infra/token-bucket.ts'
 import { isValidClientFrame } from '#server/socket/upgrade-guard.ts'
 import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
@@ -111,15 +111,7 @@ describe('codes and tokens', () => {
 })
 
 describe('rate limits', () => {
-  test('WindowCounter limits each network per window and then resets', () => {
-    const counter = new FixedWindowLimiter(3, 1_000)
-    for (let n = 0; n < 3; n++) {
-      expect(counter.isLimitReached('a', n)).toBe(false)
-      counter.record('a', n)
-    }
-    expect(counter.isLimitReached('a', 900)).toBe(true)
-    expect(counter.isLimitReached('b', 900)).toBe(false)
-    expect(counter.isLimitReached('a', 1_001)).toBe(false)
+  test('count an IPv4 address or an IPv6 /64 as one network', () => {
     expect(networkOf('::ffff:10.0.0.7')).toBe('10.0.0.7')
     expect(networkOf('2001:db8:1:2:aaaa::1')).toBe(networkOf('2001:db8:1:2:bbbb::9'))
   })

@@ -13,7 +13,7 @@ import { memoryStore } from '../store/memory.ts'
 
 let server: TestServer
 beforeAll(async () => {
-  server = await startTestServer({ store: memoryStore() })
+  server = await startTestServer({ store: memoryStore(), trustedProxies: 'loopback' })
 })
 afterAll(() => server.stop())
 
@@ -87,5 +87,18 @@ describe('a preflight connection', () => {
     next.socket.send(encodeProbe(7))
     await until('its answer', () => next.replies.length === 1)
     for (const { socket } of [...all, next]) socket.terminate()
+  })
+
+  test('is not busy because of connections that another network holds beyond its limit', async () => {
+    const flood = Array.from({ length: 420 }, () => open({ 'x-forwarded-for': '198.51.100.7' }))
+    // A paused socket does not complete the closing handshake.
+    for (const { socket } of flood) socket.once('upgrade', () => socket.once('open', () => socket.pause()))
+    await until('the flood', () => flood.every(({ opened }) => opened))
+    const other = open()
+    await until('the connection', () => other.opened)
+    other.socket.send(encodeProbe(7))
+    await until('a reply', () => other.replies.length === 1 || other.closeCode)
+    expect(other.closeCode).toBeNull()
+    for (const { socket } of [...flood, other]) socket.terminate()
   })
 })

@@ -139,9 +139,11 @@ test('stores nothing from a write in flight when its student is removed from a c
 })
 
 // Must be the last test, because it blocks this network.
-test('a valid token opens homework even if its network has exceeded the limit on failed attempts', async () => {
+test('a valid token or exercise id opens homework even if its network has exceeded the limit on failed attempts', async () => {
   const { ada, exercise } = await withHomework()
   for (let n = 0; n < 60; n++) await fetchOwnWork({ ...ada, key: 'guess' })
-  expect((await fetchExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
+  expect(await fetchExercise({ ...ada, key: '' }, 'guess')).toMatchObject({ ok: false, isTransient: true })
+  await unwrap(fetchExercise({ ...ada, key: '' }, exercise.id))
+  await unwrap(api.enrol(ada.code, 'Ben', exercise.id))
   await unwrap(fetchExercise(ada, exercise.id))
 })

@@ -1,5 +1,6 @@
 import { Protocol } from '@colyseus/core'
 import { until } from '../../../server/harness/classroom.ts'
+import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { openClassFrom } from '../../open-class-from.ts'
@@ -14,13 +15,13 @@ export const waking: Attack = {
   isSlow: true,
   async run({ startServer }) {
     const { url } = await startServer()
-    const codes: string[] = []
-    for (let n = 0; n < NETWORKS * CLASSES; n++)
-      codes.push((await openClassFrom(url, `127.0.0.${1 + (n % NETWORKS)}`))?.code ?? '')
+    const classes: ({ code: string; secret: string } | null)[] = []
+    for (let n = 0; n < NETWORKS * CLASSES; n++) classes.push(await openClassFrom(url, `127.0.0.${1 + (n % NETWORKS)}`))
     const opened = await openClassFrom(url, '127.0.0.90')
     assertBlocked(opened !== null, 'a teacher could open no class')
     const reservation = await reserveSeat(url, opened.code, { role: 'instructor', secret: opened.secret })
-    for (const code of codes) await (await fetch(`${url}/api/projector/${code}`)).text()
+    for (const { code, secret } of classes.filter(item => item !== null))
+      await httpRequest(url, `/api/projector/${code}`, { keys: [secret] })
     const socket = await RawSocket.open(url, reservation)
     await until('an answer', () => socket.received.length > 0 || socket.ended)
     assertBlocked(
@@ -28,6 +29,6 @@ export const waking: Attack = {
       "the teacher's class was dormant again before its instructor view came in",
     )
     socket.end()
-    return `${codes.length} were woken, and the teacher came in`
+    return `${classes.length} were woken, and the teacher came in`
   },
 }

@@ -1,0 +1,71 @@
+// The limit on wrong guesses of codes and keys, by network. It counts failures, not requests, because a whole classroom
+// may share one address.
+//
+// Whether a request is a wrong guess is known only after a lookup, and lookups finish in any order. The requests of a
+// network are therefore judged in their order of arrival, each checked and counted in one step. Parallel requests get
+// the answers that they would get one after the other: no guess slips through while earlier ones are being looked up,
+// and no right code is refused because others are in flight.
+
+import type { IncomingHttpHeaders } from 'node:http'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
+import { logger } from '../infra/logger.ts'
+import { networkOf } from '../infra/networks.ts'
+import { RateLimiter } from '../infra/rate-limiter.ts'
+
+const WRONG_GUESSES = { points: 60, windowS: 300 }
+/**
+ * Header with which a server that forwards a request says that the requester's network has reached the limit there.
+ * Wrong codes are never forwarded, so the owner would not know. Forging it harms only the forger.
+ */
+export const LIMIT_REACHED_HEADER = 'x-netsplit-limit-reached'
+
+/** A request from a network that has reached the limit. The app answers it with status 429. */
+export class TooManyGuesses extends Error {
+  override name = 'TooManyGuesses'
+}
+
+/** What the lookup for a request found. */
+export interface Verdict {
+  /** The number of wrong codes, keys and ids in the request. */
+  readonly wrongGuesses: number
+  /** Whether the request passes even at the limit, for example because it has a valid key. */
+  readonly isExempt: boolean
+}
+
+/** The parts of a request that the limit reads. */
+export interface GuessRequest {
+  readonly ip: string | undefined
+  readonly headers: IncomingHttpHeaders
+}
+
+export class GuessLimit {
+  readonly #wrongGuesses = new RateLimiter(WRONG_GUESSES)
+  readonly #warnings = new RateLimiter({ ...WRONG_GUESSES, points: 1 })
+  readonly #turns = new KeyedQueues()
+
+  /**
+   * Counts the wrong guesses of a request, and resolves to its verdict. Rejects with `TooManyGuesses` if the network
+   * had reached the limit and the request is not exempt. Call it as the lookup starts, not after it.
+   */
+  async require<V extends Verdict>(request: GuessRequest, lookup: V | Promise<V>): Promise<V> {
+    if (await this.admits(request, lookup)) return lookup
+    throw new TooManyGuesses()
+  }
+
+  /** Like `require`, but resolves to whether the request passes. Rejects if the lookup does. */
+  async admits({ ip, headers }: GuessRequest, lookup: Verdict | Promise<Verdict>): Promise<boolean> {
+    const network = networkOf(ip)
+    const turn = this.#turns.run(network, async () => this.#count(network, (await lookup).wrongGuesses))
+    // A failed lookup is reported below.
+    turn.catch(() => {})
+    if ((await lookup).isExempt) return true
+    return (await turn) && headers[LIMIT_REACHED_HEADER] === undefined
+  }
+
+  async #count(network: string, wrongGuesses: number): Promise<boolean> {
+    if (await this.#wrongGuesses.consume(network, wrongGuesses)) return true
+    if (wrongGuesses > 0 && (await this.#warnings.consume(network)))
+      logger.warn({ network }, 'Rate limiting a network after too many wrong codes or keys.')
+    return false
+  }
+}

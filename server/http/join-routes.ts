@@ -1,0 +1,130 @@
+// The routes through which a browser enters a class by its code: the lookup of the join page, the projector view and
+// joins. Each checks the limit on wrong guesses before it loads a dormant class into memory.
+
+import { matchMaker } from '@colyseus/core'
+import type { Express, Request } from 'express'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import type { JoinOptions } from '#shared/wire/messages.ts'
+import { parseJoinOptions } from '#shared/wire/parse.ts'
+import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
+import { findInstructorRank, findStudentByToken } from '../class/attendance/admission.ts'
+import { recordOf } from '../class/record-store.ts'
+import { networkOf } from '../infra/networks.ts'
+import { readSingleKey } from './bearer-keys.ts'
+import { NO_CLASS } from './class-access.ts'
+import { sendError } from './errors.ts'
+import { FairLookups } from './fair-lookups.ts'
+import { buildProjectorView, countSubmissions, isProjectorKey } from './projector.ts'
+import type { RouteDependencies } from './recording-access.ts'
+
+/** What is needed to check a key. `record` is null if the class's personal data has been erased. */
+interface ClassKeys {
+  readonly open: boolean
+  readonly record: ClassRecord | null
+  readonly instructorSecretHash: string
+}
+
+/** Returns whether the key or token of a join is valid, or null if it has none. */
+function checkCredentials({ record, instructorSecretHash }: ClassKeys, options: JoinOptions): boolean | null {
+  if (options.role === 'instructor') return findInstructorRank(record, instructorSecretHash, options.secret) !== null
+  if (options.token === undefined) return null
+  return record !== null && findStudentByToken(record, options.token) !== null
+}
+
+/** Registers the routes that look up a class, show its projector view and reserve a connection to it. */
+export function joinRoutes(router: Express, { classes, access, json }: RouteDependencies): void {
+  const { guesses, knownNetworks } = access
+  const summaries = new FairLookups(code => classes.summarize(code))
+
+  /**
+   * Returns whether the class already uses the request's network. Such a network passes the limit with this code: it is
+   * on the projector there anyway, and one student who guesses would otherwise lock out all who share the address.
+   */
+  const isKnown = (request: Request, code: string | null): boolean =>
+    code !== null && knownNetworks.has(code, networkOf(request.ip))
+
+  async function readKeys(request: Request, code: string | null): Promise<ClassKeys | null> {
+    const session = code === null ? null : classes.find(code)
+    if (session !== null)
+      return { open: true, record: session.record, instructorSecretHash: session.instructorSecretHash }
+    const row = await access.readClass(request, code)
+    return row === null ? null : { ...row, record: recordOf(row) }
+  }
+
+  router.get('/api/classes/:code', async (request, response) => {
+    const code = parseClassCode(request.params.code)
+    const isExempt = isKnown(request, code)
+    const lookup = code === null ? Promise.resolve(null) : summaries.read(networkOf(request.ip), code, isExempt)
+    const { summary } = await guesses.require(
+      request,
+      lookup.then(found => ({ summary: found, wrongGuesses: found === null ? 1 : 0, isExempt })),
+    )
+    if (summary === null) sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    else response.setHeader('Cache-Control', 'no-store').json(summary)
+  })
+
+  router.get('/api/projector/:code', async (request, response) => {
+    const code = parseClassCode(request.params.code)
+    const key = readSingleKey(request.headers)
+    const { isOpen, isExempt: hasKey } = await guesses.require(
+      request,
+      readKeys(request, code).then(found => {
+        const isValid = found !== null && isProjectorKey(found.record, found.instructorSecretHash, key)
+        return { isOpen: found?.open === true, wrongGuesses: isValid ? 0 : 1, isExempt: isValid }
+      }),
+    )
+    if (code === null || !isOpen) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    if (!hasKey) return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-projector-key' })
+    const refusal = await classes.wake(code, networkOf(request.ip))
+    if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
+    const session = classes.find(code)
+    if (session === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    response.setHeader('Cache-Control', 'no-store').json(buildProjectorView(session, await countSubmissions(session)))
+  })
+
+  // The `/preflight` page tests connectivity by joining as a student does. Its Colyseus seat reservation is stateless,
+  // so any server can accept the WebSocket connection that follows.
+  router.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
+    const options = parseJoinOptions(request.body)
+    if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
+    else sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
+  })
+
+  // Admission is checked here, before Colyseus reserves a place, so that joins share the limit on wrong guesses.
+  router.post('/matchmake/:method/:code', json, async (request, response) => {
+    if (request.params.method !== 'joinById')
+      return sendError(response, JOIN_ERROR_CODES.malformed, { code: 'class-code-required' })
+    const options = parseJoinOptions(request.body)
+    if (!options.ok) return sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
+    const network = networkOf(request.ip)
+    const code = parseClassCode(request.params.code)
+    const { found, isValid } = await guesses.require(
+      request,
+      readKeys(request, code).then(keys => {
+        const credentials = keys === null ? null : checkCredentials(keys, options.value)
+        const isWrong = keys === null || (keys.open && credentials === false)
+        const isExempt = credentials === true || (!isWrong && isKnown(request, code))
+        return { found: keys, isValid: credentials, wrongGuesses: isWrong ? 1 : 0, isExempt }
+      }),
+    )
+    if (code === null || found === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    if (!found.open) return sendError(response, JOIN_ERROR_CODES.ended, { code: 'class-ended' })
+    if (isValid === false)
+      return options.value.role === 'instructor'
+        ? sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
+        : sendError(response, JOIN_ERROR_CODES.badToken, { code: 'unknown-token' })
+    const refusal = await classes.wake(code, network)
+    if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
+    const admission = classes.find(code)?.checkAdmission(options.value)
+    if (admission === undefined) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    if (!admission.ok) return sendError(response, admission.code, admission.reason)
+    knownNetworks.add(code, network)
+    // A browser would reuse a keep-alive connection to rejoin after a network change, and would get no response.
+    response
+      .setHeader('Connection', 'close')
+      .setHeader('Cache-Control', 'no-store')
+      .json(await matchMaker.joinById(code, options.value))
+  })
+}
