@@ -1,16 +1,5 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { distinctName } from '#shared/classroom/distinct-name.ts'
-
-const calls = vi.hoisted(() => ({ count: 0 }))
-vi.mock('unhomoglyph', async importOriginal => {
-  const original = await importOriginal<{ default: (text: string) => string }>()
-  return {
-    default(text: string): string {
-      calls.count++
-      return original.default(text)
-    },
-  }
-})
 
 test('computes a few skeletons for a new name, however many on the roster look like it', () => {
   // Each of these characters expands to 18.
@@ -18,7 +7,10 @@ test('computes a few skeletons for a new name, however many on the roster look l
   const taken: string[] = []
   for (let n = 0; n < 84; n++) taken.push(distinctName(`a${ligatures}`, taken))
   expect(new Set(taken).size).toBe(84)
-  calls.count = 0
+  // The skeletons of one name take five normalisations.
+  const normalize = vi.spyOn(String.prototype, 'normalize')
+  onTestFinished(() => normalize.mockRestore())
   expect(distinctName(`A${ligatures}`, taken)).toMatch(/ 85$/)
-  expect(calls.count).toBeLessThan(15)
+  expect(normalize.mock.calls.length).toBeGreaterThan(0)
+  expect(normalize.mock.calls.length).toBeLessThanOrEqual(25)
 })
