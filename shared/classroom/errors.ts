@@ -32,7 +32,6 @@ export type ServerError =
   | { code: 'class-moved' }
   | { code: 'class-quota-exceeded'; maxMb: number }
   | { code: 'plan-quota-exceeded'; maxMb: number }
-  | { code: 'too-many-plans' }
   // Permissions
   | { code: 'instructor-only' }
   | { code: 'owner-only' }
@@ -132,7 +131,6 @@ export type ServerError =
   | { code: 'survey-finished' }
   | { code: 'survey-not-open' }
   | { code: 'survey-incomplete' }
-  | { code: 'survey-full' }
   // Session plans
   | { code: 'no-session-plan' }
   | { code: 'step-not-found' }

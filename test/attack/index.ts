@@ -51,6 +51,9 @@ import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
+import { parallelRequests } from './cases/quotas/parallel-requests.ts'
+import { homeworkLockout } from './cases/work/homework-lockout.ts'
+import { ballotStuffing } from './cases/class/ballot-stuffing.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
 
 /**
@@ -64,6 +67,9 @@ export const attacks: { readonly [name: string]: Attack } = {
   token: stolenToken,
   repeated: duplicateCommands,
   guessing: codeGuessing,
+  'parallel-requests': parallelRequests,
+  'homework-lockout': homeworkLockout,
+  'ballot-stuffing': ballotStuffing,
   'made-up-names': fakeNames,
   secrets,
   floods,

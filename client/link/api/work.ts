@@ -59,11 +59,30 @@ export async function retryWithBackoff<T>(
 
 // Requests of a student.
 
-/** Adds a student who has no seat to the roster. The caller must store the returned token. */
-export function enrol(code: string, name: string, namesake?: 'claim'): Promise<ApiResult<StudentCredentials>>
-export function enrol(code: string, name: string, namesake: 'ask'): Promise<ApiResult<EnrolmentResult>>
-export function enrol(code: string, name: string, namesake?: NamesakeChoice): Promise<ApiResult<EnrolmentResult>> {
-  return fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name, namesake } })
+/**
+ * Adds a student who has no seat to the roster. The caller must store the returned token. The id of one of the class's
+ * exercises exempts the request from the limit on wrong guesses.
+ */
+export function enrol(
+  code: string,
+  name: string,
+  namesake?: 'claim',
+  exercise?: string,
+): Promise<ApiResult<StudentCredentials>>
+export function enrol(
+  code: string,
+  name: string,
+  namesake: 'ask',
+  exercise?: string,
+): Promise<ApiResult<EnrolmentResult>>
+export function enrol(
+  code: string,
+  name: string,
+  namesake?: NamesakeChoice,
+  exercise?: string,
+): Promise<ApiResult<EnrolmentResult>> {
+  const path = exercise === undefined ? '/students' : `/students?exercise=${exercise}`
+  return fetchWorkJson({ code, key: '' }, path, { method: 'POST', body: { name, namesake } })
 }
 
 /** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */

@@ -16,8 +16,12 @@ const question = signal<{ name: string; onAnswer: (isSame: boolean | null) => vo
 export const EnrolmentQuestion = () => question.value && <NamesakeDialog {...question.value} />
 
 /** Enrols a student. Stays pending while `EnrolmentQuestion` waits for an answer, and fails if the user gives none. */
-export async function enrolByName(code: string, name: string): Promise<ApiResult<StudentCredentials>> {
-  const result = await enrol(code, name, 'ask')
+export async function enrolByName(
+  code: string,
+  name: string,
+  exercise: string,
+): Promise<ApiResult<StudentCredentials>> {
+  const result = await enrol(code, name, 'ask', exercise)
   if (!result.ok) return result
   if ('token' in result.value) return { ok: true, value: result.value }
   const isSame = await new Promise<boolean | null>(onAnswer => {
@@ -25,7 +29,7 @@ export async function enrolByName(code: string, name: string): Promise<ApiResult
   })
   question.value = null
   if (isSame === null) return { ok: false, reason: texts.namesake.unanswered, isNotFound: false }
-  return enrol(code, name, isSame ? 'claim' : undefined)
+  return enrol(code, name, isSame ? 'claim' : undefined, exercise)
 }
 
 /** Returns why an enrolment was refused. Returns null if it succeeded, or if the server does not respond in time. */
