@@ -41,9 +41,9 @@ export async function restoreClass(
     // Read after acquiring the class, because the previous owner can write until then.
     const row = await store.readClass(classId)
     if (row === null) throw storeErrors.unknownClass(classId)
-    // The previous owner crashed partway through closing or deleting the class.
-    if (recordOf(row)?.phase === 'closed' || row.body === null) {
-      await store.closeClass(classId, ownerEpoch, Date.now())
+    // The previous owner crashed partway through closing or deleting the class, or it was closed just now.
+    if (!row.open || recordOf(row)?.phase === 'closed' || row.body === null) {
+      await store.closeClass(classId, ownerEpoch, (options.wallMs ?? Date.now)())
       outcome = 'closed'
       return null
     }

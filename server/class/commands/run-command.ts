@@ -152,7 +152,7 @@ export async function runCommand(
       if (context.record.phase === 'round') return { code: 'round-in-progress' }
       const refusal = await applyChange(context, commandId, closeClass)
       if (refusal !== null) return refusal
-      await context.store.closeClass(context.id, context.ownerEpoch, Date.now())
+      await context.store.closeClass(context.id, context.ownerEpoch, context.recordStore.wallMs())
       // Deferred, so that the acknowledgement is sent before the connection closes.
       setImmediate(() => context.disconnectAll())
       return null

@@ -1,8 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
+import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
+import { restoreClass } from '#server/ownership/restore.ts'
 import type { ClockHistory } from '#server/store/types.ts'
 import { DAY_MS, updateClockHistory, formatClockWarning, WallClock } from '#server/ownership/wall-clock.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
+import { aClass } from '../store/samples.ts'
 
 /**
  * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.
@@ -94,4 +99,23 @@ test('a backward jump is distrusted at once, and timestamps stay at the last run
   expect(other.doubt).toEqual({ clockMs: nowMs, lastRunMs })
   nowMs = lastRunMs + DAY_MS
   expect([other.doubt, other.nowMs()]).toEqual([null, nowMs])
+})
+
+describe("the closing time of a class comes from the server's wall clock", () => {
+  const wallMs = (): number => 7 * DAY_MS
+
+  test('when the instructor closes it', async () => {
+    const session = await createTestSession({ wallMs })
+    const instructor = await FakePage.instructor(session)
+    expect(await instructor.command({ kind: 'close' })).toBeNull()
+    expect((await session.store.readClass(session.id))?.closedAtMs).toBe(wallMs())
+  })
+
+  test('when a restore finishes an interrupted closing', async () => {
+    const store = memoryStore()
+    await store.createClass({ ...aClass('C'), body: null })
+    const options = { wallMs, now: () => 0, gracePeriodMs: 1, memory: new MemoryBudget(), disk: createDiskLimits() }
+    expect(await restoreClass(store, 'C', options)).toBeNull()
+    expect((await store.readClass('C'))?.closedAtMs).toBe(wallMs())
+  })
 })
