@@ -3,10 +3,20 @@ import { existsSync } from 'node:fs'
 import { outsideFolder } from './shared/consistency/parse/outside.ts'
 import { browsers, findBrowser } from './tools/browsers.ts'
 import { findBun } from './tools/bun.ts'
-import { findPostgres } from './tools/postgres.ts'
+import { findPgBouncer, findPostgres } from './tools/postgres.ts'
 
 /** Programs, and data from elsewhere, that some tests need and that a machine may lack. */
-export type Program = keyof typeof browsers | 'bun' | 'postgres' | 'soffice' | 'ruby' | 'php' | 'python3' | 'histories'
+export type Program =
+  | keyof typeof browsers
+  | 'bun'
+  | 'postgres'
+  | 'pgbouncer'
+  | 'openssl'
+  | 'soffice'
+  | 'ruby'
+  | 'php'
+  | 'python3'
+  | 'histories'
 
 /**
  * Returns true when this machine lacks the program, for `test.skipIf(isMissing('firefox'))`. Only the integration tier
@@ -22,6 +32,8 @@ export function isMissing(program: Program): boolean {
       return findBun() === null
     case 'postgres':
       return findPostgres() === null
+    case 'pgbouncer':
+      return findPgBouncer() === null
     case 'histories':
       return !existsSync(outsideFolder())
     default:

@@ -127,7 +127,7 @@ export class ClassSession implements CommandContext {
     this.#isLogUnread = config.record.round > 0
     this.log = new ClassLog(config.store, config.classId, config.ownerEpoch, {
       admit: records => this.quota.admit(records, this.network, config.now()),
-      failed: why => this.failures.diskFailed(why),
+      failed: (why, isRefusal) => this.failures.diskFailed(why, isRefusal),
       recovered: wasFull => this.failures.diskRecovered(wasFull),
       lost: why => this.stopServing(why),
     })
@@ -207,6 +207,7 @@ export class ClassSession implements CommandContext {
       await this.loadLog()
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
+      if (error.isRefusal) throw new JoinRefused(JOIN_ERROR_CODES.storageRefused, { code: 'storage-refused' })
       throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     }
     this.roundLoader.request(role)
@@ -277,7 +278,9 @@ export class ClassSession implements CommandContext {
     if (!result.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.checkAdmission({ role: 'student', name })
-      throw new JoinRefused(now.ok ? JOIN_ERROR_CODES.unavailable : now.code, result.reason)
+      const { storageRefused, unavailable } = JOIN_ERROR_CODES
+      const writeCode = result.reason.code === 'storage-refused' ? storageRefused : unavailable
+      throw new JoinRefused(now.ok ? writeCode : now.code, result.reason)
     }
     const { id, token, evictedId } = result
     if (evictedId !== null) this.disconnectStudent(evictedId, 'evicted')

@@ -21,9 +21,9 @@ export class FailureHandler {
     this.#freeze(reason)
   }
 
-  diskFailed(why: string): void {
+  diskFailed(why: string, isRefusal: boolean): void {
     logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
-    const reason: ServerReason = { code: 'disk-failed' }
+    const reason: ServerReason = { code: isRefusal ? 'storage-refused' : 'disk-failed' }
     this.#freeze(reason)
     this.#context.connections.notifyStudents({ reason, kind: 'warning' })
   }

@@ -90,6 +90,7 @@ export class RecordStore {
       await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
+      if (error.isRefusal) return { ok: false, reason: { code: 'storage-refused' } }
       if (!error.isTransient) this.#onOwnershipLost(error.message)
       // A failed write may have reached the disk anyway. The next successful write overwrites it, which makes the
       // stored record consistent with this refusal.

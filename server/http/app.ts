@@ -220,6 +220,8 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   pageRoutes(router, { dist, build, basePath })
   router.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
     if (response.headersSent) return next(error)
+    if (error instanceof StoreError && error.isRefusal)
+      return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-refused' })
     const status = statusOf(error)
     if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
     sendError(

@@ -7,7 +7,6 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { matchesHash, hashSecret } from '../infra/secrets.ts'
 import { networkOf } from '../infra/networks.ts'
 import { FixedWindowLimiter } from '../infra/rate-limits.ts'
-import { logger } from '../infra/logger.ts'
 import { metricsRegistry } from '../infra/metrics.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
@@ -33,12 +32,9 @@ export function healthRoutes(
   })
 
   const probeStore = cachedBriefly(() =>
-    store.readClass('').then(
+    store.ping().then(
       () => true,
-      (error: unknown) => {
-        logger.warn({ err: error }, 'The store failed its readiness check.')
-        return false
-      },
+      () => false, // the store logs its failures
     ),
   )
   const isStoreReady = (): Promise<boolean> =>

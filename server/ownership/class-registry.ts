@@ -2,6 +2,7 @@ import { matchMaker } from '@colyseus/core'
 import { hasHomework, createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -129,9 +130,13 @@ export class ClassRegistry {
     }
   }
 
-  /** Forgets the dormant classes that are not in `owned`: they were closed or acquired by another server. */
-  pruneDormant(owned: ReadonlyMap<string, unknown>): void {
-    for (const classId of this.#dormant) if (!owned.has(classId)) this.#dormant.delete(classId)
+  get dormantIds(): string[] {
+    return [...this.#dormant]
+  }
+
+  /** Forgets those of the dormant `candidates` that are not in `owned`: they were closed or acquired elsewhere. */
+  pruneDormant(owned: ReadonlyMap<string, unknown>, candidates: readonly string[] = this.dormantIds): void {
+    for (const classId of candidates) if (!owned.has(classId)) this.#dormant.delete(classId)
   }
 
   #mayRestore(classId: string): boolean {
@@ -155,7 +160,7 @@ export class ClassRegistry {
       if (restored !== null) await this.#serve(restored.session, restored.createdAtMs, network)
       this.#dormant.delete(classId)
     } catch (error) {
-      if (!(error instanceof StoreError && error.isTransient)) this.#dormant.delete(classId)
+      if (!(error instanceof StoreError && (error.isTransient || error.isRefusal))) this.#dormant.delete(classId)
       if (error instanceof StoreError && (error.code === 'leased' || error.code === 'unknown-class')) return
       if (!(error instanceof StoreError)) {
         this.#broken.add(classId)
@@ -326,6 +331,8 @@ export class ClassRegistry {
         return { ok: true, opened: { code, secret } }
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
+        if (error.isRefusal)
+          return { ok: false, status: JOIN_ERROR_CODES.storageRefused, reason: { code: 'storage-refused' } }
         if (error.code !== 'class-taken') return { ok: false, status: 503, reason: { code: 'storage-unavailable' } }
       } finally {
         this.#loading.delete(code)

@@ -39,8 +39,8 @@ export async function startFailover(
         ...(performance.now() < state.takeoverAllowedAtMs ? [] : await store.freeClasses()),
       ])
     } catch (error) {
+      // The store has logged its failure, and the next renewal tries again.
       if (!(error instanceof StoreError)) throw error
-      warnRenewalFailed(error) // retried after the next renewal
     } finally {
       state.restoring = null
     }
@@ -48,7 +48,9 @@ export async function startFailover(
 
   await lease.start(address, {
     renewing: () => {
+      // A renewal may overtake other calls, so its answer says nothing about classes that are acquired meanwhile.
       const before = classes.sessions
+      const dormantBefore = classes.dormantIds
       if (lease.untilMs > 0 && !lease.isValid) state.takeoverAllowedAtMs = performance.now() + TAKEOVER_DELAY_MS
       return owned => {
         for (const session of before) {
@@ -57,24 +59,16 @@ export async function startFailover(
           if (owned.get(session.id) === session.ownerEpoch) lease.logOwnership(session.id, session.ownerEpoch)
           else session.stopServing('Another server took it over, because this one did not renew its lease in time.')
         }
-        classes.pruneDormant(owned)
+        classes.pruneDormant(owned, dormantBefore)
         state.restoring ??= restoreAvailable([...owned.keys()])
       }
     },
     failed: error => {
-      warnRenewalFailed(error)
+      if (!(error instanceof StoreError)) logger.error({ err: error }, 'Failed to renew the lease of this server.')
       if (performance.now() > lease.untilMs + DISCONNECT_AFTER_MS)
         for (const session of classes.sessions)
           session.stopServing('This server cannot reach the database, and another one may take it over.')
     },
   })
   await state.restoring
-}
-
-function warnRenewalFailed(error: unknown): void {
-  // The message of a `StoreError` is enough; its stack trace adds nothing.
-  logger.warn(
-    { err: error instanceof StoreError ? error.message : error },
-    'Failed to renew the lease on the classes of this server.',
-  )
 }

@@ -4,11 +4,15 @@
 // The server counts the lease from the moment it sent the renewal, on a monotonic clock, so it normally considers the
 // lease expired before the database does. A suspended machine or a jump of the database's clock can break that order.
 // Each class's fencing epoch covers those cases: the database rejects writes from a former owner.
+//
+// Renewals have their own database connection, but deliberately run on the main event loop: a server whose loop is
+// frozen serves nobody, and must lose its classes.
 
 import { logger } from '../infra/logger.ts'
 import type { Store } from '../store/types.ts'
 
 const LEASE_MS = 5_000
+/** Time from the start of one renewal to the start of the next, so that a slow or failed one is followed at once. */
 const RENEW_MS = 1_000
 /** Allowance for drift between this machine's clock and the database's. */
 const MARGIN_MS = 100
@@ -26,6 +30,7 @@ export class Lease {
   readonly serverId: string
   readonly #store: Store
   #untilMs = 0
+  #lastSentMs = 0
   #timer: NodeJS.Timeout | null = null
   #renewal: Promise<void> = Promise.resolve()
   #ended = false
@@ -54,16 +59,18 @@ export class Lease {
 
   #scheduleRenewal(address: string, events: LeaseEvents): void {
     if (this.#ended) return
+    const delayMs = Math.max(0, this.#lastSentMs + RENEW_MS - performance.now())
     this.#timer = setTimeout(() => {
       this.#renewal = this.#renew(address, events)
         .catch(events.failed)
         .then(() => this.#scheduleRenewal(address, events))
-    }, RENEW_MS)
+    }, delayMs)
   }
 
   async #renew(address: string, events: LeaseEvents): Promise<void> {
     const onRenewed = events.renewing()
     const sentMs = performance.now()
+    this.#lastSentMs = sentMs
     const owned = await this.#store.renewLease({ serverId: this.serverId, address }, LEASE_MS)
     this.#untilMs = sentMs + LEASE_MS - MARGIN_MS
     onRenewed(new Map(owned.map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))

@@ -13,8 +13,8 @@ export class NotStoredError extends Error {
 }
 
 export interface LogEvents {
-  /** Called when the storage fails. The class should pause until `recovered` is called. */
-  failed(why: string): void
+  /** Called when the storage fails. The class should pause. `recovered` follows, unless the write was refused. */
+  failed(why: string, isRefusal: boolean): void
   /** Called when the storage responds again. `wasFull` says whether it had run out of space. */
   recovered(wasFull: boolean): void
   /** Called when this server has lost the class, or the class is gone. The server must stop serving it. */
@@ -153,6 +153,10 @@ export class ClassLog {
     } catch (error) {
       if (!(error instanceof StoreError)) return this.#reportLost(reasonOf(error))
       if (error.code === 'overloaded') return { code: 'storage-overloaded' }
+      if (error.isRefusal) {
+        this.#events.failed(error.message, true)
+        return { code: 'storage-refused' }
+      }
       return error.isStorageFailure
         ? this.#resolveUnknownOutcome(records.length, error)
         : this.#reportLost(error.message)
@@ -167,7 +171,7 @@ export class ClassLog {
 
   /** After a storage failure, polls the store until it learns whether the write of `count` records was stored. */
   async #resolveUnknownOutcome(count: number, failure: StoreError): Promise<ServerError | null> {
-    this.#events.failed(failure.message)
+    this.#events.failed(failure.message, false)
     for (;;) {
       try {
         const last = await this.#store.lastSeq(this.#classId, this.#ownerEpoch)

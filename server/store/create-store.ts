@@ -7,6 +7,7 @@ import type {
   ShareRow,
   StoredRecordText,
 } from './calls.ts'
+import { withFailureLog } from './failure-log.ts'
 import type { CommitCounts, GroupCommitter } from './group-commit.ts'
 import { sqlCalls } from './sql/all-calls.ts'
 import type { ClassRow, JsonValue, NewRecord, NewRecording, ShareLink, Store, StoredRecord } from './types.ts'
@@ -42,9 +43,10 @@ function passThrough(groups: GroupCommitter): Pick<Store, PassThroughName> {
  * the store has closed, to free resources such as the directory lock.
  */
 export function createStore(
-  groups: GroupCommitter,
+  committer: GroupCommitter,
   release: () => void = () => {},
 ): Store & { counts(): CommitCounts } {
+  const groups = withFailureLog(committer)
   let closing: Promise<void> | null = null
   return {
     ...passThrough(groups),

@@ -32,6 +32,7 @@ export const storeErrors = {
     new StoreError('class-closed', `Class ${classId} is closed; nothing can be added to it.`),
   overloaded: () => new StoreError('overloaded', 'The write queue is full; nothing was stored.'),
   storeClosed: () => new StoreError('store-closed', 'The store is closed.'),
+  storageRefused: (why: string) => new StoreError('storage-refused', `The storage refused the call: ${why}`),
   storageFailed: (what: string, isFull = false) =>
     new StoreError(isFull ? 'storage-full' : 'storage-failed', `The storage failed: ${what}`),
 }

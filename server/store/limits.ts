@@ -13,8 +13,11 @@ export const CONNECT_TIMEOUT_MS = 5_000
 /** PostgreSQL's timeout for one statement, including waits for other servers' locks. */
 export const STATEMENT_TIMEOUT_MS = 10_000
 
-/** Client-side query timeout. It exceeds the statement timeout, so it indicates a dead connection. */
-export const QUERY_TIMEOUT_MS = 12_000
+/**
+ * The same for renewals of the lease and for lookups, which wait for no class. It is short so that a dead connection is
+ * replaced before the lease expires.
+ */
+export const SHORT_STATEMENT_TIMEOUT_MS = 1_000
 
 /**
  * Time after which PostgreSQL aborts an idle transaction, so that a stalled server cannot hold the locks on its

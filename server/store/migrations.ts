@@ -111,6 +111,11 @@ export function forPostgres(migration: string): string {
 
 export const SCHEMA_VERSION = migrations.length
 
+/** The tables that the migrations create. */
+export const TABLE_NAMES: readonly string[] = migrations.flatMap(migration =>
+  typeof migration === 'string' ? (migration.match(/(?<=CREATE TABLE )\w+/g) ?? []) : [],
+)
+
 /** Returns the migrations that a database at `version` lacks. Throws if the database is newer than this program. */
 export function migrationsFrom(version: number): readonly Migration[] {
   if (version > migrations.length) throw new Error('its data was written by a newer version of Netsplit.')

@@ -1,5 +1,9 @@
-// The PostgreSQL backend, which lets several servers share the same classes. Each group of calls is one transaction on
-// one connection, with a savepoint per call.
+// The PostgreSQL backend, which lets several servers share the same classes. Each group of calls is one transaction,
+// with a savepoint per call.
+//
+// A store has three connections, each with its own queue: one for the lease, one for owner lookups and readiness
+// probes, and the main one for everything else. Load on the main connection thus delays neither the lease nor requests
+// for other servers' classes, and a flood of lookups delays neither of the other two.
 //
 // Fencing relies on row locks: a transaction that writes to a class or claims it first locks the class's row and holds
 // the lock until it commits. Under READ COMMITTED, a transaction that waited for the lock reads the updated row, so
@@ -7,67 +11,69 @@
 // works by aborting: conflicting groups of different servers would have to be retried, even for unrelated classes, and
 // would not learn until then whether their epoch is stale.
 
-import { Client, DatabaseError } from 'pg'
+import { DatabaseError } from 'pg'
 import { createStore } from './create-store.ts'
 import { toFailedOutcome } from './calls.ts'
 import type { StoreCall, StoreCallOutcome } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
-import type { CommitCounts, StoreBackend } from './group-commit.ts'
-import { QUERY_TIMEOUT_MS, CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
-import { forPostgres, migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
+import type { CommitCounts, GroupCommitter, StoreBackend } from './group-commit.ts'
+import { IDLE_TRANSACTION_TIMEOUT_MS, SHORT_STATEMENT_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
 import { storeErrors } from './errors.ts'
+import { connectPostgres, toStorageFailure } from './postgres-client.ts'
+import type { PostgresClient } from './postgres-client.ts'
+import { checkTables, prepareSchema, runSqlProgram } from './postgres-schema.ts'
 import { sqlProgramOf } from './sql/all-calls.ts'
-import type { SqlProgram, SqlValue } from './sql/sql-program.ts'
+import { isStorable } from './sql/sql-program.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 
 // Locks the rows in id order, so that two groups cannot deadlock on them.
 const LOCK = 'SELECT 1 FROM classes WHERE class_id = ANY($1) ORDER BY class_id FOR UPDATE'
 
-/** Session settings that override the database's defaults. `synchronous_commit` makes a commit wait for the disk. */
-const SESSION = `SET synchronous_commit = on; SET default_transaction_isolation = 'read committed';
-  SET statement_timeout = ${STATEMENT_TIMEOUT_MS}; SET idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_TIMEOUT_MS}`
+/**
+ * Ends the transactions of servers that stalled halfway through sending a statement or receiving its result. Such a
+ * transaction is not idle, so no timeout ends it, and it would keep its classes locked against a takeover.
+ */
+const END_STALLED_TRANSACTIONS = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+  WHERE datname = current_database() AND usename = current_user AND application_name = current_setting('application_name')
+    AND backend_xid IS NOT NULL AND state = 'active' AND wait_event_type = 'Client'
+    AND query_start < clock_timestamp() - interval '${IDLE_TRANSACTION_TIMEOUT_MS} ms'`
 
 /**
- * SQLSTATE classes that are caused by one call's values and fail only that call: data exception, integrity constraint
- * violation, program limit exceeded.
+ * SQLSTATE classes that describe the state of the database and may pass: connection, transaction state (read-only),
+ * rollback, resources, locks, operator intervention, system and internal errors. Any other error refuses one call.
  */
-const ONE_CALL_CLASSES: ReadonlySet<string> = new Set(['22', '23', '54'])
-const DISK_FULL = '53100'
-/**
- * Uses `clock_timestamp()` because `now()` is fixed for the transaction, and `acquire` may wait for the lease's lock.
- */
-const NOW_MS = '(extract(epoch FROM clock_timestamp()) * 1000)::bigint'
-/** The type OID of BIGINT, which `pg` returns as a string by default. No stored number exceeds 2^53. */
-const BIGINT = 20
-/** An arbitrary advisory lock key that other programs on the same database are unlikely to use. */
-const MIGRATION_LOCK = 0x6e657473
-
-/**
- * Allows no `@` after the credentials. One there means that an unescaped character ended the user name or password
- * early, and part of the password could be taken for the host name.
- */
-const URL_FORM = /^postgres(?:ql)?:\/\/(?:[^@/?#]*@)?[^@]*$/
+const TRANSIENT_STATES = /^(?:08|25|40|53|55|57|58|XX)/
+/** SQLSTATE classes whose messages name only tables, columns and constraints. Others may quote a student's text. */
+const STATES_WITHOUT_VALUES = /^(?:23|42)/
+const DEADLOCK = '40P01'
 
 export interface PostgresOptions {
-  /**
-   * A connection string as the `pg` package accepts it: postgres://USER:PASSWORD@HOST:PORT/DATABASE. It never appears
-   * in error messages.
-   */
+  /** A connection URL: postgres://USER:PASSWORD@HOST:PORT/DATABASE. It never appears in error messages. */
   readonly url: string
 }
 
-/** Opens the PostgreSQL store and migrates its schema. Rejects with 'storage-failed' if that is not possible. */
+/**
+ * Opens the PostgreSQL store, checks the database and migrates its schema. Rejects with 'storage-failed', the reason
+ * and a remedy if the database cannot be used.
+ */
 export async function openPostgresStore({ url }: PostgresOptions): Promise<Store & { counts(): CommitCounts }> {
-  if (!URL_FORM.test(url)) {
-    throw new StoreError(
-      'storage-failed',
-      'DATABASE_URL must read postgres://USER:PASSWORD@HOST:5432/DATABASE, with @ : / ? # in the password written as %40 %3A %2F %3F %23.',
-    )
+  // The first connection finds the schema of the tables. All later ones use the same, whatever their session says.
+  let searchPath: string | null = null
+  const main = createPostgresBackend(url, STATEMENT_TIMEOUT_MS, async client => {
+    client.searchPath = searchPath ?? client.searchPath
+    await prepareSchema(client)
+    if (searchPath === null) await checkTables(client)
+    searchPath = client.searchPath
+  })
+  const useSameSchema = async (client: PostgresClient): Promise<void> => {
+    client.searchPath = searchPath
   }
-  const groups = createGroupCommitter(createPostgresBackend(url))
+  const lease = createPostgresBackend(url, SHORT_STATEMENT_TIMEOUT_MS, useSameSchema)
+  const lookups = createPostgresBackend(url, SHORT_STATEMENT_TIMEOUT_MS, useSameSchema)
+  const groups = routeCalls(main, lease, lookups)
   try {
-    await groups.submit({ name: 'openClasses', args: [] })
+    for (const backend of [main, lease, lookups]) await backend.connect()
   } catch (error) {
     await groups.close()
     throw error
@@ -75,87 +81,117 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
   return createStore(groups)
 }
 
+/** Gives each connection a queue of its own, and sends each call to the queue that it belongs in. */
+function routeCalls(main: PostgresBackend, lease: PostgresBackend, lookups: PostgresBackend): GroupCommitter {
+  const mainQueue = createGroupCommitter(main)
+  const leaseQueue = createGroupCommitter(lease)
+  const lookupQueue = createGroupCommitter(lookups)
+  return {
+    submit(call, bytes) {
+      switch (call.name) {
+        // A server that has lost its main connection and cannot open another must neither keep its classes nor report
+        // that it is ready. A main connection that is merely busy is open, and causes no wait here.
+        case 'renewLease':
+          return main.connect().then(() => leaseQueue.submit(call))
+        case 'ping':
+          return main.connect().then(() => lookupQueue.submit(call))
+        case 'endLease':
+          return leaseQueue.submit(call)
+        case 'findOwner':
+          return lookupQueue.submit(call)
+        default:
+          return mainQueue.submit(call, bytes)
+      }
+    },
+    counts: () => mainQueue.counts(),
+    async close() {
+      await Promise.all([mainQueue.close(), leaseQueue.close(), lookupQueue.close()])
+    },
+  }
+}
+
+interface PostgresBackend extends StoreBackend {
+  /** Returns the connection, and opens one first if there is none. Rejects with `StoreError`. */
+  connect(): Promise<PostgresClient>
+}
+
 /**
  * Runs each group of store calls as one transaction on a single connection. If the connection fails, every call of the
  * group fails and the next group reconnects, so a caller that polls the store notices when the database is back.
+ * `prepare` is called for each new connection.
  */
-function createPostgresBackend(url: string): StoreBackend {
-  let open: Client | null = null
+function createPostgresBackend(
+  url: string,
+  statementTimeoutMs: number,
+  prepare: (client: PostgresClient) => Promise<void>,
+): PostgresBackend {
+  let current: PostgresClient | null = null
+  let opening: Promise<PostgresClient> | null = null
+  let isClosed = false
 
-  async function getClient(): Promise<Client> {
-    if (open !== null) return open
-    const client = await connect(url)
-    const forget = (): void => {
-      if (open === client) open = null
+  /** Closes a connection, which aborts any open transaction. */
+  function discard(client: PostgresClient): void {
+    if (current === client) current = null
+    client.end().catch(() => {})
+  }
+
+  async function open(): Promise<PostgresClient> {
+    const client = await connectPostgres(url, statementTimeoutMs)
+    try {
+      await prepare(client)
+    } catch (error) {
+      discard(client)
+      throw toStorageFailure(error)
     }
-    client.on('error', forget)
-    client.on('end', forget)
-    return (open = client)
+    client.once('error', () => discard(client)).once('end', () => discard(client))
+    return (current = client)
+  }
+
+  async function connect(): Promise<PostgresClient> {
+    if (isClosed) throw storeErrors.storeClosed()
+    if (current !== null) return current
+    return (opening ??= open().finally(() => {
+      opening = null
+    }))
+  }
+
+  async function run(calls: readonly StoreCall[], mayRetry = true): Promise<readonly StoreCallOutcome[]> {
+    let client: PostgresClient | null = null
+    try {
+      client = await connect()
+      return await runGroup(client, calls)
+    } catch (error) {
+      if (client !== null) discard(client)
+      // In both cases below the database has rolled the group back, so it is safe to run its calls again.
+      if (error instanceof DatabaseError && error.code === DEADLOCK && mayRetry) return run(calls, false)
+      const refusal = toRefusal(error)
+      if (refusal !== null && calls.length > 1) {
+        // The lock or the commit was refused, and only separate transactions can tell because of which call.
+        const outcomes: StoreCallOutcome[] = []
+        for (const call of calls) outcomes.push(...(await run([call])))
+        return outcomes
+      }
+      const outcome = toFailedOutcome(refusal ?? toStorageFailure(error))
+      return calls.map(() => outcome)
+    }
   }
 
   return {
-    async run(calls) {
-      try {
-        return await runGroup(await getClient(), calls)
-      } catch (error) {
-        // Closing the connection aborts any open transaction.
-        const last = open
-        open = null
-        last?.end().catch(() => {})
-        const code = error instanceof DatabaseError && error.code === DISK_FULL ? 'storage-full' : 'storage-failed'
-        const outcome = toFailedOutcome(
-          new StoreError(code, `The database of DATABASE_URL cannot be used: ${reasonOf(error)}`),
-        )
-        return calls.map(() => outcome)
-      }
-    },
+    connect,
+    run,
     async close() {
-      await open?.end()
+      isClosed = true
+      await opening?.catch(() => {})
+      await current?.end()
     },
   }
 }
 
-/** Returns an error's message. A connection that fails on several addresses gives an `AggregateError` without one. */
-function reasonOf(error: unknown): string {
-  if (error instanceof AggregateError && error.message === '') return error.errors.map(reasonOf).join(', ')
-  return error instanceof Error ? error.message : String(error)
-}
-
-async function connect(url: string): Promise<Client> {
-  const client = new Client({
-    connectionString: url,
-    fallback_application_name: 'netsplit',
-    connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
-    query_timeout: QUERY_TIMEOUT_MS,
-    keepAlive: true,
-    pipeline: true,
-  })
-  client.setTypeParser(BIGINT, Number)
-  client.on('error', () => {}) // pending queries reject by themselves; an unhandled event would crash
-  try {
-    await client.connect()
-    await client.query(SESSION)
-    await migrate(client)
-    return client
-  } catch (error) {
-    client.end().catch(() => {})
-    throw error
-  }
-}
-
-/** Migrates the schema under an advisory lock, because several servers may start at the same time. */
-async function migrate(client: Client): Promise<void> {
-  await client.query(`BEGIN; SELECT pg_advisory_xact_lock(${MIGRATION_LOCK})`)
-  await client.query('CREATE TABLE IF NOT EXISTS netsplit_schema (version BIGINT NOT NULL)')
-  const { rows } = await client.query<{ version: number }>('SELECT version FROM netsplit_schema')
-  const missing = migrationsFrom(rows[0]?.version ?? 0)
-  for (const migration of missing) {
-    if (typeof migration === 'string') await client.query(forPostgres(migration))
-    else await runSqlProgram(client, migration())
-  }
-  if (missing.length > 0)
-    await client.query(`DELETE FROM netsplit_schema; INSERT INTO netsplit_schema VALUES (${SCHEMA_VERSION})`)
-  await client.query('COMMIT')
+/** Returns 'storage-refused' if the database would answer the same statement with this error again, otherwise null. */
+function toRefusal(error: unknown): StoreError | null {
+  if (!(error instanceof DatabaseError) || error.code === undefined || TRANSIENT_STATES.test(error.code)) return null
+  const reason = STATES_WITHOUT_VALUES.test(error.code) ? error.message : "see PostgreSQL's log"
+  return storeErrors.storageRefused(`${reason} (SQLSTATE ${error.code})`)
 }
 
 /**
@@ -185,12 +221,13 @@ function classToLock(call: StoreCall): string | null {
   }
 }
 
-async function runGroup(client: Client, calls: readonly StoreCall[]): Promise<readonly StoreCallOutcome[]> {
-  const classIds = new Set(calls.map(classToLock).filter(id => id !== null))
+async function runGroup(client: PostgresClient, calls: readonly StoreCall[]): Promise<readonly StoreCallOutcome[]> {
+  const classIds = new Set(calls.map(classToLock).filter(id => id !== null && isStorable(id)))
+  if (calls.some(({ name }) => name === 'acquire')) await endStalledTransactions(client)
   // Pipelined. The locks are taken before the savepoint, because rolling back to it would otherwise release them.
   await Promise.all([
-    client.query('BEGIN'),
-    client.query(LOCK, [[...classIds].map(replaceNul)]),
+    client.begin(),
+    classIds.size > 0 ? client.query(LOCK, [[...classIds]]) : null,
     client.query('SAVEPOINT one_call'),
   ])
   const outcomes: StoreCallOutcome[] = []
@@ -202,35 +239,25 @@ async function runGroup(client: Client, calls: readonly StoreCall[]): Promise<re
   return outcomes
 }
 
+async function endStalledTransactions(client: PostgresClient): Promise<void> {
+  try {
+    await client.query(END_STALLED_TRANSACTIONS)
+  } catch (error) {
+    // Some hosts revoke the right to end sessions. The claim then waits for the lock.
+    if (toRefusal(error) === null) throw error
+  }
+}
+
 /** Runs one call. Expects a fresh savepoint `one_call`, and leaves one for the next call. */
-async function runOne(client: Client, call: StoreCall): Promise<StoreCallOutcome> {
+async function runOne(client: PostgresClient, call: StoreCall): Promise<StoreCallOutcome> {
   try {
     const value = await runSqlProgram(client, sqlProgramOf(call))
     await client.query('RELEASE one_call; SAVEPOINT one_call')
     return { ok: true, value }
   } catch (error) {
-    const affectsOneCall =
-      error instanceof StoreError ||
-      (error instanceof DatabaseError && ONE_CALL_CLASSES.has((error.code ?? '').slice(0, 2)))
-    if (!affectsOneCall) throw error
+    const refusal = error instanceof StoreError ? error : toRefusal(error)
+    if (refusal === null) throw error
     await client.query('ROLLBACK TO one_call')
-    return toFailedOutcome(error instanceof StoreError ? error : storeErrors.storageFailed(error.message))
+    return toFailedOutcome(refusal)
   }
 }
-
-async function runSqlProgram<T>(client: Client, steps: SqlProgram<T>): Promise<T> {
-  let step = steps.next()
-  while (step.done !== true) {
-    let count = 0
-    const text = step.value.text.replaceAll('now_ms()', NOW_MS).replace(/\?/g, () => `$${++count}`)
-    const results = await Promise.all(step.value.runs.map(values => client.query<object>(text, values.map(replaceNul))))
-    step = steps.next(results.map(({ rows }) => rows))
-  }
-  return step.value
-}
-
-/**
- * Replaces NUL, which PostgreSQL rejects in text. No stored id contains NUL, so a lookup of such an id from a request
- * simply finds nothing. Bodies are JSON, which escapes it.
- */
-const replaceNul = (value: SqlValue): SqlValue => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value)

@@ -133,7 +133,7 @@ export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConn
     } catch (error) {
       if (!concernsOneCall(error) || !db.isTransaction) throw error
       db.exec('ROLLBACK TO one_call; RELEASE one_call')
-      return failure(error)
+      return failure(error instanceof StoreError ? error : storeErrors.storageRefused(String(error)))
     }
   }
 

@@ -146,6 +146,7 @@ export type StoreErrorCode =
   | 'in-use' // another live process has the data directory open
   | 'storage-failed' // the disk or database failed: the write may or may not be stored; retry once it recovers
   | 'storage-full' // like 'storage-failed', caused by a lack of space
+  | 'storage-refused' // invalid data, a constraint or a missing right: nothing was stored, and a retry would fail too
   | 'store-closed'
 
 /** The error with which every store call rejects. `message` is a sentence fit for the log or for an instructor. */
@@ -164,6 +165,11 @@ export class StoreError extends Error {
   /** Whether the error is transient: the caller has not lost the class, and the same call may succeed later. */
   get isTransient(): boolean {
     return this.code === 'overloaded' || this.isStorageFailure
+  }
+
+  /** Whether the storage will keep refusing this call. The caller has not lost the class, and other calls may work. */
+  get isRefusal(): boolean {
+    return this.code === 'storage-refused'
   }
 
   /** Whether the storage itself failed, so that the outcome of the call is unknown. */
@@ -214,6 +220,9 @@ export interface RetentionStore {
  * Calls take effect in the order in which they are made. An append may be issued before the previous one is durable,
  * and rejects with 'sequence-gap' if that one failed. A write resolves only once it would survive a power failure.
  * After 'storage-failed' or 'storage-full' the outcome of the write is unknown: call `lastSeq` before continuing.
+ *
+ * `renewLease`, `endLease`, `findOwner` and `ping` are exempt from that order: they may overtake other calls. Text
+ * outside JSON that contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
  */
 export interface Store extends RetentionStore, WorkStore {
   /**
@@ -239,6 +248,8 @@ export interface Store extends RetentionStore, WorkStore {
   freeClasses(): Promise<string[]>
   /** Returns where a class is served, or null if no open class has this id. */
   findOwner(classId: string): Promise<OwnerLocation | null>
+  /** Resolves if the storage responds. Readiness probes call it. */
+  ping(): Promise<void>
   /** Returns all open classes, oldest first. A restarted server restores these. */
   openClasses(): Promise<ClassRow[]>
   /** Returns null if the class is unknown or in the bin. */

@@ -29,6 +29,7 @@ export type ServerError =
   | { code: 'write-failed' }
   | { code: 'storage-unavailable' }
   | { code: 'storage-overloaded' }
+  | { code: 'storage-refused' }
   | { code: 'class-moved' }
   | { code: 'class-quota-exceeded'; maxMb: number }
   | { code: 'plan-quota-exceeded'; maxMb: number }

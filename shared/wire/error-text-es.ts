@@ -21,6 +21,7 @@ export const spanish: ServerText = {
   // Storage
   'write-failed': () => 'El servidor no pudo guardar esto, así que no se hizo. Inténtalo otra vez.',
   'storage-unavailable': () => 'El servidor no puede guardar esto ahora. Inténtalo otra vez.',
+  'storage-refused': () => 'La base de datos rechazó esto. Pide a quien administra el servidor que revise su registro.',
   'storage-overloaded': () => 'El servidor tiene demasiadas escrituras pendientes. Inténtalo en un momento.',
   'class-moved': () => 'Este servidor ya no aloja esta clase.',
   'class-quota-exceeded': ({ maxMb }) =>

@@ -29,6 +29,7 @@ export const englishServerText: ServerText = {
   // Storage
   'write-failed': () => 'The server could not save this, so it was not done. Try again.',
   'storage-unavailable': () => 'The server cannot save this at the moment. Try again.',
+  'storage-refused': () => 'The database refused this. Ask whoever runs the server to check its log.',
   'storage-overloaded': () => 'The server has too many pending writes. Try again in a moment.',
   'class-moved': () => 'This server no longer hosts this class.',
   'class-quota-exceeded': ({ maxMb }) =>

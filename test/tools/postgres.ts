@@ -1,4 +1,4 @@
-// Locates PostgreSQL for the tests. Only `ensurePostgres` changes the machine, by installing it.
+// Locates PostgreSQL and PgBouncer for the tests. Only the `ensure` functions change the machine, by installing them.
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { canInstallDebianPackages, installDebianPackage, isExecutable } from './programs.ts'
@@ -41,4 +41,16 @@ export function ensurePostgres(): string | null {
     rmSync(setting)
   }
   return findPostgres()
+}
+
+/** Returns the path of PgBouncer from `PATH` or Debian's directory for it. Null if it is not found. */
+export function findPgBouncer(): string | null {
+  const folders = [...(process.env['PATH'] ?? '').split(delimiter).filter(folder => folder !== ''), '/usr/sbin']
+  return folders.map(folder => join(folder, 'pgbouncer')).find(isExecutable) ?? null
+}
+
+/** Finds PgBouncer, or installs Debian's package as root. Null when neither works. */
+export function ensurePgBouncer(): string | null {
+  if (findPgBouncer() === null && canInstallDebianPackages()) installDebianPackage('PgBouncer', 'pgbouncer')
+  return findPgBouncer()
 }

@@ -24,6 +24,7 @@ type RefusalCause =
   | 'badToken'
   | 'badSecret'
   | 'malformed'
+  | 'storage'
 export interface Refusal {
   by: RefusalCause
   text: string
@@ -46,6 +47,7 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [JOIN_ERROR_CODES.badToken]: 'badToken',
   [JOIN_ERROR_CODES.badSecret]: 'badSecret',
   [JOIN_ERROR_CODES.malformed]: 'malformed',
+  [JOIN_ERROR_CODES.storageRefused]: 'storage',
 }
 
 /**

@@ -252,7 +252,7 @@ export class RoundLoader implements MemoryTenant {
       await endStoredRound(this.#class, playing)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      return { code: 'write-failed' }
+      return { code: error.isRefusal ? 'storage-refused' : 'write-failed' }
     } finally {
       this.#setState(before)
     }

@@ -4,7 +4,7 @@ import { storeErrors, findDuplicateInput } from '../errors.ts'
 import type { OwnerLocation, RawRecord } from '../types.ts'
 import { requireOpenClass, requireOwner } from './fence.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
-import { queryAll, executeWrite, queryOne } from './sql-program.ts'
+import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
 import { deleteOneStudentsWork, workCalls } from './work.ts'
 
@@ -98,6 +98,9 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     WHERE class_id = ? AND closed_at_ms IS NULL`,
       classId,
     ),
+  *ping() {
+    yield* queryAll('SELECT 1 FROM classes LIMIT 1')
+  },
   openClasses: () =>
     queryAll<ClassRowText>(`${SELECT_CLASS} WHERE closed_at_ms IS NULL ORDER BY created_at_ms, class_id`),
   readClass: classId => queryOne<ClassRowText>(`${SELECT_CLASS} WHERE class_id = ? AND binned_at_ms IS NULL`, classId),
@@ -272,5 +275,5 @@ export function sqlProgramOf({
   readonly name: StoreCallName
   readonly args: readonly unknown[]
 }): SqlProgram<unknown> {
-  return (sqlCalls[name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...args)
+  return withStorableText((sqlCalls[name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...args))
 }

@@ -1,7 +1,7 @@
 import type { ClassRowText } from '../calls.ts'
 import { storeErrors } from '../errors.ts'
 import type { RetentionState, RetentionStore, ClockHistory } from '../types.ts'
-import { queryAll, executeWrite, queryOne } from './sql-program.ts'
+import { queryAll, executeWrite, queryOne, SKIP_LOCKED } from './sql-program.ts'
 import type { SqlCallsOf } from './sql-program.ts'
 
 /** Selects the columns of a `ClassRowText`. */
@@ -14,6 +14,17 @@ const UNUSED = `binned_at_ms IS NULL AND used_at_ms > 0 AND (keep_until_ms IS NU
     < CASE WHEN closed_at_ms IS NOT NULL THEN CAST(? AS BIGINT) ELSE CAST(? AS BIGINT) END`
 /** SQL condition: the class is due for permanent deletion, or its deletion has already begun (`used_at_ms` is 0). */
 const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
+
+/**
+ * SQL condition: the class meets `condition`, and no other transaction has locked it. A sweep shares its transaction
+ * with writes that have locked their classes already, so waiting for further classes could deadlock with another
+ * server. The next sweep finds a class that was skipped.
+ */
+const unlocked = (condition: string): string =>
+  `class_id IN (SELECT class_id FROM classes WHERE ${condition} ${SKIP_LOCKED})`
+/** Like `unlocked`, but only for the least recently used of those classes. */
+const oldestUnlocked = (condition: string): string =>
+  `class_id = (SELECT class_id FROM classes WHERE ${condition} ORDER BY used_at_ms, class_id LIMIT 1 ${SKIP_LOCKED})`
 
 /** The store calls for retention, the bin (soft deletion) and the clock history. */
 export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
@@ -32,17 +43,17 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     if (!updated) throw storeErrors.unknownClass(classId)
   },
   *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
-    yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
-    const unused = [nowMs, withWorkLongerMs, closedBeforeMs, openBeforeMs]
-    // The condition is repeated because another server may change the row while this statement waits for its lock.
+    yield* queryAll(`UPDATE classes SET used_at_ms = ? WHERE ${unlocked('used_at_ms IS NULL')}`, nowMs)
     const binned = yield* queryOne<{ classId: string }>(
       `UPDATE classes SET binned_at_ms = ?, closed_at_ms = COALESCE(closed_at_ms, ?), owner_epoch = owner_epoch + 1
-      WHERE class_id = (SELECT class_id FROM classes WHERE ${UNUSED} ORDER BY used_at_ms, class_id LIMIT 1) AND ${UNUSED}
+      WHERE ${oldestUnlocked(UNUSED)}
       RETURNING class_id AS "classId"`,
       nowMs,
       nowMs,
-      ...unused,
-      ...unused,
+      nowMs,
+      withWorkLongerMs,
+      closedBeforeMs,
+      openBeforeMs,
     )
     return binned?.classId ?? null
   },
@@ -64,10 +75,9 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     return yield* queryOne<{ classId: string; ownerEpoch: number }>(
       `UPDATE classes SET body = 'null', host_secret_hash = '', owner_epoch = owner_epoch + 1,
         closed_at_ms = COALESCE(closed_at_ms, ?), used_at_ms = 0
-      WHERE class_id = (SELECT class_id FROM classes WHERE ${BINNED} ORDER BY used_at_ms, class_id LIMIT 1) AND (${BINNED})
+      WHERE ${oldestUnlocked(BINNED)}
       RETURNING class_id AS "classId", owner_epoch AS "ownerEpoch"`,
       nowMs,
-      binnedBeforeMs,
       binnedBeforeMs,
     )
   },
@@ -87,9 +97,10 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     )
   },
   *repairDates(nowMs) {
-    yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms > ?', nowMs, nowMs)
+    yield* queryAll(`UPDATE classes SET used_at_ms = ? WHERE ${unlocked('used_at_ms > ?')}`, nowMs, nowMs)
     const restored = yield* queryAll<{ classId: string }>(
-      'UPDATE classes SET binned_at_ms = NULL WHERE binned_at_ms > ? AND used_at_ms > 0 RETURNING class_id AS "classId"',
+      `UPDATE classes SET binned_at_ms = NULL WHERE ${unlocked('binned_at_ms > ? AND used_at_ms > 0')}
+      RETURNING class_id AS "classId"`,
       nowMs,
     )
     return restored.map(({ classId }) => classId).toSorted()

@@ -4,6 +4,13 @@
 // expiry in the store depends only on that clock, not on the servers' clocks.
 
 import type { StoreCallName, StoreCalls } from '../calls.ts'
+import { storeErrors } from '../errors.ts'
+
+/**
+ * Ends a SELECT that locks its rows and omits those that another transaction has locked. PostgreSQL's backend turns it
+ * into the clause. SQLite, which has one writer, reads it as a comment.
+ */
+export const SKIP_LOCKED = '/* FOR UPDATE SKIP LOCKED */'
 
 /** A value bound to a placeholder. */
 export type SqlValue = string | number | Uint8Array | null
@@ -33,4 +40,26 @@ export function* queryOne<T>(text: string, ...values: SqlValue[]): SqlProgram<T 
 /** Runs an INSERT, UPDATE or DELETE with a RETURNING clause, and returns whether it changed any row. */
 export function* executeWrite(text: string, ...values: SqlValue[]): SqlProgram<boolean> {
   return (yield* queryAll(text, ...values)).length > 0
+}
+
+/** Returns false for text with NUL, which PostgreSQL rejects, or with a lone surrogate, which UTF-8 cannot encode. */
+export const isStorable = (value: SqlValue): boolean =>
+  typeof value !== 'string' || (!value.includes('\0') && !/\p{Surrogate}/u.test(value))
+
+/**
+ * Makes both databases treat text that cannot be stored alike, instead of altering it. A lookup of such text, which may
+ * be an id from a request, finds nothing. A write throws 'storage-refused'. JSON escapes these characters.
+ */
+export function* withStorableText<T>(steps: SqlProgram<T>): SqlProgram<T> {
+  let step = steps.next()
+  while (step.done !== true) {
+    const { text, runs } = step.value
+    if (runs.every(values => values.every(isStorable))) step = steps.next(yield step.value)
+    else if (/^(?:SELECT|DELETE)\b/.test(text))
+      step = steps.next(
+        yield { text, runs: runs.map(values => values.map(value => (isStorable(value) ? value : null))) },
+      )
+    else throw storeErrors.storageRefused('its text contains NUL or a lone surrogate')
+  }
+  return step.value
 }

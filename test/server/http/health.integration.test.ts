@@ -9,14 +9,14 @@ import { createTestClass, expectOk, startTestServer, startRound, until } from '.
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** While this promise is pending, the store's `readClass` blocks. */
+/** While this promise is pending, the store's `ping` blocks. */
 let storeGate: Promise<void> | null = null
 const memory = memoryStore()
 const store: Store = {
   ...memory,
-  readClass: async (...args) => {
+  ping: async () => {
     await storeGate
-    return memory.readClass(...args)
+    return memory.ping()
   },
 }
 

@@ -136,6 +136,22 @@ describe('when the disk fails', () => {
     await expectOk(instructor.command({ kind: 'end' }))
   })
 
+  test('does not suggest a retry if the database refuses a write, and keeps serving the class', async () => {
+    const { opened, instructor, students } = await createTestClass(server.url, 1)
+    const refused = { ok: false, reason: expect.stringMatching(/^The database refused this/) }
+    failures = { updateBody: 'storage-refused' }
+    expect(await instructor.command({ kind: 'brief' })).toEqual(refused)
+    await expect(joinAt(server.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 422 })
+    failures = {}
+    await startRound(instructor, 3)
+    failures = { append: 'storage-refused' }
+    await until('the pause', () => /database refused/.test(textOf(instructor.lobby.pauseReason)))
+    failures = {}
+    await expectOk(instructor.command({ kind: 'resume' }))
+    await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
+    await expectOk(instructor.command({ kind: 'end' }))
+  })
+
   test('refuses a newcomer who cannot be stored and leaves no partial roster entry', async () => {
     const { opened, instructor } = await createTestClass(server.url, 0)
     failures = { updateBody: 'storage-failed' }

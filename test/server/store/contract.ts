@@ -4,7 +4,7 @@ import type { Store } from '#server/store/types.ts'
 import { retentionContract } from './retention-contract.ts'
 import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
-import { workContract } from './work-contract.ts'
+import { aPiece, workContract } from './work-contract.ts'
 
 /**
  * Declares the tests that every store must pass. `make` creates an empty store. `expectedFailures` lists title prefixes
@@ -296,6 +296,26 @@ export function storeContract(
         ]).toEqual([null, [], null, null])
       }
       expect(await store.readClass('C')).toMatchObject(aClass('C'))
+    })
+
+    contractTest('refuses to store NUL or a lone surrogate outside JSON, and fails no other call', async () => {
+      await store.createClass(aClass('C'))
+      await store.createClass(aClass('\uFFFD'))
+      for (const text of ['\0', '\uD800']) {
+        expect(await store.readClass(text)).toBeNull()
+        await Promise.all([
+          store.lastSeq('C'), // sent alone, so that the next calls make one group
+          expectRefusal(store.append('C', 1, 1, [anInput(1, `seat${text}`)]), 'storage-refused'),
+          expectRefusal(store.putWork('C', 1, aPiece('ada', { content: text }), 1), 'storage-refused'),
+          store.updateBody('C', 1, { text }),
+        ])
+        expect((await store.readClass('C'))?.body).toEqual({ text })
+      }
+    })
+
+    contractTest('reports a value of the wrong type as a refusal, not as a failure that may pass', async () => {
+      await store.createClass(aClass('C'))
+      await expectRefusal(store.append('C', 1, 1, [{ ...anInput(1), round: 1.5 }]), 'storage-refused')
     })
 
     contractTest(

@@ -2,40 +2,52 @@ import { spawn, spawnSync } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Client } from 'pg'
 import { postgresFolder } from '../../needs.ts'
 
-const USER = 'netsplit'
+export const USER = 'netsplit'
 /** A password that needs escaping in a URL. No error message may contain it. */
 export const PASSWORD = 'p@ss/w?rd#1'
 const START_MS_MAX = 60_000
 
 /** Returns the account to run PostgreSQL as. It refuses to run as root, so root uses `nobody`. */
-function account(): { uid?: number; gid?: number } {
+export function account(): { uid?: number; gid?: number } {
   if (process.getuid?.() !== 0) return {}
   const idOf = (option: string): number => Number(spawnSync('id', [option, 'nobody'], { encoding: 'utf8' }).stdout)
   return { uid: idOf('-u'), gid: idOf('-g') }
 }
 
+/** Returns a TCP port that was free a moment ago. */
+export async function freePort(): Promise<number> {
+  const server = createServer()
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const address = server.address()
+  await once(server.close(), 'close')
+  return typeof address === 'object' && address !== null ? address.port : 0
+}
+
 /** A private PostgreSQL server in a temporary directory, reachable only through a Unix socket there. */
 export class DatabaseServer {
-  readonly #folder = mkdtempSync(join(tmpdir(), 'netsplit-pg-'))
+  readonly folder = mkdtempSync(join(tmpdir(), 'netsplit-pg-'))
   readonly #runAs = account()
   #server: ChildProcess | null = null
   #schemas = 0
+  /** The setting for a port other than the default, which is also part of the socket's name. */
+  #port: string | null = null
 
   constructor() {
     const { uid, gid } = this.#runAs
-    if (uid !== undefined && gid !== undefined) chownSync(this.#folder, uid, gid)
-    const passwordFile = join(this.#folder, 'password')
+    if (uid !== undefined && gid !== undefined) chownSync(this.folder, uid, gid)
+    const passwordFile = join(this.folder, 'password')
     writeFileSync(passwordFile, PASSWORD)
     const initdb = spawnSync(
       join(postgresFolder(), 'initdb'),
       [
         '-D',
-        join(this.#folder, 'data'),
+        join(this.folder, 'data'),
         '-U',
         USER,
         `--pwfile=${passwordFile}`,
@@ -44,31 +56,33 @@ export class DatabaseServer {
         '--locale=C',
         '--no-sync',
       ],
-      { ...this.#runAs, cwd: this.#folder, encoding: 'utf8' },
+      { ...this.#runAs, cwd: this.folder, encoding: 'utf8' },
     )
     if (initdb.status !== 0) throw new Error(`initdb: ${initdb.stderr}`)
   }
 
   /**
    * Starts the server and resolves once it accepts connections. After a kill, retries while a leftover process still
-   * blocks the start.
+   * blocks the start. `settings` are further ones, such as `fsync=off`.
    */
-  async start(endMs = performance.now() + START_MS_MAX): Promise<void> {
+  async start(settings: readonly string[] = [], endMs = performance.now() + START_MS_MAX): Promise<void> {
+    this.#port = settings.find(setting => setting.startsWith('port=')) ?? null
     const server = spawn(
       join(postgresFolder(), 'postgres'),
       [
         '-D',
-        join(this.#folder, 'data'),
+        join(this.folder, 'data'),
         '-k',
-        this.#folder,
+        this.folder,
         '-c',
         'listen_addresses=',
         '-c',
-        'max_connections=20',
+        'max_connections=40',
         '-c',
         'shared_buffers=16MB',
+        ...settings.flatMap(setting => ['-c', setting]),
       ],
-      { ...this.#runAs, cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
+      { ...this.#runAs, cwd: this.folder, stdio: ['ignore', 'ignore', 'pipe'] },
     )
     this.#server = server
     let stderrTail = ''
@@ -77,7 +91,7 @@ export class DatabaseServer {
     })
     while (!(await this.#isReady())) {
       if (performance.now() > endMs) throw new Error(`PostgreSQL does not start: ${stderrTail}`)
-      if (server.exitCode !== null && /still in use/.test(stderrTail)) return this.start(endMs)
+      if (server.exitCode !== null && /still in use/.test(stderrTail)) return this.start(settings, endMs)
       if (server.exitCode !== null) throw new Error(`PostgreSQL does not start: ${stderrTail}`)
       await new Promise(resolve => {
         setTimeout(resolve, 50)
@@ -94,7 +108,7 @@ export class DatabaseServer {
 
   /** Returns the `DATABASE_URL` for this server. */
   url(): string {
-    return `postgres://${USER}:${encodeURIComponent(PASSWORD)}@localhost/postgres?host=${this.#folder}`
+    return `postgres://${USER}:${encodeURIComponent(PASSWORD)}@localhost/postgres?host=${this.folder}${this.#port === null ? '' : `&${this.#port}`}`
   }
 
   /** Returns the URL of a new empty schema. Creating a database instead would take a second. */
@@ -143,9 +157,14 @@ export class DatabaseServer {
     await exited
   }
 
+  /** Shuts the server down cleanly. */
+  stop(): Promise<void> {
+    return this.#end('SIGINT')
+  }
+
   /** Stops the server immediately and removes its directory. */
   async remove(): Promise<void> {
     await this.#end('SIGQUIT')
-    rmSync(this.#folder, { recursive: true, force: true })
+    rmSync(this.folder, { recursive: true, force: true })
   }
 }

@@ -1,6 +1,8 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { logger } from '#server/infra/logger.ts'
 import { deleteExpiredClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
+import { PENDING_CALLS_MAX } from '#server/store/limits.ts'
 import { forPostgres } from '#server/store/migrations.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { isMissing } from '../../needs.ts'
@@ -59,6 +61,106 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected', 'fulfilled'])
     expect((await store.read('C')).map(({ clientSeq }) => clientSeq)).toEqual([1, 3])
     await store.close()
+  })
+
+  test.for([
+    ['a constraint', `ALTER TABLE classes ADD CHECK (body NOT LIKE '%Grace%')`],
+    ['a trigger', `CREATE TRIGGER no AFTER UPDATE ON classes FOR EACH ROW EXECUTE PROCEDURE refuse()`],
+    [
+      'a check at the commit',
+      `CREATE CONSTRAINT TRIGGER no AFTER UPDATE ON classes INITIALLY DEFERRED FOR EACH ROW EXECUTE PROCEDURE refuse()`,
+    ],
+  ] as const)('fails only the call that %s refuses, and logs it once without its data', async ([, statement]) => {
+    const logged = vi.spyOn(logger, 'error')
+    onTestFinished(() => logged.mockRestore())
+    const store = await openPostgresStore({ url })
+    await Promise.all([store.createClass(aClass('C')), store.createClass(aClass('D'))])
+    await server.query(
+      `CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE '%', NEW.body; END $$; ${statement}`,
+      url,
+    )
+    await Promise.all([
+      store.lastSeq('C'), // sent alone, so that the next three make one group
+      expectRefusal(store.updateBody('C', 1, 'Grace'), 'storage-refused'),
+      store.append('D', 1, 1, [anInput(1)]),
+      expectRefusal(store.updateBody('C', 1, 'Grace Hopper'), 'storage-refused'),
+    ])
+    expect(await store.read('D')).toHaveLength(1)
+    expect(logged.mock.calls).toEqual([
+      [{ err: expect.stringMatching(/SQLSTATE/) }, 'The store call updateBody failed.'],
+    ])
+    expect(JSON.stringify(logged.mock.calls)).not.toContain('Grace')
+    await store.close()
+  })
+
+  test('fails only the calls that need a right which was revoked', async () => {
+    await server.query(`CREATE ROLE app LOGIN PASSWORD 'app'; GRANT ALL ON SCHEMA ${url.replace(/.*%3D/, '')} TO app`)
+    const store = await openPostgresStore({ url: url.replace(/\/\/.*@/, '//app:app@') })
+    await store.createClass(aClass('C'))
+    await server.query('REVOKE INSERT ON records FROM app', url)
+    await Promise.all([
+      store.lastSeq('C'),
+      expectRefusal(store.append('C', 1, 1, [anInput(1)]), 'storage-refused'),
+      store.createClass(aClass('D')),
+    ])
+    await store.close()
+  })
+
+  test('renews the lease and answers lookups while the queue of other calls is full', async () => {
+    const store = await openPostgresStore({ url })
+    await store.createClass(aClass('C'), 'first')
+    const blocker = await server.connect(url)
+    await blocker.query('BEGIN; SELECT 1 FROM classes FOR UPDATE')
+    const pending = [store.lastSeq('C'), ...Array.from({ length: PENDING_CALLS_MAX - 1 }, () => store.readDates())]
+    await expectRefusal(store.readDates(), 'overloaded')
+    expect(await store.renewLease({ serverId: 'first', address: 'here' }, 60_000)).toHaveLength(1)
+    expect(await store.findOwner('C')).toEqual({ address: 'here' })
+    await store.ping()
+    await blocker.end()
+    await Promise.all(pending)
+    await store.close()
+  })
+
+  test('sweeps without waiting for a class that another server has locked, which could deadlock', async () => {
+    const store = await openPostgresStore({ url })
+    for (const id of ['NEW', 'OLD', 'AHEAD', 'BINNED']) await store.createClass(aClass(id))
+    await server.query(
+      `UPDATE classes SET used_at_ms = 1 WHERE class_id IN ('OLD', 'BINNED');
+      UPDATE classes SET binned_at_ms = 2 WHERE class_id = 'BINNED';
+      UPDATE classes SET used_at_ms = 999, binned_at_ms = 999 WHERE class_id = 'AHEAD'`,
+      url,
+    )
+    const sweep = () =>
+      Promise.all([
+        store.repairDates(100),
+        store.binUnused({ nowMs: 100, closedBeforeMs: 50, openBeforeMs: 50 }),
+        store.takeBinned({ nowMs: 100, binnedBeforeMs: 50 }),
+      ])
+    const other = await server.connect(url)
+    await other.query('BEGIN; SELECT 1 FROM classes FOR UPDATE')
+    expect(await sweep()).toEqual([[], null, null])
+    await other.query('COMMIT')
+    await other.end()
+    expect(await sweep()).toEqual([['AHEAD'], 'OLD', { classId: 'BINNED', ownerEpoch: 2 }])
+    await store.close()
+  })
+
+  test('runs a group again that the database aborted to end a deadlock', async () => {
+    const store = await openPostgresStore({ url })
+    await store.createClass(aClass('C'))
+    await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: null }, 1)
+    const other = await server.connect(url)
+    await other.query(`SET deadlock_timeout = '1min'; BEGIN; SELECT 1 FROM recordings FOR UPDATE`)
+    const writes = Promise.all([
+      store.readDates(),
+      store.append('C', 1, 1, [anInput(1)]),
+      store.saveFacts('R', new Uint8Array(1)),
+    ])
+    await expect.poll(async () => (await other.query('SELECT 1 FROM pg_locks WHERE NOT granted')).rowCount).toBe(1)
+    await other.query('SELECT 1 FROM classes FOR UPDATE; COMMIT')
+    await writes
+    expect(await store.lastSeq('C')).toBe(1)
+    await Promise.all([other.end(), store.close()])
   })
 
   test('migrates an empty database once when several servers start together', async () => {
@@ -169,10 +271,7 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
         `postgres://netsplit:${written}@localhost:1/postgres`,
         /^The database of DATABASE_URL cannot be used: .*ECONNREFUSED/,
       ],
-      [
-        `postgres://netsplit:${written}@localhost:port/postgres`,
-        /^The database of DATABASE_URL cannot be used: Invalid URL$/,
-      ],
+      [`postgres://netsplit:${written}@localhost:port/postgres`, /^DATABASE_URL must read /],
       // Unescaped characters end the password early, so the rest could be taken for a host or database name.
       [url.replace(written, PASSWORD), /^DATABASE_URL must read postgres:\/\/USER:PASSWORD@HOST:5432\/DATABASE, /],
       ['postgres://netsplit:12/secret@localhost/postgres', /^DATABASE_URL must read /],

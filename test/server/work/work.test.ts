@@ -19,9 +19,11 @@ import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixt
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */
 let repliesToLose = 0
+let isRefusing = false
 const store: Store = {
   ...memory,
   async putWork(...args) {
+    if (isRefusing) throw storeErrors.storageRefused('permission denied')
     await memory.putWork(...args)
     if (repliesToLose === 0) return
     repliesToLose--
@@ -88,6 +90,14 @@ test('a write whose reply is lost is applied once and causes no conflict', async
     piece: { revision: 2, handed: { n: 1 } },
   })
   expect(repliesToLose).toBe(0)
+})
+
+test('a write that the database refuses is not reported as transient', async () => {
+  const { page } = await withAda()
+  isRefusing = true
+  const result = await page.save(makeWorksheet('one'))
+  isRefusing = false
+  expect(result).toEqual({ ok: false, isNotFound: false, reason: expect.stringMatching(/^The database refused this/) })
 })
 
 test('a grade refers to the submission that was graded', async () => {
