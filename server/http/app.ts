@@ -127,6 +127,8 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
       return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
     if (error instanceof StoreError && error.code === 'stale-key')
       return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
+    if (error instanceof StoreError && error.isRefusal)
+      return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-refused' })
     const status = statusOf(error)
     if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
     sendError(

@@ -5,7 +5,6 @@ import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { matchesHash, hashSecret } from '../infra/secrets.ts'
-import { logger } from '../infra/logger.ts'
 import { metricsRegistry } from '../infra/metrics.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
@@ -32,12 +31,9 @@ export function healthRoutes(
   })
 
   const probeStore = cachedBriefly(() =>
-    store.readClass('').then(
+    store.ping().then(
       () => true,
-      (error: unknown) => {
-        logger.warn({ err: error }, 'The store failed its readiness check.')
-        return false
-      },
+      () => false, // the store logs its failures
     ),
   )
   const isStoreReady = (): Promise<boolean> =>
