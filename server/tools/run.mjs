@@ -89,5 +89,7 @@ if (oddCharacter !== undefined && /^(dev|test|soak)/.test(command)) {
   )
   process.exit(2)
 }
+// Vite and Vitest choose their own mode, unless they inherit one from a machine that is set up for production.
+if (/^(dev|test|soak)/.test(command)) delete process.env.NODE_ENV
 ensureInstalled()
 process.exitCode = await commands[command](...args)

@@ -1,0 +1,76 @@
+// Runs the installer with the real npm on a tiny project whose packages are local archives.
+
+import { spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { temporaryFolder } from '../store/folder.ts'
+
+let project: string
+
+function run(command: string, args: readonly string[], settings: Record<string, string> = {}) {
+  const env = { PATH: process.env['PATH'], HOME: project, npm_config_offline: 'true', ...settings }
+  return spawnSync(command, args, { cwd: project, env, encoding: 'utf8' })
+}
+
+const install = (settings: Record<string, string> = {}) =>
+  run(process.execPath, ['-e', "import('./server/tools/install.mjs').then(tool => tool.ensureInstalled())"], settings)
+
+function pack(name: string, fields: object = {}): string {
+  const folder = join(project, 'package')
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(join(folder, 'package.json'), JSON.stringify({ name, version: '1.0.0', ...fields }))
+  writeFileSync(join(folder, 'program'), '')
+  run('tar', ['czf', `${name}.tgz`, 'package'])
+  return `file:${join(project, name)}.tgz`
+}
+
+beforeAll(() => {
+  project = temporaryFolder()
+  cpSync(join(REPO_ROOT, 'server/tools/install.mjs'), join(project, 'server/tools/install.mjs'))
+  const manifest = {
+    dependencies: { node: pack('node', { bin: { node: 'program' } }) },
+    devDependencies: { rolldown: pack('rolldown', { optionalDependencies: { binary: pack('binary') } }) },
+  }
+  writeFileSync(join(project, 'package.json'), JSON.stringify(manifest))
+  const { status, stderr } = run('npm', ['install', '--package-lock-only'])
+  if (status !== 0) throw new Error(stderr)
+  return () => rmSync(project, { recursive: true, force: true })
+})
+beforeEach(() => rmSync(join(project, 'node_modules'), { recursive: true, force: true }))
+
+const isComplete = (): boolean =>
+  ['.bin/node', 'rolldown', 'binary'].every(path => existsSync(join(project, 'node_modules', path)))
+
+describe('ensureInstalled', () => {
+  test.each([
+    ['NODE_ENV', 'production'],
+    ['npm_config_production', 'true'],
+    ['npm_config_omit', 'dev\n\noptional'],
+    ['npm_config_bin_links', 'false'],
+    ['npm_config_dry_run', 'true'],
+  ])('installs everything, and only once, despite %s', (name, value) => {
+    expect([install({ [name]: value }).status, isComplete()]).toEqual([0, true])
+    expect(install({ [name]: value })).toMatchObject({ status: 0, stderr: '' })
+  })
+
+  test('completes an earlier install without optional packages', () => {
+    run('npm', ['ci', '--omit=optional'])
+    expect([install().status, isComplete()]).toEqual([0, true])
+  })
+
+  test('names ignore-scripts in one sentence, and installs nothing', () => {
+    const { status, stderr } = install({ npm_config_ignore_scripts: 'true' })
+    expect([status, isComplete()]).toEqual([1, false])
+    expect(stderr).toMatch(/^npm is set to ignore-scripts.*\n$/)
+  })
+
+  test('does not repeat an install that succeeded but was incomplete', () => {
+    mkdirSync(join(project, 'idle'))
+    writeFileSync(join(project, 'idle/npm'), '#!/bin/sh\n', { mode: 0o755 })
+    const settings = { PATH: join(project, 'idle') }
+    expect(install(settings)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^Installing.*\nnpm did not/) })
+    expect(install(settings)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^npm did not install.*\n$/) })
+  })
+})
