@@ -66,6 +66,8 @@ export type StoreCall = {
 export interface SqliteWorkerOptions {
   readonly file: string
   readonly databaseBytesMax: number | null
+  /** Whether to read the whole file when it is first opened, and refuse it if it is damaged. */
+  readonly checksIntegrity?: boolean
 }
 
 /** A message to the SQLite worker: a group of calls to run in order, or a request to exit. */

@@ -1,5 +1,16 @@
 import { StoreError } from './types.ts'
 
+/** SQLite's primary result codes. FULL means that the disk is full, or that the file has reached its size limit. */
+export const SQLITE_BUSY = 5
+export const SQLITE_CORRUPT = 11
+export const SQLITE_FULL = 13
+export const SQLITE_NOTADB = 26
+
+/** Returns the primary result code of an error from SQLite, or null for any other error. */
+export function sqliteCode(error: unknown): number | null {
+  return error instanceof Error && 'errcode' in error && typeof error.errcode === 'number' ? error.errcode & 0xff : null
+}
+
 /** Factories for `StoreError`, so that all backends use the same messages. */
 export const storeErrors = {
   staleOwner: (classId: string, actual: number, current: number) =>

@@ -1,71 +1,77 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+// Keeps two servers off one data directory. The lock is the operating system's lock on `netsplit.lock`, so it ends with
+// its process, even on `kill -9`, and a copy of the directory is not locked. Node cannot lock files itself, so the file
+// is an empty SQLite database with an open write transaction. The data file stays open to backups and other tools.
+
+import { existsSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
+import { SQLITE_BUSY, SQLITE_CORRUPT, SQLITE_NOTADB, sqliteCode } from './errors.ts'
+import { readSchemaVersion, withDatabase } from './sqlite-connection.ts'
 import { StoreError } from './types.ts'
 
-/** The process that holds the lock. The start time is needed because pids are reused, in containers on every start. */
-interface Holder {
-  readonly pid: number
-  readonly startedAt: string | null
-}
+/** The name of the database file in a data directory. */
+export const DATA_FILE = 'netsplit.sqlite'
+export const LOCK_FILE = 'netsplit.lock'
+/** Long enough to outlast another process that only checks the lock. */
+const LOCK_WAIT_MS = 200
 
-const heldHere = new Set<string>()
+const inUse = (folder: string, holder: string): StoreError =>
+  new StoreError('in-use', `The data folder ${folder} is in use by ${holder}.`)
 
-/** Returns an opaque string for the start time of a process, or null if it is unavailable (outside Linux). */
-function processStartTime(pid: number): string | null {
+/** Returns whether any other connection has the data file open. */
+function isOpenElsewhere(file: string): boolean {
+  if (!existsSync(file)) return false
   try {
-    const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
-    const status = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    // The start time is field 22. Count from the last parenthesis, because the command name may contain spaces and
-    // parentheses.
-    return `${bootId}:${status.slice(status.lastIndexOf(')') + 2).split(' ')[19]}`
-  } catch {
-    return null
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
+    withDatabase(file, {}, db => db.exec('PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; ROLLBACK'))
+    return false
   } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM' // alive, but owned by another user
+    return sqliteCode(error) === SQLITE_BUSY
   }
 }
 
-function readHolder(file: string): Holder | null {
+function takeLock(folder: string): () => void {
+  const db = new DatabaseSync(join(folder, LOCK_FILE), { timeout: LOCK_WAIT_MS })
   try {
-    const [pid, startedAt] = readFileSync(file, 'utf8').split('\n')
-    return Number.isInteger(Number(pid)) && Number(pid) > 0
-      ? { pid: Number(pid), startedAt: startedAt ? startedAt : null }
-      : null
-  } catch {
-    return null
+    // The version field holds the process id, which is used only for the error message.
+    db.exec(`PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA user_version = ${process.pid}`)
+    db.exec('BEGIN IMMEDIATE')
+    return () => db.close()
+  } catch (error) {
+    try {
+      throw sqliteCode(error) === SQLITE_BUSY
+        ? inUse(folder, `another Netsplit, process ${readSchemaVersion(db)}`)
+        : error
+    } finally {
+      db.close()
+    }
   }
-}
-
-function isHolding({ pid, startedAt }: Holder, file: string): boolean {
-  if (!isAlive(pid)) return false
-  const actualStart = processStartTime(pid)
-  if (startedAt !== null && actualStart !== null) return startedAt === actualStart
-  return pid !== process.pid || heldHere.has(file)
 }
 
 /**
- * Writes a lock file into the data directory and returns a function that removes it. Takes over a stale lock file, such
- * as one left by `kill -9`. The file exists only to give a clear error message: if two processes race, SQLite's own
- * file lock decides. Throws a `StoreError` with 'in-use', or a file system error.
+ * Locks a data directory and returns a function that unlocks it. Throws a `StoreError` with 'in-use', or the error of
+ * SQLite or the file system.
  */
 export function lockFolder(folder: string): () => void {
-  const file = join(folder, 'netsplit.lock')
-  const contents = `${process.pid}\n${processStartTime(process.pid) ?? ''}\n`
-  const holder = readHolder(file)
-  if (holder !== null && isHolding(holder, file)) {
-    throw new StoreError('in-use', `The data folder ${folder} is in use by another Netsplit, process ${holder.pid}.`)
+  // Netsplit never removes the lock file, but a user may have removed that of a running server.
+  if (!existsSync(join(folder, LOCK_FILE)) && isOpenElsewhere(join(folder, DATA_FILE)))
+    throw inUse(folder, 'another process')
+  try {
+    return takeLock(folder)
+  } catch (error) {
+    // Earlier versions wrote text into the lock file, and a power failure may have damaged it.
+    if (sqliteCode(error) !== SQLITE_NOTADB && sqliteCode(error) !== SQLITE_CORRUPT) throw error
+    truncateSync(join(folder, LOCK_FILE))
+    return takeLock(folder)
   }
-  writeFileSync(file, contents)
-  heldHere.add(file)
-  return () => {
-    heldHere.delete(file)
-    if (readHolder(file)?.pid === process.pid) rmSync(file, { force: true })
+}
+
+/** Returns whether a server holds the lock of a data directory. Creates no file. */
+export function isFolderLocked(folder: string): boolean {
+  if (!existsSync(join(folder, LOCK_FILE))) return isOpenElsewhere(join(folder, DATA_FILE))
+  try {
+    withDatabase(join(folder, LOCK_FILE), {}, db => db.exec('BEGIN IMMEDIATE; ROLLBACK'))
+    return false
+  } catch (error) {
+    return sqliteCode(error) === SQLITE_BUSY
   }
 }

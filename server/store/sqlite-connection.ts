@@ -1,34 +1,38 @@
 import { DatabaseSync } from 'node:sqlite'
-import type { StatementSync } from 'node:sqlite'
+import type { DatabaseSyncOptions, StatementSync } from 'node:sqlite'
 import { toFailedOutcome } from './calls.ts'
 import type { StoreCall, StoreCallName, StoreCallOutcome, SqliteWorkerOptions } from './calls.ts'
-import { storeErrors } from './errors.ts'
+import { SQLITE_BUSY, SQLITE_FULL, sqliteCode, storeErrors } from './errors.ts'
 import { BUSY_TIMEOUT_MS } from './limits.ts'
 import { migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
 import { sqlProgramOf } from './sql/all-calls.ts'
 import type { SqlProgram } from './sql/sql-program.ts'
 import { StoreError } from './types.ts'
 
+/** The table in which a backup stores its date and checksum. */
+export const MANIFEST_TABLE = 'backup_manifest'
+
 /**
  * Opens or creates the SQLite file and migrates it to the latest schema. Throws SQLite's errors, or an `Error` if the
  * file has a newer schema.
  *
- * - `locking_mode = EXCLUSIVE` keeps other processes out with an OS lock, which is released even on `kill -9`.
+ * - `journal_mode = WAL` lets a backup read the file without blocking writes.
  * - `synchronous = FULL` makes every commit fsync.
  * - `secure_delete` overwrites deleted data, such as names.
  */
-function openDatabase(file: string, databaseBytesMax: number | null): DatabaseSync {
+function openDatabase({ file, databaseBytesMax }: SqliteWorkerOptions, checksIntegrity: boolean): DatabaseSync {
   const db = new DatabaseSync(file, { enableForeignKeyConstraints: true, timeout: BUSY_TIMEOUT_MS })
   try {
-    db.exec(
-      'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON',
-    )
+    if (checksIntegrity) requireIntact(db, 'quick_check')
+    db.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON')
     if (databaseBytesMax !== null) {
       const pageBytes = Number(db.prepare('PRAGMA page_size').get()?.['page_size'])
       db.exec(`PRAGMA max_page_count = ${Math.max(1, Math.floor(databaseBytesMax / pageBytes))}`)
     }
     db.function('now_ms', () => Date.now())
     migrate(db)
+    // A backup that was copied here by hand no longer matches its checksum once it is written to.
+    db.exec(`DROP TABLE IF EXISTS ${MANIFEST_TABLE}`)
     return db
   } catch (error) {
     db.close()
@@ -36,14 +40,35 @@ function openDatabase(file: string, databaseBytesMax: number | null): DatabaseSy
   }
 }
 
-function migrate(db: DatabaseSync): void {
+/** Opens an SQLite file as it is, runs `work` and closes the file. */
+export function withDatabase<T>(file: string, options: DatabaseSyncOptions, work: (db: DatabaseSync) => T): T {
+  const db = new DatabaseSync(file, options)
+  try {
+    return work(db)
+  } finally {
+    db.close()
+  }
+}
+
+/** Reads the whole file and throws if its structure is damaged. `integrity_check` also verifies the indexes. */
+export function requireIntact(db: DatabaseSync, check: 'quick_check' | 'integrity_check'): void {
+  const result = String(db.prepare(`PRAGMA ${check}(1)`).get()?.[check])
+  if (result !== 'ok') throw new Error(`the file is damaged: ${result.split('\n').at(-1)}`)
+}
+
+/** Returns the number of migrations that a database has applied. */
+export const readSchemaVersion = (db: DatabaseSync): number =>
+  Number(db.prepare('PRAGMA user_version').get()?.['user_version'])
+
+/** Migrates a database to `toVersion` in one transaction. Throws if it is newer than this program. */
+export function migrate(db: DatabaseSync, toVersion = SCHEMA_VERSION): void {
   db.exec('BEGIN IMMEDIATE')
-  const version = Number(db.prepare('PRAGMA user_version').get()?.['user_version'])
-  for (const migration of migrationsFrom(version)) {
+  const version = readSchemaVersion(db)
+  for (const migration of migrationsFrom(version).slice(0, toVersion - version)) {
     if (typeof migration === 'string') db.exec(migration)
     else runSqlProgram({ db, statements: new Map() }, migration())
   }
-  db.exec(`PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT`)
+  db.exec(`PRAGMA user_version = ${toVersion}; COMMIT`)
 }
 
 /**
@@ -53,6 +78,11 @@ function migrate(db: DatabaseSync): void {
 export interface SqliteConnection {
   /** Returns one outcome per call, after the commit. Failures are outcomes too: this never throws. */
   runGroup(group: readonly StoreCall[]): readonly StoreCallOutcome[]
+  /**
+   * Copies the write-ahead log into the database file, and truncates the log if it may hold erased data. Returns false
+   * if another process was in the way, in which case it must be called again later. Never waits or throws.
+   */
+  checkpoint(): boolean
   close(): void
 }
 
@@ -65,15 +95,8 @@ interface OpenDatabase {
  * SQLite result codes that fail only one call and leave the transaction intact: TOOBIG, CONSTRAINT, MISMATCH, RANGE.
  */
 const ONE_CALL_CODES: ReadonlySet<number> = new Set([18, 19, 20, 25])
-const SQLITE_BUSY = 5
-/** The disk is full, or the file has reached its size limit. */
-const SQLITE_FULL = 13
 /** Calls that erase data, of which no copy may remain in the write-ahead log. */
 const ERASING: ReadonlySet<StoreCallName> = new Set<StoreCallName>(['deleteClass', 'rewrite', 'takeBinned', 'trimWork'])
-
-function sqliteCode(error: unknown): number | null {
-  return error instanceof Error && 'errcode' in error && typeof error.errcode === 'number' ? error.errcode & 0xff : null
-}
 
 /** Returns whether an error comes from one call's values, such as a wrong type, and so fails only that call. */
 function concernsOneCall(error: unknown): boolean {
@@ -98,10 +121,14 @@ function runSqlProgram<T>({ db, statements }: OpenDatabase, steps: SqlProgram<T>
 /** Creates a connection that opens its database when the first group of store calls arrives. */
 export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConnection {
   let open: OpenDatabase | null = null
+  let hasOpened = false
+  let mustTruncateWal = false
+  let dataVersion: unknown = null
 
   function failure(error: unknown): StoreCallOutcome {
     if (error instanceof StoreError) return toFailedOutcome(error)
-    if (sqliteCode(error) === SQLITE_BUSY)
+    // Later, a busy file is a transient failure: some tool holds the write lock, and the classes are still ours.
+    if (sqliteCode(error) === SQLITE_BUSY && !hasOpened)
       return toFailedOutcome(new StoreError('in-use', `The data file ${options.file} is in use by another process.`))
     const why = `${error instanceof Error ? error.message : String(error)} (${options.file})`
     return toFailedOutcome(storeErrors.storageFailed(why, sqliteCode(error) === SQLITE_FULL))
@@ -109,7 +136,9 @@ export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConn
 
   function getDatabase(): OpenDatabase {
     if (open !== null) return open
-    return (open = { db: openDatabase(options.file, options.databaseBytesMax), statements: new Map() })
+    open = { db: openDatabase(options, options.checksIntegrity === true && !hasOpened), statements: new Map() }
+    hasOpened = true
+    return open
   }
 
   /** Closes the database. After a failed write SQLite's cache is unreliable, so the next group reopens the file. */
@@ -137,12 +166,27 @@ export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConn
     }
   }
 
-  /** Truncates the write-ahead log, so that deleted data does not survive in it. */
-  function truncateWal(db: DatabaseSync): void {
+  /** Returns whether another process has written since the last call. It may have erased data. */
+  function wasWrittenElsewhere(db: DatabaseSync): boolean {
+    const before = dataVersion
+    dataVersion = db.prepare('PRAGMA data_version').get()?.['data_version']
+    return dataVersion !== before
+  }
+
+  function checkpoint(): boolean {
+    if (open === null) return true
+    const { db } = open
     try {
-      db.exec('PRAGMA wal_checkpoint(TRUNCATE)')
+      // Waiting for a reader, such as a backup, would stall every class.
+      db.exec('PRAGMA busy_timeout = 0')
+      const result = db.prepare(`PRAGMA wal_checkpoint(${mustTruncateWal ? 'TRUNCATE' : 'PASSIVE'})`).get()
+      db.exec(`PRAGMA busy_timeout = ${BUSY_TIMEOUT_MS}`)
+      const isComplete = result?.['busy'] === 0 && result['log'] === result['checkpointed']
+      if (isComplete) mustTruncateWal = false
+      return isComplete
     } catch {
-      closeDatabase() // The group is already durable. Closing and reopening the file checkpoints the log.
+      closeDatabase() // Every group is already durable. Closing and reopening the file checkpoints the log.
+      return true
     }
   }
 
@@ -150,9 +194,13 @@ export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConn
     try {
       const database = getDatabase()
       database.db.exec('BEGIN IMMEDIATE')
+      const mayErase = wasWrittenElsewhere(database.db) || group.some(({ name }) => ERASING.has(name))
       const outcomes = group.map(call => runOne(database, call))
       database.db.exec('COMMIT')
-      if (group.some(({ name }) => ERASING.has(name))) truncateWal(database.db)
+      if (mayErase) {
+        mustTruncateWal = true
+        checkpoint()
+      }
       return outcomes
     } catch (error) {
       closeDatabase()
@@ -160,5 +208,5 @@ export function createSqliteConnection(options: SqliteWorkerOptions): SqliteConn
     }
   }
 
-  return { runGroup, close: closeDatabase }
+  return { runGroup, checkpoint, close: closeDatabase }
 }

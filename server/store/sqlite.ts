@@ -1,11 +1,11 @@
-import { existsSync, mkdirSync } from 'node:fs'
+import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { createStore } from './create-store.ts'
 import type { SqliteWorkerReply, StoreCallOutcome, SqliteWorkerRequest, SqliteWorkerOptions } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
 import type { CommitCounts, StoreBackend } from './group-commit.ts'
-import { lockFolder } from './lock.ts'
+import { DATA_FILE, lockFolder } from './lock.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 
@@ -14,6 +14,8 @@ export interface SqliteOptions {
   readonly folder: string
   /** Maximum size of the database file, beyond which writes reject with 'storage-full'. Null means no limit. */
   readonly databaseBytesMax?: number | null
+  /** Opens an existing directory without its lock, for a command that may run beside a server. */
+  readonly isShared?: boolean
 }
 
 /**
@@ -27,24 +29,49 @@ function makeFolder(path: string): void {
 }
 
 /**
- * Opens the SQLite store in a directory and checks that it is writable. Rejects with 'in-use' if another live process
- * holds the directory, or with 'storage-failed' if it cannot be created, written or read.
+ * Creates a data directory if it is missing, and locks it. Returns a function that unlocks it. Throws a `StoreError`:
+ * 'in-use' if another process holds it, or 'storage-failed' if it cannot be created or written.
  */
-export async function openSqliteStore({
-  folder,
-  databaseBytesMax = null,
-}: SqliteOptions): Promise<Store & { counts(): CommitCounts }> {
-  const path = resolve(folder)
-  let unlock: () => void
+export function claimFolder(path: string): () => void {
   try {
     makeFolder(path)
-    unlock = lockFolder(path)
+    if (!statSync(path).isDirectory()) throw new Error('it is not a folder.')
+    accessSync(path, constants.W_OK)
+    return lockFolder(path)
   } catch (error) {
     if (error instanceof StoreError) throw error
     const why = error instanceof Error ? error.message : String(error)
     throw new StoreError('storage-failed', `The data folder ${path} cannot be used: ${why}`)
   }
-  const groups = createGroupCommitter(createWorkerBackend({ file: join(path, 'netsplit.sqlite'), databaseBytesMax }))
+}
+
+/** Returns whether a write-ahead log has lost its database file. Opening that file would delete the log. */
+export function hasOrphanedLog(file: string): boolean {
+  const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.size ?? 0
+  return sizeOf(file) === 0 && sizeOf(`${file}-wal`) > 0
+}
+
+/**
+ * Opens the SQLite store in a directory and checks that it is intact and writable. Rejects with 'in-use' if another
+ * live process holds the directory, or with 'storage-failed' if it cannot be created, written or read.
+ */
+export async function openSqliteStore({
+  folder,
+  databaseBytesMax = null,
+  isShared = false,
+}: SqliteOptions): Promise<Store & { counts(): CommitCounts }> {
+  const path = resolve(folder)
+  const unlock = isShared ? () => {} : claimFolder(path)
+  if (hasOrphanedLog(join(path, DATA_FILE))) {
+    unlock()
+    throw new StoreError(
+      'storage-failed',
+      `The data folder ${path} cannot be used: ${DATA_FILE} is missing or empty, but ${DATA_FILE}-wal is there. Put the file back, or restore a backup.`,
+    )
+  }
+  const groups = createGroupCommitter(
+    createWorkerBackend({ file: join(path, DATA_FILE), databaseBytesMax, checksIntegrity: !isShared }),
+  )
   try {
     await groups.submit({ name: 'openClasses', args: [] })
   } catch (error) {

@@ -210,12 +210,42 @@ export interface RetentionStore {
   repairDates(nowMs: number): Promise<string[]>
 }
 
+/** A class as an operator sees it. Times are Unix ms. */
+export interface ClassListing extends Pick<RetentionState, 'usedAtMs' | 'binnedAtMs'> {
+  readonly classId: string
+  readonly createdAtMs: number
+  readonly closedAtMs: number | null
+  readonly bodyJson: string
+  /** The number of worksheets and homework rounds that have been submitted. */
+  readonly submissions: number
+}
+
+/**
+ * The store's calls for an operator. The changes need no epoch and ignore leases. They increment the epoch, so that a
+ * server that holds the class in memory cannot overwrite them.
+ */
+export interface OperatorStore {
+  /** Counts the classes that `listClasses` returns. */
+  countClasses(): Promise<number>
+  /** Returns the open, closed and binned classes, oldest first. */
+  listClasses(): Promise<ClassListing[]>
+  /** Returns the epoch of each open class. */
+  listEpochs(): Promise<{ readonly classId: string; readonly ownerEpoch: number }[]>
+  /**
+   * Atomically replaces the hash of the instructor's secret and the field `keys` of the body, unless the body has been
+   * erased. Rejects with 'unknown-class'.
+   */
+  replaceKeys(classId: string, instructorSecretHash: string, keys: JsonValue): Promise<void>
+  /** Acquires any class for permanent deletion, as `takeBinned` does. Returns null if there is no such class. */
+  takeForDeletion(classId: string, nowMs: number): Promise<{ readonly ownerEpoch: number } | null>
+}
+
 /**
  * Calls take effect in the order in which they are made. An append may be issued before the previous one is durable,
  * and rejects with 'sequence-gap' if that one failed. A write resolves only once it would survive a power failure.
  * After 'storage-failed' or 'storage-full' the outcome of the write is unknown: call `lastSeq` before continuing.
  */
-export interface Store extends RetentionStore, WorkStore {
+export interface Store extends RetentionStore, WorkStore, OperatorStore {
   /**
    * Creates an open class with epoch 1, under the lease of `serverId` if given. Rejects with 'class-taken' if a class
    * with this id exists, even a closed one.

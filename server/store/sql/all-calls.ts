@@ -3,6 +3,7 @@ import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
 import { storeErrors, findDuplicateInput } from '../errors.ts'
 import type { OwnerLocation, RawRecord } from '../types.ts'
 import { requireOpenClass, requireOwner } from './fence.ts'
+import { operatorCalls } from './operator.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
@@ -25,7 +26,7 @@ function* lastSeqOf(classId: string): SqlProgram<number> {
  * Upper bound on the length of a lease. A lease that ends later was granted before the store's clock was set back, and
  * is treated as expired so that it cannot block its classes.
  */
-const LEASE_MS_MAX = 60_000
+export const LEASE_MS_MAX = 60_000
 /** SQL condition: the server's lease is valid. */
 const LEASE_IS_VALID = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_MS_MAX}`
 
@@ -119,6 +120,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       runs: records.map(record => [record.body, classId, record.seq]),
     }
   },
+  ...operatorCalls,
   ...retentionCalls,
   ...workCalls,
   *trimClass(classId, ownerEpoch) {

@@ -1,0 +1,59 @@
+// Where the data is. The server and the operator's commands choose it here, so that they always agree.
+
+import { readFileSync, realpathSync } from 'node:fs'
+import { resolve } from 'node:path'
+
+/** A PostgreSQL database if `databaseUrl` is given, and otherwise the SQLite data directory `folder`. */
+export interface DataLocation {
+  readonly folder: string
+  readonly databaseUrl?: string | undefined
+}
+
+/** Reads the location from the environment. An empty DATABASE_URL means unset, because Compose cannot omit one. */
+export const locationFromEnvironment = (): DataLocation => ({
+  folder: resolve(process.env['NETSPLIT_DATA'] ?? './data'),
+  databaseUrl: process.env['DATABASE_URL'] || undefined,
+})
+
+/** Names a location for the operator, as in `the folder /srv/data`. The result never contains a password. */
+export function describeLocation({ folder, databaseUrl }: DataLocation): string {
+  if (databaseUrl === undefined) return `the folder ${resolve(folder)}`
+  const [, rest] = /^postgres(?:ql)?:\/\/(?:[^@/?#]*@)?([^@]*)$/.exec(databaseUrl) ?? []
+  const url = rest === undefined ? null : URL.parse(`postgres://${rest}`)
+  if (url === null) return 'the PostgreSQL database of DATABASE_URL'
+  const name = url.pathname.length > 1 ? ` ${url.pathname.slice(1)}` : ''
+  return `the PostgreSQL database${name} on ${url.searchParams.get('host') ?? (url.host || 'localhost')}`
+}
+
+/**
+ * Returns a warning if an absolute path is on storage that will not last, or null. `mountInfo` has the format of
+ * Linux's `/proc/self/mountinfo`.
+ */
+export function describeVolatileMount(path: string, mountInfo: string): string | null {
+  const mounts = mountInfo.split('\n').map(line => {
+    const [, , , root = '', point = ''] = line.split(' ')
+    return { root, point: point.replaceAll(String.raw`\040`, ' '), type: line.split(' - ')[1]?.split(' ')[0] ?? '' }
+  })
+  const mount = mounts
+    .filter(({ point }) => point === '/' || (point !== '' && `${path}/`.startsWith(`${point}/`)))
+    .toSorted((a, b) => a.point.length - b.point.length)
+    .at(-1)
+  if (mount === undefined) return null
+  if (mount.type === 'tmpfs') return 'Warning: this folder is in memory, and is lost when the machine restarts.'
+  const isContainerLayer = mount.point === '/' && mount.type.includes('overlay')
+  // Docker gives a random name to the volume that it creates if none is mounted, and the next container gets another.
+  const isAnonymousVolume = /\/volumes\/[0-9a-f]{64}\/_data$/.test(mount.root)
+  return isContainerLayer || isAnonymousVolume
+    ? `Warning: this folder is lost when the container is replaced. Mount a named volume at ${path}.`
+    : null
+}
+
+/** Returns a warning if the data is on storage that will not last. Null if it is not, or if that cannot be known. */
+export function findVolatileStorage({ folder, databaseUrl }: DataLocation): string | null {
+  if (databaseUrl !== undefined) return null
+  try {
+    return describeVolatileMount(realpathSync(folder), readFileSync('/proc/self/mountinfo', 'utf8'))
+  } catch {
+    return null
+  }
+}

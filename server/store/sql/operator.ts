@@ -1,0 +1,46 @@
+import { storeErrors } from '../errors.ts'
+import type { ClassListing, OperatorStore } from '../types.ts'
+import { queryAll, queryOne } from './sql-program.ts'
+import type { SqlCallsOf } from './sql-program.ts'
+
+/** SQL condition: the permanent deletion of the class has not begun. */
+const NOT_DELETED = 'COALESCE(used_at_ms, 1) > 0'
+
+/** The store calls behind `netsplit classes` and the startup message. */
+export const operatorCalls: SqlCallsOf<keyof OperatorStore> = {
+  *countClasses() {
+    return (yield* queryOne<{ n: number }>(`SELECT count(*) AS n FROM classes WHERE ${NOT_DELETED}`))?.n ?? 0
+  },
+  listClasses: () =>
+    queryAll<ClassListing>(
+      `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", used_at_ms AS "usedAtMs",
+        closed_at_ms AS "closedAtMs", binned_at_ms AS "binnedAtMs", body AS "bodyJson",
+        (SELECT count(*) FROM work WHERE work.class_id = classes.class_id AND handed_in > 0) AS submissions
+      FROM classes WHERE ${NOT_DELETED} ORDER BY created_at_ms, class_id`,
+    ),
+  listEpochs: () =>
+    queryAll<{ classId: string; ownerEpoch: number }>(
+      'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch" FROM classes WHERE closed_at_ms IS NULL',
+    ),
+  *replaceKeys(classId, instructorSecretHash, keys) {
+    // The update locks the row, so the body that it returns is the owner's last write.
+    const row = yield* queryOne<{ body: string }>(
+      `UPDATE classes SET host_secret_hash = ?, owner_epoch = owner_epoch + 1
+      WHERE class_id = ? AND ${NOT_DELETED} RETURNING body`,
+      instructorSecretHash,
+      classId,
+    )
+    if (row === null) throw storeErrors.unknownClass(classId)
+    const body: unknown = JSON.parse(row.body)
+    if (typeof body === 'object' && body !== null)
+      yield* queryAll('UPDATE classes SET body = ? WHERE class_id = ?', JSON.stringify({ ...body, keys }), classId)
+  },
+  takeForDeletion: (classId, nowMs) =>
+    queryOne<{ ownerEpoch: number }>(
+      `UPDATE classes SET body = 'null', host_secret_hash = '', owner_epoch = owner_epoch + 1,
+        closed_at_ms = COALESCE(closed_at_ms, ?), used_at_ms = 0
+      WHERE class_id = ? RETURNING owner_epoch AS "ownerEpoch"`,
+      nowMs,
+      classId,
+    ),
+}
