@@ -11,6 +11,7 @@ x-server: &server
     DATABASE_URL: postgres://netsplit:${POSTGRES_PASSWORD:?Set POSTGRES_PASSWORD in deploy/.env}@database:5432/netsplit
     # The proxy and the other server are in this network, and say for whom they ask.
     TRUSTED_PROXIES: uniquelocal
+    OPEN_CLASS_KEY: ${OPEN_CLASS_KEY:?Set OPEN_CLASS_KEY in deploy/.env}
     KEEP_DAYS: ${KEEP_DAYS:-}
     METRICS_TOKEN: ${METRICS_TOKEN:-}
   depends_on:

@@ -1,12 +1,14 @@
 // The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
 // gracefully on SIGINT or SIGTERM.
 
+import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { reachableAddresses } from './infra/reachable-addresses.ts'
 import { logger } from './infra/logger.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import { startServer } from './start.ts'
 import type { RunningServer } from './start.ts'
+import { describeLocation, findVolatileStorage, locationFromEnvironment } from './store/location.ts'
 import { StoreError } from './store/types.ts'
 import { isReservedPath } from './http/site/pages.ts'
 
@@ -65,6 +67,26 @@ function parseRetentionDays(text: string): number {
   return days
 }
 
+/** Parses OPEN_CLASS_KEY. The error does not quote it, because it is a secret. */
+function parseOpenClassKey(text = ''): string | undefined {
+  if (text === '') return undefined
+  if (text.trim() === '' || text.length > OPEN_CLASS_KEY_LENGTH_MAX)
+    fail(`OPEN_CLASS_KEY must have 1 to ${OPEN_CLASS_KEY_LENGTH_MAX} characters, and not only spaces.`)
+  return text.trim()
+}
+
+/** Says which data the server uses, so that a start on the wrong folder or database is noticed at once. */
+function describeData({ stored, isStoreNew }: RunningServer): string[] {
+  const contents = isStoreNew
+    ? 'It is new and empty.'
+    : `It holds ${stored === 0 ? 'no' : stored} ${stored === 1 ? 'class' : 'classes'}.`
+  return [
+    `The data is in ${describeLocation(location)}. ${contents}`,
+    stored === 0 ? 'If you expected classes here, stop the server and check NETSPLIT_DATA and DATABASE_URL.' : null,
+    findVolatileStorage(location),
+  ].filter(line => line !== null)
+}
+
 function describeStartError(error: unknown, port: number, host: string): string | null {
   if (error instanceof StoreError) return error.message
   const code = error instanceof Error && 'code' in error ? error.code : null
@@ -85,6 +107,7 @@ function printStartupMessage(running: RunningServer, addresses: readonly string[
   const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
   for (const reachable of addresses)
     lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
+  lines.push(...describeData(running))
   if (running.restored > 0)
     lines.push(running.restored === 1 ? 'One class was restored.' : `${running.restored} classes were restored.`)
   if (running.clockWarning !== null) lines.push(running.clockWarning)
@@ -98,14 +121,15 @@ const trustedProxies = parseProxies(process.env['TRUSTED_PROXIES'])
 const address = parsePeerAddress(process.env['PEER_ADDRESS'])
 const retentionDays = parseRetentionDays(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
 const basePath = parseBasePath(process.env['BASE_PATH'])
-const databaseUrl = process.env['DATABASE_URL'] === '' ? undefined : process.env['DATABASE_URL']
+const openClassKey = parseOpenClassKey(process.env['OPEN_CLASS_KEY'])
+const location = locationFromEnvironment()
 
 try {
   const running = await startServer({
     port,
     host,
-    folder: process.env['NETSPLIT_DATA'] ?? './data',
-    databaseUrl,
+    ...location,
+    openClassKey,
     address,
     trustedProxies,
     retentionDays,

@@ -19,6 +19,7 @@ import { openPostgresStore } from './store/postgres.ts'
 import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
 import { startFailover } from './ownership/failover.ts'
+import { watchOutsideChanges } from './ownership/outside-changes.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
 import { HeartbeatTransport } from './socket/transport.ts'
 
@@ -46,6 +47,8 @@ export interface StartOptions {
   trustedProxies?: string | undefined
   /** The path prefix under which browsers reach this server, such as `/netsplit`. */
   basePath?: string | undefined
+  /** The key that is needed to open a class. Default: anyone may open one. */
+  openClassKey?: string | undefined
   store?: Store
   /** Whole days after which an unused class is deleted. Default: 30. */
   retentionDays?: number
@@ -62,6 +65,10 @@ export interface RunningServer {
   port: number
   /** The number of classes restored at startup. */
   restored: number
+  /** The number of classes in the store, including closed ones. */
+  stored: number
+  /** Whether no server has run on this store before. */
+  isStoreNew: boolean
   /** A warning that the system date is implausible and deletion by date is suspended, or null if it is trusted. */
   clockWarning: string | null
   /** Closes all connections, flushes pending writes and closes the store. */
@@ -112,7 +119,9 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   if (basePath !== undefined)
     for (const event of ['request', 'upgrade'])
       http.prependListener(event, (request: IncomingMessage) => stripBasePath(request, basePath))
+  const stopWatching = lease === null && options.store === undefined ? watchOutsideChanges(classes, store) : null
   const close = async (): Promise<void> => {
+    stopWatching?.()
     classes.dispose()
     endPreflight()
     await lease?.stop()
@@ -124,6 +133,8 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   }
   try {
     await matchMaker.onReady
+    const stored = await store.countClasses()
+    const isStoreNew = stored === 0 && (await store.readDates()) === null
     await clock.check()
     if (lease === null) await classes.restoreAll((await store.openClasses()).map(({ classId }) => classId))
     await matchMaker.accept()
@@ -137,6 +148,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
         dist: options.dist ?? DIST,
         basePath,
         host: options.host,
+        openClassKey: options.openClassKey,
         wallMs: () => clock.nowMs(),
         trust,
         forwarder: peerForwarder,
@@ -153,7 +165,8 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
       )
     const restored = classes.size
     classes.startSweeping()
-    return { port, restored, clockWarning: clock.doubt === null ? null : formatClockWarning(clock.doubt), close }
+    const clockWarning = clock.doubt === null ? null : formatClockWarning(clock.doubt)
+    return { port, restored, stored, isStoreNew, clockWarning, close }
   } catch (error) {
     await close()
     throw error

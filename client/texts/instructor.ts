@@ -16,6 +16,8 @@ export const english = {
     description: 'You get a code for the projector. Students join with it; no accounts.',
     field: 'Name of the class',
     defaultName: 'Distributed systems',
+    keyField: 'Key for opening classes',
+    keyHint: 'This server needs a key. Ask its operator for it. This browser will remember it.',
     button: 'Open the class',
   },
   noSecret: {

@@ -61,7 +61,7 @@ export const english = {
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
       'your homework: the name that you typed, your attempts, and what you wrote',
       'the moments that you bookmarked in a replay, with your notes',
-      'if you teach: the keys of your classes, where your lesson stands, your session plans, and who injects faults',
+      'if you teach: the keys of your classes and the key for opening one, where your lesson stands, your session plans, and who injects faults',
       'if you open the term overview: its metrics, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class, and when you remove its names here',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the projector',
     ],

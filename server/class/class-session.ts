@@ -106,6 +106,8 @@ export class ClassSession implements CommandContext {
   #isLogUnread: boolean
   #logLoading: Promise<void> | null = null
   #hasEnded = false
+  /** Whether `stopServing` was called, which leaves the class open in the store. */
+  wasDropped = false
 
   constructor(config: ClassSessionOptions) {
     this.#config = config
@@ -345,6 +347,7 @@ export class ClassSession implements CommandContext {
   /** Stops serving a class that was deleted or now belongs to another server. Its pages have to reconnect. */
   stopServing(why: string): void {
     if (this.#hasEnded) return
+    this.wasDropped = true
     logger.warn({ class: this.id }, `This server stopped hosting the class: ${why}`)
     this.roundLoader.dispose()
     this.round?.dispose()

@@ -4,6 +4,9 @@ import { UsageError } from './usage.ts'
 const help = `netsplit [command] [options]
 
   serve    starts the server (the default)
+  backup   writes all classes, work and recordings to a file, also while the server runs
+  restore  restores a backup
+  classes  lists the classes, deletes one, or issues a new instructor key
   sim      plays a mission with bots, for one seed or many, and lists the violations
   plan     validates a fault plan and prints it as a timeline, or generates a random one
   replay   runs a recording again, verifies its digests and lists its violations
@@ -30,6 +33,9 @@ type CommandResult = ({ lines: string[] } | { parts: Iterable<string> }) & { not
  */
 const commands: { readonly [name: string]: (args: readonly string[]) => Promise<CommandResult | null> } = {
   serve: async args => (await import('./commands/serve.ts')).runServe(args),
+  backup: async args => (await import('./commands/backup.ts')).runBackup(args),
+  restore: async args => (await import('./commands/backup.ts')).runRestore(args),
+  classes: async args => (await import('./commands/classes.ts')).runClasses(args),
   sim: async args => (await import('./commands/sim.ts')).runSim(args),
   plan: async args => (await import('./commands/plan.ts')).runPlan(args),
   replay: async args => (await import('./commands/replay.ts')).runReplay(args),

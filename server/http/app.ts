@@ -34,6 +34,7 @@ import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
+import { hasInstructorKey, isOpenClassKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
 /** Registers the route that returns the survey totals of an open or closed class to its instructors. */
@@ -71,6 +72,8 @@ export interface AppOptions {
   basePath?: string | undefined
   /** The address that the server listens on. */
   host: string
+  /** The key that is needed to open a class. Without it, anyone may open one. */
+  openClassKey?: string | undefined
   /** The wall clock, in ms since 1970. */
   wallMs(): number
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
@@ -80,7 +83,8 @@ export interface AppOptions {
 }
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
-export function createApp({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppOptions): Express {
+export function createApp(settings: AppOptions): Express {
+  const { classes, store, dist, basePath, host, openClassKey, wallMs, trust, forwarder } = settings
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
@@ -104,6 +108,15 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
 
   healthRoutes(router, classes, store)
 
+  // Pages call this to learn whether the server responds. A proxy may keep `/healthz` to itself.
+  router.get('/api/ping', (_request, response) => {
+    response.setHeader('Cache-Control', 'no-store').json({ ok: true })
+  })
+
+  router.use('/api/addresses', async (request, response, next) => {
+    if (await hasInstructorKey(store, request.headers)) next()
+    else sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
+  })
   // Lets an instructor view opened on localhost show an address that students can reach.
   router.get('/api/addresses', async (_request, response) => {
     response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableAddresses(host) })
@@ -116,6 +129,15 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
     if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
     const parsed = parseCreateClass(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
+    if (openClassKey !== undefined) {
+      if (parsed.value.key === '') return sendError(response, 401, { code: 'open-class-key-required' })
+      // A person chooses this key, so it may be guessable. At the limit, even the right key is refused.
+      if (failures.isLimitReached(network, performance.now())) return sendError(response, 429, TOO_MANY_ATTEMPTS)
+      if (!isOpenClassKey(parsed.value.key, openClassKey)) {
+        failures.record(network, performance.now())
+        return sendError(response, 401, { code: 'wrong-open-class-key' })
+      }
+    }
     const result = await classes.open(parsed.value.title, network)
     if (!result.ok) return sendError(response, result.status, result.reason)
     classCreations.record(network, performance.now())

@@ -32,6 +32,12 @@ export function deriveKeys(secret: string): { coInstructor: string; projector: s
   return { coInstructor: derived('netsplit co-instructor'), projector: derived('netsplit wall') }
 }
 
+/** Returns the hashes of the keys that `deriveKeys` derives, as a class record stores them. */
+export function hashDerivedKeys(secret: string): { coInstructorHash: string; projectorHash: string } {
+  const { coInstructor, projector } = deriveKeys(secret)
+  return { coInstructorHash: hashSecret(coInstructor), projectorHash: hashSecret(projector) }
+}
+
 /**
  * Returns a student's public id and the secret token for their browser. The token begins with the id, so that
  * authentication needs to compare only one hash.

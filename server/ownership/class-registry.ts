@@ -8,7 +8,7 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
-import { hashSecret, deriveKeys, newCode, newSecret } from '../infra/secrets.ts'
+import { hashSecret, hashDerivedKeys, newCode, newSecret } from '../infra/secrets.ts'
 import { logger } from '../infra/logger.ts'
 import { recordOf } from '../class/record-store.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
@@ -215,7 +215,11 @@ export class ClassRegistry {
     this.#loading.delete(session.id)
     const { gone } = session.events
     session.events.gone = () => {
-      if (this.find(session.id) === session) this.#open.delete(session.id)
+      if (this.find(session.id) === session) {
+        this.#open.delete(session.id)
+        // Without a lease no other server takes the class, so the next request must read it from the store again.
+        if (session.wasDropped && this.#lease === null) this.#dormant.add(session.id)
+      }
       gone()
     }
   }
@@ -296,11 +300,7 @@ export class ClassRegistry {
     if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: SERVER_FULL }
     const secret = newSecret()
     const instructorSecretHash = hashSecret(secret)
-    const { coInstructor, projector } = deriveKeys(secret)
-    const record = createClassRecord(title.name, {
-      coInstructorHash: hashSecret(coInstructor),
-      projectorHash: hashSecret(projector),
-    })
+    const record = createClassRecord(title.name, hashDerivedKeys(secret))
     for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
       const code = newCode()
       const createdAtMs = this.clock.nowMs()

@@ -55,7 +55,7 @@ export async function startFailover(
           const hasEnded = session.record.phase === 'closed' || classes.find(session.id) !== session
           if (hasEnded) continue
           if (owned.get(session.id) === session.ownerEpoch) lease.logOwnership(session.id, session.ownerEpoch)
-          else session.stopServing('Another server took it over, because this one did not renew its lease in time.')
+          else session.stopServing('Another server took it over after its lease expired, or an operator changed it.')
         }
         classes.pruneDormant(owned)
         state.restoring ??= restoreAvailable([...owned.keys()])

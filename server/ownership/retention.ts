@@ -94,6 +94,15 @@ export async function deleteClassNow(store: Store, classId: string, ownerEpoch: 
   await deleteInSteps(store, classId, ownerEpoch, nowMs)
 }
 
+/** Deletes a class in any state at an operator's request, even if a server holds it. */
+export async function deleteClassAsOperator(store: Store, classId: string, nowMs: number): Promise<void> {
+  // A server may take the deletion over, but only its next sweep would finish it, so take it back.
+  for (;;) {
+    const taken = await store.takeForDeletion(classId, nowMs)
+    if (taken === null || (await deleteInSteps(store, classId, taken.ownerEpoch, nowMs))) return
+  }
+}
+
 /** Deletes a class that is marked for deletion, in batches. Returns false if another caller took the deletion over. */
 async function deleteInSteps(store: Store, classId: string, ownerEpoch: number, nowMs: number): Promise<boolean> {
   try {

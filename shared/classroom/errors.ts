@@ -51,6 +51,8 @@ export type ServerError =
   | { code: 'server-full'; max: number }
   | { code: 'no-free-class-code' }
   | { code: 'too-many-classes' }
+  | { code: 'open-class-key-required' }
+  | { code: 'wrong-open-class-key' }
   | { code: 'too-many-joins' }
   | { code: 'too-many-instructor-pages'; max: number }
   | { code: 'class-code-required' }

@@ -33,3 +33,6 @@ export const STAND_IN_OPTIONS_S: readonly number[] = [0, 15, STAND_IN_S_DEFAULT,
  * `round-length.ts`).
  */
 export const ROUND_MINUTES_MAX = 60
+
+/** Maximum length of the key that a server may require for opening a class. */
+export const OPEN_CLASS_KEY_LENGTH_MAX = 200

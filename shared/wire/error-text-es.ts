@@ -47,6 +47,8 @@ export const spanish: ServerText = {
   'server-full': ({ max }) => `Este servidor ha alcanzado su límite de ${max} clases abiertas. Cierra una.`,
   'no-free-class-code': () => 'No se encontró ningún código de clase libre. Inténtalo otra vez.',
   'too-many-classes': () => 'Se abrieron demasiadas clases desde aquí. Inténtalo en cinco minutos.',
+  'open-class-key-required': () => 'Este servidor pide una clave para abrir una clase. Pídela a quien lo administra.',
+  'wrong-open-class-key': () => 'Esta no es la clave para abrir clases en este servidor.',
   'too-many-joins': () => 'Esta clase se abrió demasiadas veces. Espera unos segundos e inténtalo otra vez.',
   'too-many-instructor-pages': ({ max }) =>
     `Esta clase está abierta en ${max} páginas con esta clave. Cierra una e inténtalo otra vez.`,

@@ -54,6 +54,8 @@ export const englishServerText: ServerText = {
   'server-full': ({ max }) => `This server has reached its limit of ${max} open classes. Close one.`,
   'no-free-class-code': () => 'No free class code was found. Try again.',
   'too-many-classes': () => 'Too many classes were opened from here. Try again in five minutes.',
+  'open-class-key-required': () => 'This server needs a key to open a class. Ask its operator for it.',
+  'wrong-open-class-key': () => 'This is not the key for opening classes on this server.',
   'too-many-joins': () => 'This class was opened too often. Wait a few seconds, then try again.',
   'too-many-instructor-pages': ({ max }) =>
     `This class is open on ${max} pages with this key. Close one, then try again.`,

@@ -11,3 +11,6 @@ export const RECEIVED_HOST_HEADER = 'Netsplit-Host-Seen'
  * Other programs can use `Authorization`.
  */
 export const KEYS_HEADER = 'netsplit-authorization'
+
+/** The number of keys in `KEYS_HEADER` that `/api/addresses` checks. */
+export const ADDRESS_KEYS_MAX = 4

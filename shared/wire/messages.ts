@@ -283,7 +283,7 @@ export interface ActivePlan {
   seed: Seed | null
 }
 
-/** The response to `POST /api/classes` with `{ title }`, which creates a class. */
+/** The response to `POST /api/classes` with `{ title, key? }`, which creates a class. */
 export interface CreatedClass {
   code: string
   secret: string

@@ -11,7 +11,12 @@ import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, EXPLANATION_LENGTH
 import { SURVEY_SIZE_MAX } from './survey.ts'
 import { SURVEY_TIMES } from '../classroom/questions/surveys.ts'
 import { DISCLOSURES } from '../classroom/questions/question.ts'
-import { ROUND_MINUTES_MAX, STAND_IN_OPTIONS_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
+import {
+  OPEN_CLASS_KEY_LENGTH_MAX,
+  ROUND_MINUTES_MAX,
+  STAND_IN_OPTIONS_S,
+  TITLE_LENGTH_MAX,
+} from '../classroom/limits.ts'
 import type { InstructorCommand, JoinOptions, MessagesToServer } from './messages.ts'
 import { singleLineTextSchema } from './single-line-text.ts'
 import { sessionCommandSchemas } from './session/schemas.ts'
@@ -277,8 +282,9 @@ export function parseJoinOptions(options: unknown): ParseResult<JoinOptions> {
 }
 
 /** Validates the body of `POST /api/classes`. */
-export function parseCreateClass(body: unknown): ParseResult<{ title: string }> {
-  return validate(z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4) }), body)
+export function parseCreateClass(body: unknown): ParseResult<{ title: string; key: string }> {
+  const key = z.string().max(OPEN_CLASS_KEY_LENGTH_MAX).default('')
+  return validate(z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4), key }), body)
 }
 
 /** Validates the body of `PUT /api/classes/CODE/keeping`. */

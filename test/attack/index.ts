@@ -5,6 +5,7 @@ import { resyncFlood } from './cases/class/resync-flood.ts'
 import { floods } from './cases/socket/floods.ts'
 import { formulas } from './cases/http/formulas.ts'
 import { frames } from './cases/socket/frames.ts'
+import { strangerOpensClass } from './cases/class/stranger-opens-class.ts'
 import { classLimit } from './cases/class/class-limit.ts'
 import { codeGuessing } from './cases/class/code-guessing.ts'
 import { headers } from './cases/http/headers.ts'
@@ -68,6 +69,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'slow-downloads': slowDownloads,
   'hung-up': abortedDownloads,
   'full-house': classLimit,
+  'stranger-opens-class': strangerOpensClass,
   'joined-once': joinedOnce,
   waking,
   'left-running': leftRunning,

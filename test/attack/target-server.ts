@@ -37,14 +37,18 @@ export class TargetServer {
     this.#isFolderExternal = isFolderExternal
   }
 
-  /** Starts a server. `heapMb` limits its heap, and defaults to Node's own limit. */
-  static async start(existingFolder?: string, heapMb?: number): Promise<TargetServer> {
+  /** Starts a server. `heapMb` limits its heap, and defaults to Node's own limit. `settings` are variables. */
+  static async start(
+    existingFolder?: string,
+    heapMb?: number,
+    settings: NodeJS.ProcessEnv = {},
+  ): Promise<TargetServer> {
     const folder = existingFolder ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
     const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
     const child = fork(MAIN, [], {
       execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder },
+      env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder, ...settings },
     })
     let output = ''
     for (const stream of [child.stdout, child.stderr])

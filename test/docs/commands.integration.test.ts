@@ -2,8 +2,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { parseSimRequest } from '#server/cli/sim-request.ts'
+import { openSqliteStore } from '#server/store/sqlite.ts'
 import { netsplit } from '../server/cli/run.ts'
 import { codeBlocks, documentAt, documents } from './documents.ts'
 
@@ -21,11 +22,15 @@ const commandsIn = (text: string): string[] =>
 const isSearch = (command: string): boolean => command.includes('--seeds')
 
 let folder = ''
-beforeEach(() => {
+beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'netsplit-docs-'))
   // The documents tell the reader to save these examples under these names.
   writeFileSync(join(folder, 'plan.json'), plan)
   writeFileSync(join(folder, 'history.edn'), history)
+  // The operator's commands need the data of a server.
+  vi.stubEnv('DATABASE_URL', '')
+  vi.stubEnv('NETSPLIT_DATA', join(folder, 'data'))
+  await (await openSqliteStore({ folder: join(folder, 'data') })).close()
   return () => rmSync(folder, { recursive: true, force: true })
 })
 

@@ -3,16 +3,26 @@
 
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { fetchJson } from './http.ts'
+import { tryOr } from '../storage/safe-storage.ts'
 import { texts } from '../../texts/common.ts'
 import { PHASES } from '#shared/classroom/phase.ts'
 
 const timeoutMs = 10_000
+const KEY_STORAGE_NAME = 'netsplit-open-class-key'
 
-/** Creates a class. Throws an error whose message can be shown to the user. */
-export async function createClass(title: string): Promise<CreatedClass> {
-  const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title }, timeoutMs })
-  if (!result.ok) throw new Error(result.reason)
+/** The server opens classes only with a key, and the key was missing or wrong. */
+export class OpenClassKeyError extends Error {}
+
+/**
+ * Creates a class. `typedKey` is the server's key for opening classes, which is remembered once it has worked. Throws
+ * an error whose message can be shown to the user.
+ */
+export async function createClass(title: string, typedKey?: string): Promise<CreatedClass> {
+  const key = typedKey ?? tryOr(() => localStorage.getItem(KEY_STORAGE_NAME), null) ?? ''
+  const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title, key }, timeoutMs })
+  if (!result.ok) throw new (result.needsKey === true ? OpenClassKeyError : Error)(result.reason)
   if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
+  if (key !== '') tryOr(() => localStorage.setItem(KEY_STORAGE_NAME, key), undefined)
   return result.value
 }
 

@@ -7,11 +7,11 @@ import { detectProxyError } from './proxy-error.ts'
 
 /**
  * A response's value, or an error sentence. `isNotFound`: the resource does not exist, or no longer does.
- * `isTransient`: the server is unreachable or busy, so a retry may succeed.
+ * `isTransient`: the server is unreachable or busy, so a retry may succeed. `needsKey`: the status was 401.
  */
 export type ApiResult<T> =
   | { ok: true; value: T }
-  | { ok: false; reason: string; isNotFound: boolean; isTransient?: true }
+  | { ok: false; reason: string; isNotFound: boolean; isTransient?: true; needsKey?: true }
 
 export interface RequestOptions {
   method?: 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -52,6 +52,7 @@ export async function fetchJson<T>(
           ok: false,
           reason: await describeFailure(payload?.reason),
           isNotFound: response.status === JOIN_ERROR_CODES.noClass,
+          ...(response.status === 401 ? { needsKey: true } : {}),
           ...(response.status >= 500 || response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true } : {}),
         }
   } catch {

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import { basePath } from '../page/paths.ts'
-import { fetchJson } from './http.ts'
+import { fetchAddresses } from './addresses.ts'
 
 /** The URLs at which students can reach this server, most likely first. Empty if only the page's own URL is known. */
 export const publicBaseUrls = signal<readonly string[]>([])
@@ -24,7 +24,7 @@ export function startPollingOrigins(): void {
   isPolling = true
   const port = location.port === '' ? '' : `:${location.port}`
   const pollOnce = async (): Promise<void> => {
-    const result = await fetchJson<{ addresses: string[] }>('/api/addresses', { timeoutMs: POLL_INTERVAL_MS })
+    const result = await fetchAddresses<{ addresses: string[] }>(POLL_INTERVAL_MS)
     const urls = result.ok
       ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
       : publicBaseUrls.value

@@ -52,7 +52,7 @@ export function reloadForMissingFile(): void {
   if (isWaiting || preloadCount > 0) return
   isWaiting = true
   const pollServer = async (): Promise<void> => {
-    const response = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(POLL_INTERVAL_MS) }).catch(
+    const response = await fetch(pathTo('/api/ping'), { signal: AbortSignal.timeout(POLL_INTERVAL_MS) }).catch(
       () => null,
     )
     if (response === null || (await detectProxyError(response)) !== null)

@@ -66,7 +66,6 @@ export function classifyFailure(code: number | null, reason: string): Refusal | 
   return { by, text: REFUSAL_TEXTS[by] ?? (reason === '' ? texts.link.refused : reason) }
 }
 
-export { createClass } from '../api/classes.ts'
 export { elapsedMsAt, remainingMsAt } from './lobby-view.ts'
 export type { LobbyView } from './lobby-view.ts'
 

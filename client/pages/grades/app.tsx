@@ -29,12 +29,12 @@ const allTabs: Readonly<Record<string, GradesTab>> = tabs
 const tabIds = Object.keys(allTabs)
 
 /**
- * Returns the class code from the URL, with the instructor's secret from browser storage. If none is stored, the secret
- * is taken from the URL fragment.
+ * Returns the class code from the URL, with the instructor's secret from the URL fragment or else from browser storage.
+ * The fragment comes first, because an operator may have replaced the stored secret.
  */
 function readAccessFromUrl(): ClassAccess | null {
   const code = parseClassCode(new URLSearchParams(location.search).get('class') ?? '')
-  const key = code === null ? '' : (findSavedClass(code)?.secret ?? location.hash.slice(1))
+  const key = code === null ? '' : location.hash.slice(1) || (findSavedClass(code)?.secret ?? '')
   return code === null || key === '' ? null : { code, key }
 }
 
@@ -73,7 +73,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
             <a
               class="grades-back"
               href={pathTo(
-                `/instructor#${access.code}${findSavedClass(access.code) === undefined ? `.${access.key}` : ''}`,
+                `/instructor#${access.code}${findSavedClass(access.code)?.secret === access.key ? '' : `.${access.key}`}`,
               )}
             >
               {texts.toClass}

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { Button } from '../../components/controls.tsx'
 import { SavedClassList } from '../../components/class/saved-class-list.tsx'
-import { createClass } from '../../link/api/classes.ts'
+import { createClass, OpenClassKeyError } from '../../link/api/classes.ts'
 import { saveClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '../../texts/join.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -29,6 +29,9 @@ export function OpenClassForm() {
       },
       (reason: unknown) => {
         setBusy(false)
+        // The instructor page asks for the key, which keeps this page small.
+        if (reason instanceof OpenClassKeyError)
+          return location.assign(pathTo(`/instructor?open=${encodeURIComponent(title.trim())}`))
         setError(reason instanceof Error ? reason.message : String(reason))
       },
     )

@@ -4,7 +4,7 @@ import { getColyseusEndpoint } from '../../link/room/join-room.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** An endpoint that needs no authentication and is not logged. */
-const HTTP_PROBE_PATH = pathTo('/api/addresses')
+const HTTP_PROBE_PATH = pathTo('/api/ping')
 const HTTP_TIMEOUT_MS = 8_000
 const OPEN_TIMEOUT_MS = 6_000
 /** Shorter than the game's own ping interval. */

@@ -14,6 +14,8 @@ export const texts: Translation<typeof english> = {
     description: 'Recibes un código para el proyector. Los estudiantes entran con él; sin cuentas.',
     field: 'Nombre de la clase',
     defaultName: 'Sistemas distribuidos',
+    keyField: 'Clave para abrir clases',
+    keyHint: 'Este servidor pide una clave. Pídela a quien lo administra. Este navegador la recordará.',
     button: 'Abrir la clase',
   },
   noSecret: {

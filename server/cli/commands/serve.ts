@@ -12,6 +12,7 @@ Serves everything on one port, as npm start does, and prints the addresses to op
 DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, stores them in PostgreSQL instead, unless --data is given.
 LOG_LEVEL (debug, info, warn, error, silent) is the lowest level logged to stderr.
 /metrics serves Prometheus metrics, only to requests that carry the token in METRICS_TOKEN.
+OPEN_CLASS_KEY, if set, is the key that an instructor needs to open a class.
 KEEP_DAYS says how many days after its last use a class is deleted (30), unless its instructor keeps it.
 
 Exit status: 0 stopped by a signal, 2 bad arguments, a port in use, or a folder or database that cannot be used.`

@@ -65,7 +65,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     await page.route('**/assets/mount-*', route => route.fulfill({ status: 404 }))
     await page.goto(`${app.served.url}/solo`, { waitUntil: 'commit' })
     await until('the reload', () => loads > 1)
-    await page.waitForResponse('**/api/addresses')
+    await page.waitForResponse('**/api/ping')
     await page.waitForTimeout(500)
     expect(loads).toBe(2)
   })
@@ -84,7 +84,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     await until('the reveal to be asked for', () => requestedUrls.some(url => url.includes('/in-class-')))
     await page.waitForTimeout(1_000)
     // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
-    expect(requestedUrls.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
+    expect(requestedUrls.filter(url => ['/api/ping', '/play'].includes(new URL(url).pathname))).toEqual([])
     expect(await page.locator('.trouble').count()).toBe(0)
     await expectOk(instructor.command({ kind: 'end' }))
   })

@@ -1,8 +1,10 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { Button, FogPanel, Notice, TopBar } from '../../../components/index.ts'
 import { SavedClassList } from '../../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
-import { createClass } from '../../../link/room/connection.ts'
+import { createClass, OpenClassKeyError } from '../../../link/api/classes.ts'
+import { replaceUrl } from '../../../link/page/history-entry.ts'
 import { saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
 import { texts } from '../../../texts/instructor.ts'
@@ -17,7 +19,13 @@ const TITLE_LENGTH_MAX = 60
 
 /** Start page: opens a new class or returns to an existing one. */
 export function OpenClassPage() {
-  const [title, setTitle] = useState<string>(texts.open.defaultName)
+  // The join page passes its title on if the server has asked it for a key.
+  const passedTitle = new URLSearchParams(location.search).get('open')
+  const [title, setTitle] = useState<string>(passedTitle ?? texts.open.defaultName)
+  /** The typed key for opening classes, or null as long as the server has not asked for one. */
+  const [key, setKey] = useState(passedTitle === null ? null : '')
+  const keyField = useRef<HTMLInputElement>(null)
+  useEffect(() => keyField.current?.focus(), [key === null])
   const [busy, setBusy] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
   const submit = async (): Promise<void> => {
@@ -25,11 +33,13 @@ export function OpenClassPage() {
     setBusy(true)
     setErrorText(null)
     try {
-      const newClass = await createClass(title.trim() === '' ? texts.open.defaultName : title.trim())
+      const newClass = await createClass(title.trim() === '' ? texts.open.defaultName : title.trim(), key?.trim())
+      if (passedTitle !== null) replaceUrl(location.pathname)
       const isStored = saveClass({ ...newClass, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
       location.hash = isStored ? newClass.code : `${newClass.code}.${newClass.secret}`
     } catch (error) {
-      setErrorText(error instanceof Error ? error.message : String(error))
+      if (error instanceof OpenClassKeyError && key === null) setKey('')
+      else setErrorText(error instanceof Error ? error.message : String(error))
     }
     setBusy(false)
   }
@@ -55,6 +65,26 @@ export function OpenClassPage() {
                 onInput={event => setTitle(event.currentTarget.value)}
               />
             </label>
+            {key !== null && (
+              <label>
+                <span>{texts.open.keyField}</span>
+                <input
+                  ref={keyField}
+                  class="field mono"
+                  type="password"
+                  autocomplete="off"
+                  aria-describedby="open-class-key-hint"
+                  value={key}
+                  maxLength={OPEN_CLASS_KEY_LENGTH_MAX}
+                  onInput={event => setKey(event.currentTarget.value)}
+                />
+              </label>
+            )}
+            {key !== null && (
+              <p class="quiet" id="open-class-key-hint">
+                {texts.open.keyHint}
+              </p>
+            )}
             <Button kind="primary" type="submit" iconAfter="right">
               {texts.open.button}
             </Button>

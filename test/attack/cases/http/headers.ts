@@ -67,6 +67,7 @@ export const headers: Attack = {
       ['/healthz'],
       ['/readyz'],
       ['/metrics'],
+      ['/api/ping'],
       ['/api/addresses'],
       ['/api/classes/ZZZZZZ'],
       [`/api/classes/${code}`],

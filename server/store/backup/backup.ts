@@ -1,0 +1,178 @@
+// Backup and restore, for both stores. Each builds its result in a temporary directory or a transaction, and makes it
+// visible in one last step, so an interruption changes nothing. Errors have a reason as their message.
+
+import {
+  chmodSync,
+  chownSync,
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { BUSY_TIMEOUT_MS } from '../limits.ts'
+import type { DataLocation } from '../location.ts'
+import { DATA_FILE, isFolderLocked, LOCK_FILE } from '../lock.ts'
+import { openPostgresStore } from '../postgres.ts'
+import { readSchemaVersion, withDatabase } from '../sqlite-connection.ts'
+import { claimFolder, hasOrphanedLog } from '../sqlite.ts'
+import { prepareForRestore, sealBackup, syncPath } from './backup-file.ts'
+import type { BackupSummary } from './backup-file.ts'
+import {
+  copyFromPostgres,
+  copyToPostgres,
+  hasLiveServer,
+  inTransaction,
+  lockAllTables,
+  readPostgresVersion,
+} from './postgres-copy.ts'
+
+const READ_ONLY = { readOnly: true, timeout: BUSY_TIMEOUT_MS }
+const SERVER_IS_RUNNING = 'a server is using it. Stop all servers first; a killed one counts for a few more seconds.'
+const NOT_EMPTY = 'it already holds data. With --replace, that data is set aside and replaced.'
+
+/** Returns the schema version of the data (0 if there is none) and whether a server uses it. Migrates nothing. */
+export async function inspectData({
+  folder,
+  databaseUrl,
+}: DataLocation): Promise<{ version: number; isInUse: boolean }> {
+  if (databaseUrl !== undefined)
+    return inTransaction(databaseUrl, 'READ COMMITTED', async client => ({
+      version: await readPostgresVersion(client),
+      isInUse: await hasLiveServer(client),
+    }))
+  const file = join(folder, DATA_FILE)
+  if (statSync(file, { throwIfNoEntry: false }) === undefined) return { version: 0, isInUse: false }
+  return { isInUse: isFolderLocked(folder), version: withDatabase(file, READ_ONLY, readSchemaVersion) }
+}
+
+/** Runs `work` with the path of a file in a new private directory, whose name begins with `prefix`. */
+async function withTemporaryFile<T>(prefix: string, work: (file: string) => T | Promise<T>): Promise<T> {
+  const folder = mkdtempSync(prefix)
+  try {
+    return await work(join(folder, 'incomplete'))
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** Creates the backup `file` from the copy of the data that `copyTo` writes. */
+async function writeBackup(file: string, copyTo: (partial: string) => void | Promise<void>): Promise<BackupSummary> {
+  const requireUnusedName = (): void => {
+    if (existsSync(file)) throw new Error(`${file} exists already, and a backup never overwrites a file.`)
+  }
+  requireUnusedName()
+  return withTemporaryFile(`${file}.incomplete-`, async partial => {
+    await copyTo(partial)
+    const summary = sealBackup(partial, Date.now())
+    requireUnusedName()
+    renameSync(partial, file)
+    syncPath(dirname(file))
+    return summary
+  })
+}
+
+/** Writes one snapshot of the data to a new file that only its owner can read. Servers can write meanwhile. */
+export function createBackup({ folder, databaseUrl }: DataLocation, file: string): Promise<BackupSummary> {
+  return writeBackup(file, partial => {
+    if (databaseUrl !== undefined)
+      return inTransaction(databaseUrl, 'REPEATABLE READ READ ONLY', client => copyFromPostgres(client, partial))
+    const source = join(folder, DATA_FILE)
+    if (statSync(source, { throwIfNoEntry: false }) === undefined) throw new Error('it holds no Netsplit data.')
+    writeFileSync(partial, '', { mode: 0o600 })
+    return withDatabase(source, READ_ONLY, db => void db.prepare('VACUUM INTO ?').run(partial))
+  })
+}
+
+export interface RestoreResult {
+  readonly summary: BackupSummary
+  /** The directory or backup file that holds the replaced data, or null if there was none. */
+  readonly replacedDataPath: string | null
+}
+
+/**
+ * Restores the backup `file`, which is only read. Refuses while a server runs, and also if the location holds classes
+ * and `mayReplace` is false.
+ */
+export function restoreBackup(location: DataLocation, file: string, mayReplace: boolean): Promise<RestoreResult> {
+  return location.databaseUrl === undefined
+    ? restoreFolder(location.folder, file, mayReplace)
+    : restoreDatabase(location.databaseUrl, file, mayReplace)
+}
+
+function stageBackup(file: string, staged: string): BackupSummary {
+  // A plain copy of a data directory has its latest writes in the write-ahead log.
+  for (const suffix of ['', '-wal'].filter(candidate => existsSync(file + candidate))) {
+    copyFileSync(file + suffix, staged + suffix)
+    chmodSync(staged + suffix, 0o600)
+  }
+  return prepareForRestore(staged, Date.now())
+}
+
+const timestamp = (): string => new Date().toISOString().replaceAll(/[:.]/g, '')
+
+/** Returns whether a data file can be overwritten without loss. One that cannot be read may still be worth saving. */
+function holdsNoClasses(file: string): boolean {
+  if (hasOrphanedLog(file)) return false
+  if (!existsSync(file)) return true
+  try {
+    return withDatabase(file, {}, db => db.prepare('SELECT 1 FROM classes').get() === undefined)
+  } catch {
+    return false
+  }
+}
+
+async function restoreFolder(folder: string, file: string, mayReplace: boolean): Promise<RestoreResult> {
+  if (isFolderLocked(folder)) throw new Error(SERVER_IS_RUNNING)
+  const unlock = claimFolder(folder)
+  try {
+    return await withTemporaryFile(join(folder, 'restore.incomplete-'), staged => {
+      const summary = stageBackup(file, staged)
+      const target = join(folder, DATA_FILE)
+      const isEmpty = holdsNoClasses(target)
+      if (!isEmpty && !mayReplace) throw new Error(NOT_EMPTY)
+      // If root restores, the account that owns the folder must still be able to start the server.
+      if (process.getuid?.() === 0) {
+        const { uid, gid } = statSync(folder)
+        for (const path of [staged, join(folder, LOCK_FILE)]) chownSync(path, uid, gid)
+      }
+      const replacedDataPath = isEmpty ? null : mkdtempSync(join(folder, `replaced-${timestamp()}-`))
+      // The old data is copied, not moved, so that the folder is never without a data file.
+      if (replacedDataPath !== null)
+        for (const name of [DATA_FILE, `${DATA_FILE}-wal`].filter(candidate => existsSync(join(folder, candidate)))) {
+          copyFileSync(join(folder, name), join(replacedDataPath, name))
+          syncPath(join(replacedDataPath, name))
+        }
+      // SQLite would apply the old write-ahead log to the new file.
+      for (const suffix of ['-wal', '-shm']) rmSync(target + suffix, { force: true })
+      renameSync(staged, target)
+      syncPath(folder)
+      return { summary, replacedDataPath }
+    })
+  } finally {
+    unlock()
+  }
+}
+
+function restoreDatabase(url: string, file: string, mayReplace: boolean): Promise<RestoreResult> {
+  return withTemporaryFile(join(tmpdir(), 'netsplit-restore-'), async staged => {
+    const summary = stageBackup(file, staged)
+    if (await inTransaction(url, 'READ COMMITTED', hasLiveServer)) throw new Error(SERVER_IS_RUNNING)
+    // Opening the store checks the database and creates the tables.
+    await (await openPostgresStore({ url })).close()
+    return inTransaction(url, 'READ COMMITTED', async client => {
+      await lockAllTables(client)
+      if (await hasLiveServer(client)) throw new Error(SERVER_IS_RUNNING)
+      const isEmpty = (await client.query('SELECT 1 FROM classes LIMIT 1')).rows.length === 0
+      if (!isEmpty && !mayReplace) throw new Error(NOT_EMPTY)
+      const replacedDataPath = isEmpty ? null : `${file}.replaced-${timestamp()}`
+      if (replacedDataPath !== null) await writeBackup(replacedDataPath, partial => copyFromPostgres(client, partial))
+      await copyToPostgres(client, staged)
+      return { summary, replacedDataPath }
+    })
+  })
+}
