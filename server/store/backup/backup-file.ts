@@ -23,7 +23,7 @@ export interface BackupSummary {
 }
 
 /** Returns the tables of a database in the order of their creation, so each comes after those that it references. */
-export function tablesOf(db: DatabaseSync): Table[] {
+function tablesOf(db: DatabaseSync): Table[] {
   const columns = db.prepare('SELECT name FROM pragma_table_info(?) ORDER BY cid')
   return db
     .prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' ORDER BY rowid")
