@@ -29,6 +29,7 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
+import { hasInstructorKey, isOpenClassKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
 /** Registers the route that returns the survey totals of an open or closed class to its instructors. */
@@ -49,6 +50,8 @@ const BODY_BYTES_MAX = 4_096
  */
 const CLASS_CREATIONS = { points: 60, windowS: 300 }
 
+const UNGUESSABLE_KEY_LENGTH = 20
+
 export interface AppOptions {
   classes: ClassRegistry
   store: Store
@@ -60,6 +63,8 @@ export interface AppOptions {
   basePath?: string | undefined
   /** The address that the server listens on. */
   host: string
+  /** The key that is needed to open a class. Without it, anyone may open one. */
+  openClassKey?: string | undefined
   /** The wall clock, in ms since 1970. */
   wallMs(): number
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
@@ -69,7 +74,8 @@ export interface AppOptions {
 }
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
-export function createApp({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppOptions): Express {
+export function createApp(settings: AppOptions): Express {
+  const { classes, store, dist, basePath, host, openClassKey, wallMs, trust, forwarder } = settings
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
@@ -90,6 +96,15 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
 
   healthRoutes(router, classes, store)
 
+  // Pages call this to learn whether the server responds. A proxy may keep `/healthz` to itself.
+  router.get('/api/ping', (_request, response) => {
+    response.setHeader('Cache-Control', 'no-store').json({ ok: true })
+  })
+
+  router.use('/api/addresses', async (request, response, next) => {
+    if (await hasInstructorKey(store, request.headers)) next()
+    else sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
+  })
   // Lets an instructor view opened on localhost show an address that students can reach.
   router.get('/api/addresses', async (_request, response) => {
     response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableAddresses(host) })
@@ -100,6 +115,14 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
     if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
     const parsed = parseCreateClass(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
+    if (openClassKey !== undefined) {
+      if (parsed.value.key === '') return sendError(response, 401, { code: 'open-class-key-required' })
+      const isRight = isOpenClassKey(parsed.value.key, openClassKey)
+      // At the limit on guesses, even the right key is refused, unless it is too long to guess.
+      const isExempt = isRight && openClassKey.length >= UNGUESSABLE_KEY_LENGTH
+      await access.guesses.require(request, { wrongGuesses: isRight ? 0 : 1, isExempt })
+      if (!isRight) return sendError(response, 401, { code: 'wrong-open-class-key' })
+    }
     if (!(await classCreations.consume(network))) return sendError(response, 429, { code: 'too-many-classes' })
     const result = await classes.open(parsed.value.title, network)
     if (!result.ok) {
