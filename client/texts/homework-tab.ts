@@ -93,6 +93,7 @@ export const english = {
     'other-exercise': 'It is for homework that this class does not have.',
     'other-version': 'Another version of the game made it. The student has to reload the page and play again.',
     unreadable: 'Its checksum matches, but it is not a valid submission. The homework page did not create it.',
+    tooFast: (time: string): string => `At ${time} it has more decisions in one second than the game accepts.`,
     runaway: 'Its decisions cannot be played to an end.',
     impossible: (move: number, time: string) => `Decision ${move}, at ${time}, was not possible:`,
     why: {

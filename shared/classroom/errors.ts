@@ -105,6 +105,7 @@ export type ServerError =
   | { code: 'round-at-max-length'; level: Level }
   | { code: 'recording-full' }
   | { code: 'too-many-actions' }
+  | { code: 'action-limit-reached' }
   | { code: 'too-many-bookmarks'; max: number }
   | { code: 'cluster-not-found' }
   | { code: 'cluster-ended'; cluster: string }
@@ -147,6 +148,7 @@ export type ServerError =
   | { code: 'invalid-sheet'; detail: string }
   | { code: 'wrong-sheet' }
   | { code: 'round-outdated' }
+  | { code: 'round-too-costly' }
   | { code: 'round-not-verified'; detail: string }
   | { code: 'no-submission' }
   | { code: 'work-too-large'; maxKb: number }

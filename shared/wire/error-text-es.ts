@@ -107,6 +107,7 @@ export const spanish: ServerText = {
   'recording-full': () => 'En la grabación de esta ronda no cabe otro minuto.',
   'too-many-actions': () =>
     'La grabación está casi llena y has hecho demasiadas acciones. Espera un poco: la ronda continúa.',
+  'action-limit-reached': () => 'Ya hiciste todas las acciones que esta ronda puede grabar.',
   'too-many-bookmarks': ({ max }) => `Una ronda tiene como máximo ${max} marcadores.`,
   'cluster-not-found': () => 'No existe ese clúster.',
   'cluster-ended': ({ cluster }) => `El clúster ${cluster} ha terminado.`,
@@ -151,6 +152,8 @@ export const spanish: ServerText = {
   'invalid-sheet': ({ detail }) => `La hoja no es válida: ${detail}`,
   'wrong-sheet': () => 'Esta no es la hoja que se asignó.',
   'round-outdated': () => 'El juego se actualizó después de jugar esta ronda. Recarga la página y juégala otra vez.',
+  'round-too-costly': () =>
+    'Esta ronda tiene demasiados eventos para comprobarla. Juégala otra vez con menos acciones.',
   'round-not-verified': ({ detail }) => `Esta ronda no superó la verificación al reproducirla (${detail}).`,
   'no-submission': () => 'No hay ninguna entrega para esto.',
   'work-too-large': ({ maxKb }) => `Es demasiado largo para guardarlo. El límite es de ${maxKb} KB.`,

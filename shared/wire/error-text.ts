@@ -114,6 +114,7 @@ export const englishServerText: ServerText = {
   'recording-full': () => 'The recording of this round has no room for another minute.',
   'too-many-actions': () =>
     'The recording is nearly full, and you have taken too many actions. Wait a while: the round continues.',
+  'action-limit-reached': () => 'You have taken as many actions as this round can record.',
   'too-many-bookmarks': ({ max }) => `A round has at most ${max} bookmarks.`,
   'cluster-not-found': () => 'There is no such cluster.',
   'cluster-ended': ({ cluster }) => `Cluster ${cluster} has ended.`,
@@ -157,6 +158,7 @@ export const englishServerText: ServerText = {
   'invalid-sheet': ({ detail }) => `The worksheet is invalid: ${detail}`,
   'wrong-sheet': () => 'This is not the worksheet that was assigned.',
   'round-outdated': () => 'The game was updated after this round was played. Reload the page and play it again.',
+  'round-too-costly': () => 'This round has too many events to be checked. Play it again with fewer actions.',
   'round-not-verified': ({ detail }) => `This round failed verification when it was replayed (${detail}).`,
   'no-submission': () => 'Nothing was submitted for this.',
   'work-too-large': ({ maxKb }) => `This is too long to save. The limit is ${maxKb} KB.`,

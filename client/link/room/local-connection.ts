@@ -6,6 +6,7 @@ import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
+import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
@@ -19,6 +20,8 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
+import { describeReason } from '../server-errors.ts'
 import type { RoomConnection, LobbyView } from './connection.ts'
 import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
 import { SLEEP_GAP_MS } from './wake-events.ts'
@@ -77,6 +80,7 @@ export function createLocalConnection(
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
   const inputs: Input[] = []
+  const moveTimesMs: number[] = []
   const leaders = watchLeaders(mission)
   const sim: Simulation = startSimulation(
     {
@@ -154,6 +158,7 @@ export function createLocalConnection(
 
   const applyInput = (input: Input): void => {
     inputs.push(input)
+    if (input.kind === 'act') moveTimesMs.push(input.atMs)
     sim.submit(input)
     plan.markApplied(input)
   }
@@ -213,8 +218,17 @@ export function createLocalConnection(
     applyInputNow(input)
   }
 
-  const act = (action: SentAction): RequestResult => {
+  /** Applies the limits of a homework replay, so that every round that was played here can be handed in. */
+  function checkMoveLimits(): ServerError | null {
+    const { nowMs, factCount } = sim.world
+    if (isMoveTooFast(moveTimesMs, nowMs)) return { code: 'too-many-messages' }
+    return hasRoomForMove(moveTimesMs.length, factCount, durationMs - nowMs) ? null : { code: 'action-limit-reached' }
+  }
+
+  const act = (action: SentAction): RequestResult | Promise<RequestResult> => {
     run()
+    const exceeded = checkMoveLimits()
+    if (exceeded !== null) return describeReason(exceeded).then(reason => ({ ok: false, reason }))
     const parsed = parseAction({ mission, sim }, seat, action)
     if (!parsed.ok) return { ok: false, reason: parsed.refusal }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
@@ -233,7 +247,7 @@ export function createLocalConnection(
     return { ok: true }
   }
 
-  function receive(body: RequestBodies[RequestType]): RequestResult {
+  function receive(body: RequestBodies[RequestType]): RequestResult | Promise<RequestResult> {
     if ('action' in body) return act(body.action as SentAction)
     if ('option' in body) return answer(body)
     if (!('bet' in body)) return { ok: false, reason: '' }

@@ -92,6 +92,7 @@ export const texts: Translation<typeof english> = {
     'other-exercise': 'Es de otro ejercicio: de ninguno que tenga esta clase.',
     'other-version': 'Lo hizo otra versión del juego. Hay que recargar la página de la tarea y jugar otra vez.',
     unreadable: 'Su suma de control cuadra, pero lo que lleva no es una solución. No lo hizo la página de la tarea.',
+    tooFast: time => `En ${time} tiene más decisiones en un segundo de las que acepta el juego.`,
     runaway: 'Sus decisiones no se pueden jugar hasta el final.',
     impossible: (move, time) => `La decisión ${move}, en ${time}, no era posible:`,
     why: {

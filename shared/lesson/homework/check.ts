@@ -5,13 +5,14 @@ import { AssertionFailed } from '../../sim/model/assert.ts'
 import { reportedResultOf, decodeSolution } from './code/solution.ts'
 import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
 import { replayAttemptInSteps } from './play.ts'
-import type { ImpossibleMove, AttemptOutcome } from './play.ts'
+import type { ImpossibleMove, AttemptOutcome, TooFastMove } from './play.ts'
 import type { VerifiedResult } from './result.ts'
 
 /** Why a code is rejected. `runaway` means that its moves produce more facts than a round allows. */
 export type CodeRejection =
   | SolutionDecodeFailure
   | ImpossibleMove
+  | TooFastMove
   | { code: 'runaway' }
   | { code: 'does-not-follow'; claimed: number; earned: number }
 

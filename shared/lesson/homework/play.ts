@@ -6,8 +6,8 @@ import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
 import { runPlanUntil } from '../../chaos/run-plan.ts'
 import { faults } from '../../faults/index.ts'
-import { inputsOf } from '../../recording/format.ts'
-import type { Recording } from '../../recording/format.ts'
+import { FACTS_PER_DIGEST, inputsOf } from '../../recording/format.ts'
+import type { Recording, RecordingEntry } from '../../recording/format.ts'
 import { createHeader } from '../../recording/header.ts'
 import { setUpSoloRound } from '../../recording/solo-round.ts'
 import type { SoloRoundOptions } from '../../recording/solo-round.ts'
@@ -22,6 +22,7 @@ import type { SimMs } from '../../sim/model/types.ts'
 import { toLocalAction } from '../../sim/node/student-action.ts'
 import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { FACTS_MAX, isMoveTooFast } from './limits.ts'
 
 /** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
 export interface HomeworkMove {
@@ -29,16 +30,12 @@ export interface HomeworkMove {
   action: SentAction
 }
 
-/** Maximum moves in an attempt: about eight a second for ten minutes. */
-export const MOVES_MAX = 5_000
-/** Maximum facts in an attempt. Seven nodes at the highest message rate produce 300,000 in the longest round. */
-const FACTS_MAX = 400_000
 /** Simulated time between yields. */
 const SLICE_MS = 1_000
 
 /**
- * The result of one attempt at a homework round. `recording` has no digests. The counts are the student's decisions,
- * and those of them that a correct node could have made.
+ * The result of one attempt at a homework round. The counts are the student's decisions, and those
+ * of them that a correct node could have made.
  */
 export interface AttemptOutcome {
   recording: Recording
@@ -56,7 +53,13 @@ export interface ImpossibleMove {
   reason: ActionRefusal | null
 }
 
-export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false; refusal: ImpossibleMove }
+/** The move at `atMs` is one more than `MOVES_PER_SECOND_MAX` allows. */
+export interface TooFastMove {
+  code: 'too-fast'
+  atMs: SimMs
+}
+
+export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false; refusal: ImpossibleMove | TooFastMove }
 
 export const studentSeatOf = (mission: Mission): number => mission.setup.practiceSeat ?? 0
 
@@ -70,6 +73,11 @@ export function* replayAttemptInSteps(
   exercise: SoloRoundOptions,
   moves: readonly HomeworkMove[],
 ): Generator<void, AttemptResult, void> {
+  const timesMs: SimMs[] = []
+  for (const { atMs } of moves) {
+    if (isMoveTooFast(timesMs, atMs)) return { ok: false, refusal: { code: 'too-fast', atMs } }
+    timesMs.push(atMs)
+  }
   const seat = studentSeatOf(mission)
   const { seed } = exercise
   const { settings, steps } = setUpSoloRound(mission, exercise, seat)
@@ -78,14 +86,15 @@ export function* replayAttemptInSteps(
   const earned = watchEarned(mission, { seed, settings })
   const quality = watchDecisionQuality(mission, () => sim)
   const plan = new RunningPlan(steps)
-  const inputs: Input[] = []
+  const entries: RecordingEntry[] = []
   const sink = (fact: Fact): void => {
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
     for (const watcher of [leaders, earned, quality]) watcher.onFact(fact)
+    if ((fact.n + 1) % FACTS_PER_DIGEST === 0) entries.push({ t: 'digest', fact: fact.n, digest: sim.digest() })
   }
   const sim: Simulation = startSimulation({ mission: mission, faults, sink }, seed, settings)
   const submit = (input: Input): void => {
-    inputs.push(input)
+    entries.push({ t: 'input', input })
     sim.submit(input)
     plan.markApplied(input)
   }
@@ -108,10 +117,8 @@ export function* replayAttemptInSteps(
   yield* runTo(endMs)
   submit({ kind: 'end', atMs: endMs })
   const { decisionCount = 0, soundCount = 0 } = qualitySummaryForSeat(quality, seat) ?? {}
-  const recording: Recording = {
-    header: createHeader(mission, seed, settings, 'Homework', 1),
-    entries: inputs.map(input => ({ t: 'input', input })),
-  }
+  entries.push({ t: 'closed', atMs: endMs, facts: sim.world.factCount, digest: sim.digest() })
+  const recording: Recording = { header: createHeader(mission, seed, settings, 'Homework', 1), entries }
   return {
     ok: true,
     outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, decisionCount, soundCount },

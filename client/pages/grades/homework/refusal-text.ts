@@ -16,6 +16,8 @@ export function formatCodeRefusal(refusal: CodeRejection): string {
         why === 'over' || why === 'crashed' || why === 'message-gone' || why === 'request-gone' ? why : 'value'
       return `${t.impossible(refusal.move, formatClock(refusal.atMs, 'm:ss'))} ${t.why[reason]}`
     }
+    case 'too-fast':
+      return t.tooFast(formatClock(refusal.atMs, 'm:ss'))
     case 'does-not-follow':
       return refusal.claimed === refusal.earned ? t.otherRound : t.otherResult(refusal.claimed, refusal.earned)
     case 'changed':

@@ -5,8 +5,7 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
-import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { recordInputs } from '#shared/recording/play-headless.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
@@ -66,11 +65,6 @@ function useReplayResults(
 const texts = tabTexts.results
 const HOUR_MS = 3_600_000
 
-function encodeAcceptedRound({ task, outcome: { recording } }: AcceptedCode): string {
-  const { seed, settings, cluster } = recording.header
-  return encodeRecording(recordInputs(task.mission, seed, settings, inputsOf(recording), cluster))
-}
-
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
 export function ExerciseResults({ access, work, task }: GradesTabProps & { task: HomeworkTask }) {
   const { exercise } = task
@@ -90,7 +84,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
   )
   const duplicates = useMemo(() => findSimilarAttempts(new Map(attempts)), [work, attempts.length])
   const watch = async (accepted: AcceptedCode): Promise<void> => {
-    const errorCode = await openReplay(encodeAcceptedRound(accepted), '#above')
+    const errorCode = await openReplay(encodeRecording(accepted.outcome.recording), '#above')
     setErrorText(errorCode === null ? null : texts[errorCode])
   }
   return (

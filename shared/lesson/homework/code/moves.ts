@@ -7,7 +7,7 @@ import { assert, unreachable } from '../../../sim/model/assert.ts'
 import type { Field } from '../../../sim/model/fields.ts'
 import type { Mission } from '../../../sim/model/mission.ts'
 import type { Json, NodeId } from '../../../sim/model/types.ts'
-import { MOVES_MAX } from '../play.ts'
+import { MOVES_MAX } from '../limits.ts'
 import type { HomeworkMove } from '../play.ts'
 import type { BitReader, BitWriter } from './bits.ts'
 
