@@ -21,6 +21,7 @@ import type { Store } from './store/types.ts'
 import { startFailover } from './ownership/failover.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
 import { HeartbeatTransport } from './socket/transport.ts'
+import { ReplayPool } from './work/replay/pool.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
 const GRACE_PERIOD_MS = 10_000
@@ -112,9 +113,11 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   if (basePath !== undefined)
     for (const event of ['request', 'upgrade'])
       http.prependListener(event, (request: IncomingMessage) => stripBasePath(request, basePath))
+  const replays = new ReplayPool()
   const close = async (): Promise<void> => {
     classes.dispose()
     endPreflight()
+    await replays.close()
     await lease?.stop()
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
@@ -134,6 +137,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
       createApp({
         classes,
         store,
+        replays,
         dist: options.dist ?? DIST,
         basePath,
         host: options.host,

@@ -28,6 +28,7 @@ import { isSameOrigin, refuseOrigin, securityHeaders } from './site/same-origin.
 import { shareRoutes } from './shares.ts'
 import { buildProjectorView, countSubmissions, isProjectorKey } from './projector.ts'
 import { workRoutes } from './work/routes.ts'
+import type { ReplayPool } from '../work/replay/pool.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
@@ -63,6 +64,7 @@ const NO_CLASS: ServerError = { code: 'class-not-found' }
 export interface AppOptions {
   classes: ClassRegistry
   store: Store
+  replays: ReplayPool
   /** Directory of the built pages. */
   dist: string
   /**
@@ -80,7 +82,17 @@ export interface AppOptions {
 }
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
-export function createApp({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppOptions): Express {
+export function createApp({
+  classes,
+  store,
+  replays,
+  dist,
+  basePath,
+  host,
+  wallMs,
+  trust,
+  forwarder,
+}: AppOptions): Express {
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
@@ -166,7 +178,7 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
   surveyRoutes(router, dependencies)
   shareRoutes(router, dependencies)
   retentionRoutes(router, dependencies)
-  workRoutes(router, dependencies)
+  workRoutes(router, dependencies, replays)
 
   // The `/preflight` page tests connectivity by joining as a student does. Its Colyseus seat reservation is stateless,
   // so any server can accept the WebSocket connection that follows.

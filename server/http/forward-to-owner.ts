@@ -6,6 +6,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Express } from 'express'
 import { createProxyServer } from 'httpxy'
+import { REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -20,9 +21,15 @@ import { parseClassCode } from '#shared/classroom/class-code.ts'
 const FORWARDED_HEADER = 'x-netsplit-passed-on'
 /** The path prefixes of all routes that address a class by its code. */
 const CLASS_PATHS = ['/api/classes/:code', '/api/projector/:code', '/matchmake/:method/:code']
-/** Timeout for a stalled owner, after which pages retry. Deleting a class is slow and has a longer timeout. */
+/** Timeout for a stalled owner, after which pages retry. Deleting a class and replaying homework take longer. */
 const PROXY_TIMEOUT_MS = 4_000
 const DELETE_TIMEOUT_MS = 120_000
+
+function proxyTimeoutOf({ method, url = '' }: IncomingMessage): number {
+  if (method === 'DELETE') return DELETE_TIMEOUT_MS
+  return method !== 'GET' && /\/work\/\w+\/round\./.test(url) ? REPLAY_TIMEOUT_MS : PROXY_TIMEOUT_MS
+}
+
 /**
  * Maximum number of concurrent owner lookups. Otherwise a flood of guessed codes could starve running classes of
  * database access.
@@ -86,7 +93,7 @@ export function createForwarder(classes: ClassRegistry, store: Store, trust: Pro
         }
         if (target === null) return sendUnavailable()
         request.url = request.originalUrl
-        const proxyTimeout = request.method === 'DELETE' ? DELETE_TIMEOUT_MS : PROXY_TIMEOUT_MS
+        const proxyTimeout = proxyTimeoutOf(request)
         await proxy
           .web(request, response, { target, proxyTimeout, headers: forwardedHeaders(request) })
           .catch((error: unknown) => {

@@ -7,7 +7,6 @@ import { rejectChange, acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { EXERCISES_MAX } from '#shared/classroom/exercises.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
-import { verifyCodeInSteps, verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -18,6 +17,7 @@ import type { ExerciseChange, HomeworkPass } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import type { ReplayPool, ReplaySender } from './replay/pool.ts'
 
 export const UNKNOWN_HOMEWORK: ServerError = { code: 'homework-not-found' }
 
@@ -68,24 +68,21 @@ export function withExerciseChange(record: ClassRecord, id: string, change: Exer
   })
 }
 
-/** Verifies a submitted homework code by replaying it, in time slices, against the exercise that was assigned. */
+/** Verifies a submitted homework code by replaying it, in a worker thread, against the exercise that was assigned. */
 export async function checkHomeworkRound(submission: {
   record: ClassRecord
   item: WorkItem
   content: Json
-  replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
+  sender: ReplaySender
+  replays: ReplayPool
 }): Promise<{ ok: true; summary: VerifiedResult } | { ok: false; reason: ServerError }> {
-  const { record, item, content, replay } = submission
+  const { record, item, content, sender, replays } = submission
   const exercise = record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
   const mission = findMission(item.name)
   if (exercise === undefined || mission === undefined) return { ok: false, reason: UNKNOWN_HOMEWORK }
-  const result = await replay(verifyCodeInSteps(typeof content === 'string' ? content : '', [{ exercise, mission }]))
-  if (result.ok) return { ok: true, summary: verifiedResultOf(result) }
-  return {
-    ok: false,
-    reason:
-      result.refusal.code === 'other-version'
-        ? { code: 'round-outdated' }
-        : { code: 'round-not-verified', detail: result.refusal.code },
-  }
+  const verdict = await replays.verify(sender, { exercise, mission }, typeof content === 'string' ? content : '')
+  if (verdict.ok) return { ok: true, summary: verdict.result }
+  if (verdict.refusal === 'other-version') return { ok: false, reason: { code: 'round-outdated' } }
+  if (verdict.refusal === 'runaway') return { ok: false, reason: { code: 'round-too-costly' } }
+  return { ok: false, reason: { code: 'round-not-verified', detail: verdict.refusal } }
 }

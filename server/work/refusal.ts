@@ -19,4 +19,7 @@ export const UNPROCESSABLE = 422
 export const tooManyRequestsError = (): WorkRefused =>
   new WorkRefused(JOIN_ERROR_CODES.tooMany, { code: 'too-many-requests' })
 
+export const unavailableError = (): WorkRefused =>
+  new WorkRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
+
 export const notInClassError = (): WorkRefused => new WorkRefused(UNPROCESSABLE, { code: 'student-not-found' })

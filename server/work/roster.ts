@@ -22,6 +22,8 @@ export interface WorkContext {
   readonly open: boolean
   readonly record: ClassRecord
   readonly network: string
+  /** Aborts when the sender of the request has disconnected. */
+  readonly signal: AbortSignal
 }
 
 const refusalOf = (reason: ServerError): WorkRefused =>

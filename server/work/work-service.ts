@@ -32,8 +32,7 @@ import {
 import type { Piece } from './piece.ts'
 import { WorkQuota } from './quota.ts'
 import { notInClassError, tooManyRequestsError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
-import { SerialQueue } from '../infra/serial-queue.ts'
-import { runInSlices } from '../infra/time-slices.ts'
+import type { ReplayPool, ReplaySender } from './replay/pool.ts'
 import type { WorkContext } from './roster.ts'
 import { findStudentByName, Roster } from './roster.ts'
 
@@ -42,8 +41,8 @@ interface Submission {
   readonly record: ClassRecord
   readonly item: WorkItem
   readonly content: Json
-  /** Runs a long computation in time slices, so that it does not block the event loop. */
-  readonly replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
+  readonly sender: ReplaySender
+  readonly replays: ReplayPool
 }
 
 /**
@@ -69,7 +68,7 @@ function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: 
 
 /**
  * Checks that the content is a valid worksheet that matches its item. Counts on the worksheet are not verified here,
- * because readers recompute them.
+ * because readers recompute them. Its `given` and `from` are the student's claims, and are shown as unverified.
  */
 function checkSheet({ record, item, content }: Submission): CheckResult {
   const parsed = parseSheetWork(content)
@@ -83,28 +82,6 @@ function checkSheet({ record, item, content }: Submission): CheckResult {
 const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
   round: checkHomeworkRound,
   sheet: checkSheet,
-}
-
-/** Maximum number of queued replays per class. A page that is refused retries automatically. */
-const QUEUED_REPLAYS_MAX = 8
-
-/**
- * Replays submitted rounds one at a time. Each replay holds a whole simulation in memory, and competes for time slices
- * with classes that are finishing or restoring a round. Networks take turns, as do the classes within a network, so a
- * heavy sender mostly delays its own requests.
- */
-export class ReplayQueue {
-  readonly #classQueues = new KeyedQueues()
-  readonly #networkQueues = new KeyedQueues()
-  readonly #globalQueue = new SerialQueue()
-
-  /** Queues `steps` and runs them in time slices. Rejects with `WorkRefused` if the class's queue is full. */
-  async run<R>({ code, network }: Pick<WorkContext, 'code' | 'network'>, steps: Iterator<unknown, R>): Promise<R> {
-    if (this.#classQueues.sizeOf(code) >= QUEUED_REPLAYS_MAX) throw tooManyRequestsError()
-    return this.#classQueues.run(code, () =>
-      this.#networkQueues.run(network, () => this.#globalQueue.run(() => runInSlices(steps))),
-    )
-  }
 }
 
 /** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
@@ -142,12 +119,13 @@ export class WorkService {
    * other's replays.
    */
   readonly #studentQueues = new KeyedQueues()
-  readonly #replays = new ReplayQueue()
+  readonly #replays: ReplayPool
 
-  constructor(classes: ClassRegistry, store: Store, quota = new WorkQuota(store)) {
+  constructor(classes: ClassRegistry, store: Store, replays: ReplayPool, quota = new WorkQuota(store)) {
     this.roster = new Roster(classes, store)
     this.#classes = classes
     this.#store = store
+    this.#replays = replays
     this.#quota = quota
   }
 
@@ -236,12 +214,13 @@ export class WorkService {
   }
 
   /** Runs the check for the item's kind and returns its summary. Throws `WorkRefused` if the check fails. */
-  async #check({ code, record, network }: WorkContext, item: WorkItem, content: Json): Promise<Json> {
+  async #check(context: WorkContext, item: WorkItem, content: Json): Promise<Json> {
     const result = await submissionChecks[item.kind]({
-      record,
+      record: context.record,
       item,
       content,
-      replay: steps => this.#replays.run({ code, network }, steps),
+      sender: context,
+      replays: this.#replays,
     })
     if (!result.ok) throw new WorkRefused(UNPROCESSABLE, result.reason)
     return result.summary

@@ -53,6 +53,12 @@ export const STUDENT_BYTES_MAX = 1_000_000
 /** Maximum length of an instructor's feedback, in characters. */
 export const FEEDBACK_LENGTH_MAX = 300
 
+/**
+ * How long the submission of a round may wait for the server to replay it. The server drops the replay of a request
+ * that was given up, so this must be enough for the longest round on a slow server.
+ */
+export const REPLAY_TIMEOUT_MS = 180_000
+
 /** Rubric levels, lowest first. `not-yet` is a grade too: the piece was read and does not reach the minimum. */
 export const GRADE_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as const
 export type GradeLevel = (typeof GRADE_LEVELS)[number]

@@ -2,7 +2,7 @@
 // as a worksheet or a homework exercise. No function here rejects.
 
 import type { Json } from '#shared/sim/model/types.ts'
-import { itemKey } from '#shared/wire/work.ts'
+import { itemKey, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
 import type {
   ClassWork,
   StudentCredentials,
@@ -26,11 +26,13 @@ const RETRY_WINDOW_MS = 60_000
 const BACKOFF_MS_MIN = 250
 const BACKOFF_MS_MAX = 4_000
 
+const timeoutFor = ({ kind }: WorkItem) => (kind === 'round' ? { timeoutMs: REPLAY_TIMEOUT_MS } : {})
+
 /** Sends one request to a path under the class's `/work`. */
 export const fetchWorkJson = <T>(
   access: ClassAccess,
   path: string,
-  options: Pick<RequestOptions, 'method' | 'body'> = {},
+  options: Partial<Pick<RequestOptions, 'method' | 'body' | 'timeoutMs'>> = {},
 ): Promise<ApiResult<T>> => fetchClassJson(access, `/work${path}`, options)
 
 /** Retries transient failures until `windowMs` has passed. Only for idempotent requests. */
@@ -84,7 +86,12 @@ export function createPieceWriter(access: ClassAccess, item: WorkItem, revision:
     const pending = lastWrite.then(async () => {
       const body: PieceWrite = { ...change, baseRevision, writer, count: ++count }
       const result = await retryWithBackoff(
-        () => fetchWorkJson<PieceWriteResult>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
+        () =>
+          fetchWorkJson<PieceWriteResult>(access, `/own/${itemKey(item)}`, {
+            method: 'PUT',
+            body,
+            ...timeoutFor(item),
+          }),
         windowMs,
       )
       if (result.ok && result.value.outcome === 'kept') baseRevision = result.value.piece.revision
@@ -126,7 +133,9 @@ export const importSubmission = (
   item: WorkItem,
   body: WorkImport,
 ): Promise<ApiResult<SubmittedPiece>> =>
-  retryWithBackoff(() => fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
+  retryWithBackoff(() =>
+    fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body, ...timeoutFor(item) }),
+  )
 
 /** Issues a new token to a student who lost theirs, and invalidates the old one. */
 export const renewSeatToken = (access: ClassAccess, student: string): Promise<ApiResult<StudentCredentials>> =>

@@ -8,7 +8,7 @@ import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { FixedWindowLimiter } from '../../infra/rate-limits.ts'
-import { tooManyRequestsError, WorkRefused } from '../../work/refusal.ts'
+import { tooManyRequestsError, unavailableError, WorkRefused } from '../../work/refusal.ts'
 import type { WorkContext } from '../../work/roster.ts'
 import type { Requester } from '../bearer-keys.ts'
 import { sendError, TOO_MANY_ATTEMPTS } from '../errors.ts'
@@ -83,7 +83,7 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequestsError()
     limiters[requester.role].record(key, nowMs)
     return {
-      context: { code: row.classId, open: row.open, record, network },
+      context: { code: row.classId, open: row.open, record, network, signal: disconnectSignalOf(response) },
       requester: role === 'anyone' ? { role } : requester,
     }
   }
@@ -108,6 +108,17 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
       sendError(response, error.status, error.reason)
     }
   }
+}
+
+/** Returns a signal that aborts with `WorkRefused` if the connection closes before the response has been sent. */
+function disconnectSignalOf(response: Response): AbortSignal {
+  const controller = new AbortController()
+  const abort = (): void => {
+    if (!response.writableEnded) controller.abort(unavailableError())
+  }
+  if (response.destroyed) abort()
+  else response.once('close', abort)
+  return controller.signal
 }
 
 function itemOf(request: Request): WorkItem {

@@ -6,6 +6,7 @@ import type { ClassWork, OwnWork, SubmittedPieceWithContent } from '#shared/wire
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
 import { WorkRefused } from '../../work/refusal.ts'
+import type { ReplayPool } from '../../work/replay/pool.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createRoleGuard } from './auth.ts'
 import { homeworkRoutes } from './homework-routes.ts'
@@ -16,9 +17,9 @@ const WORK_PATH = '/api/classes/:code/work'
  * Registers the routes for students' work and grades. The browser side is `client/link/api/work.ts`. Student routes
  * take the student's identity from the token, never from the path.
  */
-export function workRoutes(router: Express, ports: RouteDependencies): void {
+export function workRoutes(router: Express, ports: RouteDependencies, replays: ReplayPool): void {
   const { classes, store } = ports
-  const workService = new WorkService(classes, store)
+  const workService = new WorkService(classes, store, replays)
   const requireRole = createRoleGuard(ports)
   homeworkRoutes(router, requireRole, workService.roster, ports)
 

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createApp } from '#server/http/app.ts'
+import { ReplayPool } from '#server/work/replay/pool.ts'
 import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -21,6 +22,7 @@ describe('assets', () => {
       createApp({
         classes: new ClassRegistry(store, { now: () => 0, gracePeriodMs: 0 }),
         store,
+        replays: new ReplayPool(),
         dist,
         host: '127.0.0.1',
         wallMs: () => 0,

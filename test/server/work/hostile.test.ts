@@ -8,7 +8,6 @@ import { updateExercise, fetchExercise, createExercise } from '#client/link/api/
 import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { ReplayQueue } from '#server/work/work-service.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -64,23 +63,6 @@ test.for([
   await unwrap(erase(instructor.code, instructor.key))
   await Promise.all(enrolments)
   expect(isOnDisk(marker)).toBe(false)
-})
-
-test('replays run one at a time, and a heavy sender delays mostly its own requests', async () => {
-  const replays = new ReplayQueue()
-  const order: string[] = []
-  function* steps(code: string): Generator<void, void> {
-    order.push(code)
-    // Block for longer than one time slice.
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6)
-    yield
-    order.push(code.toLowerCase())
-  }
-  const queued = [...Array.from({ length: 9 }, () => 'A'), 'B', 'C', 'Z'].map(code =>
-    replays.run({ code, network: code === 'Z' ? 'home' : 'school' }, steps(code)),
-  )
-  const refused = (await Promise.allSettled(queued)).filter(({ status }) => status === 'rejected')
-  expect([order.join(''), refused]).toMatchObject([`AaZzBbCc${'Aa'.repeat(7)}`, [{ reason: { status: 429 } }]])
 })
 
 test('refuses a submission for an occasion that the class never had', async () => {

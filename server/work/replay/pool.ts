@@ -1,0 +1,96 @@
+// Replays submitted homework rounds in worker threads. The work of a replay is bounded deterministically, by the limits
+// on moves and facts in `shared/lesson/homework`. The limits on CPU time and memory here are a backstop, far above what
+// any round within those limits needs.
+
+import { availableParallelism } from 'node:os'
+import { Piscina } from 'piscina'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { tooManyRequestsError, unavailableError } from '../refusal.ts'
+import { FairQueue } from './fair-queue.ts'
+import type { ReplayJob, ReplayVerdict } from './worker.ts'
+
+/** Maximum number of waiting and running replays per class. A page that is refused retries automatically. */
+const QUEUED_REPLAYS_MAX = 8
+/** The longest round of the costliest mission takes about 15 s on a laptop, and a typical round 0.1 s. */
+const CPU_MS_MAX = 120_000
+const HEAP_MB_MAX = 512
+/** Rounds with more simulated time than this are long. Only rounds at help level L3 are. */
+const SHORT_ROUND_MS_MAX = 600_000
+const IDLE_THREAD_MS = 60_000
+/** Running classes get the CPU first. A lower priority than this would starve replays on a busy machine. */
+const NICE_INCREMENT = 5
+
+/** The sender of a replay. `signal` aborts when the sender has disconnected. */
+export interface ReplaySender {
+  readonly code: string
+  readonly network: string
+  readonly signal: AbortSignal
+}
+
+/** The server's pool of worker threads for homework. Threads start on demand and stop when they are idle. */
+export class ReplayPool {
+  /** One core is left to the event loop, but there are always two threads, so that one is free for short rounds. */
+  readonly #threads = Math.max(2, Math.min(4, availableParallelism() - 1))
+  readonly #queue = new FairQueue(this.#threads)
+  readonly #closing = new AbortController()
+  readonly #cpuMsMax: number
+  #piscina: Piscina<ReplayJob, ReplayVerdict> | null = null
+
+  constructor(cpuMsMax = CPU_MS_MAX) {
+    this.#cpuMsMax = cpuMsMax
+  }
+
+  /**
+   * Verifies a homework code by replaying it. A replay that exceeds its CPU time or memory is refused as `runaway`.
+   * Rejects with `WorkRefused` if the class has too many replays queued, and with the signal's reason if it aborts.
+   */
+  async verify(
+    sender: ReplaySender,
+    { exercise, mission }: HomeworkTask,
+    homeworkCode: string,
+  ): Promise<ReplayVerdict> {
+    if (this.#queue.sizeOf(sender.code) >= QUEUED_REPLAYS_MAX) throw tooManyRequestsError()
+    const signal = AbortSignal.any([sender.signal, this.#closing.signal])
+    const durationMs = minutesToSimulatedMs(mission, exercise.level, exercise.minutes)
+    const ticket = {
+      network: sender.network,
+      classCode: sender.code,
+      cost: durationMs * exercise.nodes,
+      isLong: durationMs > SHORT_ROUND_MS_MAX,
+    }
+    const verdict = await this.#queue.run(ticket, signal, () => this.#run({ exercise, homeworkCode }, signal))
+    signal.throwIfAborted()
+    return verdict
+  }
+
+  async #run(job: Pick<ReplayJob, 'exercise' | 'homeworkCode'>, signal: AbortSignal): Promise<ReplayVerdict> {
+    // Piscina would cancel by terminating the thread, and each sender who disconnects would cost the start of another.
+    const cancelled = new Uint8Array(new SharedArrayBuffer(1))
+    signal.addEventListener('abort', () => Atomics.store(cancelled, 0, 1), { once: true })
+    this.#piscina ??= new Piscina({
+      filename: new URL('./worker.ts', import.meta.url).href,
+      minThreads: 0,
+      maxThreads: this.#threads,
+      idleTimeout: IDLE_THREAD_MS,
+      niceIncrement: process.platform === 'linux' ? NICE_INCREMENT : 0, // Elsewhere it is not per thread.
+      resourceLimits: { maxOldGenerationSizeMb: HEAP_MB_MAX },
+      execArgv: [],
+      recordTiming: false,
+    })
+    try {
+      return await this.#piscina.run({ ...job, cpuMsMax: this.#cpuMsMax, cancelled })
+    } catch (error) {
+      signal.throwIfAborted()
+      if (error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY')
+        return { ok: false, refusal: 'runaway' }
+      throw error
+    }
+  }
+
+  /** Stops the threads. Waiting and running replays reject with `WorkRefused`, after which a page retries. */
+  async close(): Promise<void> {
+    this.#closing.abort(unavailableError())
+    await this.#piscina?.destroy()
+  }
+}
