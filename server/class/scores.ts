@@ -200,6 +200,12 @@ export class Scores {
    * metrics at help level L3.
    */
   sendLive(wallMs: number): void {
+    // Keep up even if nobody is watching. Otherwise the first read would process the whole round at once.
+    for (const cluster of this.#context.round?.clusters ?? []) {
+      const { tally, metrics } = this.#foldsOf(cluster)
+      tally.foldTo()
+      metrics.foldTo()
+    }
     this.#metrics.sendThrottled(wallMs)
     const { record } = this.#context
     if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS) return

@@ -1,4 +1,5 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
+import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { SeatPages } from './seat-pages.ts'
 
@@ -22,6 +23,9 @@ export interface PumpEvents {
 export class ClusterPump {
   readonly #seats: SeatPages
   readonly #events: PumpEvents
+  readonly #share: LoopShare
+  /** One task per cluster, so that a cluster is queued at most once. */
+  readonly #tasks = new Map<Cluster, () => void>()
   readonly #timers = new Map<Cluster, NodeJS.Timeout>()
   /**
    * For each cluster, the target time of the instructor's single-step command, until the cluster reaches it. A step can
@@ -29,7 +33,8 @@ export class ClusterPump {
    */
   readonly #stepTargets = new Map<Cluster, SimMs>()
 
-  constructor(seats: SeatPages, events: PumpEvents) {
+  constructor(seats: SeatPages, share: LoopShare, events: PumpEvents) {
+    this.#share = share
     this.#seats = seats
     this.#events = events
   }
@@ -53,13 +58,20 @@ export class ClusterPump {
     if (cluster.ended) events.ended(cluster)
   }
 
+  /** Like `run`, but waits for the round's turn if the event loop is busy. */
+  runInTurn(cluster: Cluster): void {
+    const task = this.#tasks.get(cluster) ?? (() => this.run(cluster))
+    this.#tasks.set(cluster, task)
+    this.#share.run(task)
+  }
+
   /** Schedules the next run of a cluster in `ms` of wall time, replacing its current timer. */
   schedule(cluster: Cluster, ms: number): void {
     this.#stop(cluster)
     if (this.#events.mayAdvance())
       this.#timers.set(
         cluster,
-        setTimeout(() => this.run(cluster), ms),
+        setTimeout(() => this.runInTurn(cluster), ms),
       )
   }
 

@@ -5,6 +5,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
+import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
@@ -22,30 +23,44 @@ const SNAPSHOT_INTERVAL_MS = 5_000
 /** The round's number, mission and help level. */
 type RoundInfo = Omit<MessagesToClient['instructorView'], 'clusters'>
 
-/** An instructor's page, and what it has been sent so far for each cluster. */
 interface Subscription {
-  readonly page: Page
   readonly snapshotAtMs: number
   again: NodeJS.Timeout | null
-  readonly packers: readonly FactPacker[]
-  next: number[]
-  plans: (readonly ActivePlan[])[]
-  bookmarks: (readonly SimMs[])[]
 }
+
+/**
+ * The pages that have been sent the same part of a cluster's stream. They are sent the same message objects, so each
+ * message is computed and encoded once.
+ */
+interface Cursor {
+  readonly pages: Set<Page>
+  readonly packer: FactPacker
+  next: number
+  plans: readonly ActivePlan[]
+  bookmarks: readonly SimMs[]
+  /** The task that sends the next update. */
+  readonly flush: () => void
+}
+
 const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
   facts.map(fact => packer.pack(visibleTo(fact, { kind: 'all' })))
 
 /**
  * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans, and the
- * bookmarks. Each page has its own position in the stream.
+ * bookmarks. A page that opens late has its own position in the stream until it has caught up.
  */
 export class InstructorFeed {
   readonly #clusters: readonly Cluster[]
   readonly #round: RoundInfo
   readonly #subscriptions = new Map<Page, Subscription>()
+  /** By cluster index. */
+  readonly #cursors: readonly Set<Cursor>[]
+  readonly #share: LoopShare
   readonly #due = new Set<Cluster>()
 
-  constructor(clusters: readonly Cluster[], round: RoundInfo) {
+  constructor(clusters: readonly Cluster[], share: LoopShare, round: RoundInfo) {
+    this.#cursors = clusters.map(() => new Set())
+    this.#share = share
     this.#clusters = clusters
     this.#round = round
   }
@@ -60,33 +75,30 @@ export class InstructorFeed {
       }, remainingMs).unref()
       return
     }
-    const packers = this.#clusters.map(() => new FactPacker())
-    const subscription: Subscription = {
-      page,
-      snapshotAtMs: wallMs,
-      again: null,
-      packers,
-      next: this.#clusters.map(cluster => Math.min(cluster.facts.length, FACTS_PER_MESSAGE)),
-      plans: this.#clusters.map(({ plans }) => plans),
-      bookmarks: this.#clusters.map(({ bookmarks }) => bookmarks),
-    }
-    this.#subscriptions.set(page, subscription)
-    page.send('instructorView', {
-      ...this.#round,
-      clusters: this.#clusters.map((cluster, index) =>
-        this.#cluster(
-          cluster,
-          packFacts(cluster.facts.slice(0, subscription.next[index]), packers[index] as FactPacker),
-          wallMs,
-        ),
-      ),
+    this.unsubscribe(page)
+    this.#subscriptions.set(page, { snapshotAtMs: wallMs, again: null })
+    const clusters = this.#clusters.map(cluster => {
+      const facts = cluster.facts.slice(0, Math.floor(FACTS_PER_MESSAGE / this.#clusters.length))
+      const cursor: Cursor = {
+        pages: new Set([page]),
+        packer: new FactPacker(),
+        next: facts.length,
+        plans: cluster.plans,
+        bookmarks: cluster.bookmarks,
+        flush: () => this.#flush(cluster, cursor),
+      }
+      this.#cursors[cluster.index]?.add(cursor)
+      return this.#cluster(cluster, packFacts(facts, cursor.packer), wallMs)
     })
-    for (const cluster of this.#clusters) this.#flush(cluster, subscription)
+    page.send('instructorView', { ...this.#round, clusters })
+    for (const cluster of this.#clusters) this.flushSoon(cluster)
   }
 
   /** Stops sending to a page. */
   unsubscribe(page: Page): void {
     this.#subscriptions.delete(page)
+    for (const cursors of this.#cursors)
+      for (const cursor of cursors) if (cursor.pages.delete(page) && cursor.pages.size === 0) cursors.delete(cursor)
   }
 
   #cluster(cluster: Cluster, facts: PackedFact[], wallMs: number): InstructorCluster {
@@ -119,35 +131,48 @@ export class InstructorFeed {
   #flushDue(): void {
     const due = [...this.#due]
     this.#due.clear()
-    for (const cluster of due)
-      for (const subscription of this.#subscriptions.values()) this.#flush(cluster, subscription)
+    for (const { index } of due) for (const { flush } of this.#cursors[index] ?? []) this.#share.run(flush)
   }
 
-  /** Sends a cluster's updates to one page. If they exceed one message, schedules the rest. */
-  #flush(cluster: Cluster, subscription: Subscription): void {
-    const { page, next, plans, bookmarks } = subscription
-    if (plans[cluster.index] !== cluster.plans) {
-      plans[cluster.index] = cluster.plans
-      page.send('plans', { cluster: cluster.index, plans: cluster.plans })
+  /** Sends a cursor's next update, and merges the cursor with any other that is then at the same position. */
+  #flush(cluster: Cluster, cursor: Cursor): void {
+    const cursors = this.#cursors[cluster.index]
+    if (cursors?.has(cursor) !== true) return
+    this.#sendUpdate(cluster, cursor)
+    for (const other of cursors) {
+      const isLevel = other.next === cursor.next && other.plans === cursor.plans && other.bookmarks === cursor.bookmarks
+      if (other === cursor || !isLevel) continue
+      for (const page of other.pages) cursor.pages.add(page)
+      cursors.delete(other)
     }
-    if (bookmarks[cluster.index] !== cluster.bookmarks) {
-      bookmarks[cluster.index] = cluster.bookmarks
-      page.send('marks', { cluster: cluster.index, marks: cluster.bookmarks })
+  }
+
+  /** Sends a cluster's updates to the pages of a cursor. If they exceed one message, schedules the rest. */
+  #sendUpdate(cluster: Cluster, cursor: Cursor): void {
+    const send: Page['send'] = (type, body) => {
+      for (const page of cursor.pages) page.send(type, body)
     }
-    const from = next[cluster.index] ?? 0
-    const facts = cluster.facts.slice(from, from + FACTS_PER_MESSAGE)
+    if (cursor.plans !== cluster.plans) {
+      cursor.plans = cluster.plans
+      send('plans', { cluster: cluster.index, plans: cluster.plans })
+    }
+    if (cursor.bookmarks !== cluster.bookmarks) {
+      cursor.bookmarks = cluster.bookmarks
+      send('marks', { cluster: cluster.index, marks: cluster.bookmarks })
+    }
+    const facts = cluster.facts.slice(cursor.next, cursor.next + FACTS_PER_MESSAGE)
     const last = facts.at(-1)
     if (last === undefined) return
-    next[cluster.index] = from + facts.length
-    const isLast = from + facts.length === cluster.facts.length
+    cursor.next += facts.length
+    const isLast = cursor.next === cluster.facts.length
     const stepped = new Set(facts.map(fact => fact.node))
     const badges = cluster.header.nodes.flatMap((node, seat) =>
       isLast && stepped.has(node) ? [[node, badgeOf(cluster, seat)] as const] : [],
     )
-    page.send('facts', {
+    send('facts', {
       cluster: cluster.index,
       nowMs: isLast ? cluster.nowMs : last.atMs,
-      facts: packFacts(facts, subscription.packers[cluster.index] as FactPacker),
+      facts: packFacts(facts, cursor.packer),
       badges: Object.fromEntries(badges),
     })
     if (!isLast) this.flushSoon(cluster)

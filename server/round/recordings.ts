@@ -1,19 +1,23 @@
 // Stores what a round needs besides the class's log: a recording row for each cluster, and the cached facts.
 
-import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
+import { buffer } from 'node:stream/consumers'
+import { pipeline } from 'node:stream/promises'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { createGzip } from 'node:zlib'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
-import { packFacts } from '#shared/recording/packed-facts.ts'
+import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { logger } from '../infra/logger.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
-const compress = promisify(gzip)
+/** Number of facts that are serialised without a break, which takes a few ms. */
+const FACTS_PER_CHUNK = 1_000
 
 /** A class that this server owns: its class code, its store, and the fencing epoch for writes. */
 export interface OwnedClass {
@@ -64,6 +68,18 @@ export async function createRecordings(
   }
 }
 
+/** Yields the JSON array of the packed facts in chunks, one per iteration of the event loop. */
+async function* serializeFacts(facts: readonly Fact[]): AsyncGenerator<string> {
+  const packer = new FactPacker()
+  yield '['
+  for (let from = 0; from < facts.length; from += FACTS_PER_CHUNK) {
+    await nextTurn()
+    const chunk = JSON.stringify(facts.slice(from, from + FACTS_PER_CHUNK).map(fact => packer.pack(fact)))
+    yield `${from === 0 ? '' : ','}${chunk.slice(1, -1)}`
+  }
+  yield ']'
+}
+
 /**
  * Caches the facts of a finished round with its recordings, so that the round can still be shown
  * after its mission changes. The format is the gzipped JSON array that is sent to browsers. Store errors are only
@@ -78,7 +94,7 @@ export async function cacheFacts(
     const recordingId = playing?.clusters[index]?.recordingId
     if (recordingId === undefined) continue
     try {
-      await store.saveFacts(recordingId, await compress(JSON.stringify(packFacts(cluster.facts))))
+      await store.saveFacts(recordingId, await pipeline(serializeFacts(cluster.facts), createGzip(), buffer))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       logger.warn({ err: error }, 'Failed to store the facts of a round.')

@@ -48,7 +48,11 @@ export class RoundInputs {
       durable = true
     } finally {
       for (const { slot } of prepared) slot.settle(durable)
-      for (const { cluster } of prepared) this.#pump.run(cluster)
+      for (const { cluster } of prepared) {
+        // A running cluster applies the input when its time has come, so callers do not expect it to be applied yet.
+        if (cluster.pace.running) this.#pump.runInTurn(cluster)
+        else this.#pump.run(cluster)
+      }
     }
   }
 
@@ -68,6 +72,6 @@ export class RoundInputs {
       return
     }
     slot.settle(true)
-    this.#pump.run(cluster)
+    this.#pump.runInTurn(cluster)
   }
 }

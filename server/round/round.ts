@@ -2,6 +2,7 @@ import type { PlayedBy, SeatReason, SimMs } from '#shared/sim/model/types.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
+import { LoopShare } from '../infra/loop-share.ts'
 import { NotStoredError } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
@@ -105,8 +106,9 @@ export class Round {
       return newCluster
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
-    this.#instructorFeed = new InstructorFeed(this.clusters, { round, mission, level: settings.level })
-    this.#pump = new ClusterPump(this.seatPages, {
+    const share = new LoopShare(() => ports.now())
+    this.#instructorFeed = new InstructorFeed(this.clusters, share, { round, mission, level: settings.level })
+    this.#pump = new ClusterPump(this.seatPages, share, {
       now: () => ports.now(),
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
@@ -121,7 +123,7 @@ export class Round {
       this.clusters,
       watermarks =>
         this.#log.append(watermarks.map(({ cluster, toMs }) => ({ cluster, entry: { t: 'watermark', toMs } }))),
-      cluster => this.#pump.run(cluster),
+      cluster => this.#pump.runInTurn(cluster),
     )
     for (const [index, { entries }] of logged.entries()) {
       if (!entries.some(entry => entry.t === 'closed')) continue

@@ -1,4 +1,4 @@
-import { ClientState, Protocol, Room, ServerError as JoinError } from '@colyseus/core'
+import { ClientState, getMessageBytes, Protocol, Room, ServerError as JoinError } from '@colyseus/core'
 import type { Client } from '@colyseus/core'
 import type { WebSocket as Socket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
@@ -16,6 +16,7 @@ import type { Identity } from '../class/attendance/admission.ts'
 import { checkPermission } from '../class/attendance/permissions.ts'
 import { isValidClientFrame, decodeMessage } from './upgrade-guard.ts'
 import { writeLobby } from '../class/lobby.ts'
+import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 import { networkOfSocket } from './transport.ts'
@@ -53,6 +54,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   override patchRate = 86_400_000
   #session: ClassSession | null = null
   readonly #joined = new Map<string, Member>()
+  readonly #share = new LoopShare(() => performance.now())
 
   constructor() {
     super()
@@ -66,9 +68,14 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       const isValid =
         isValidClientFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
       if (isValid && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
-      const message = isValid ? decodeMessage(bytes) : null
-      if (message === null) this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
-      else this.#guard('A message', () => this.#receive(client, message.type, message.body))
+      this.#share.run(() =>
+        this.#guard('A message', () => {
+          if (dismissed.has(client)) return
+          const message = isValid ? decodeMessage(bytes) : null
+          if (message !== null) this.#receive(client, message.type, message.body)
+          else this.#closeConnection(client, 'malformed', CLOSE_CODES.flood, { code: 'malformed-frame' })
+        }),
+      )
     }
   }
 
@@ -167,7 +174,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const session = this.#session
     const place = who?.role === 'student' && session !== null ? seatOf(session.record, who.id) : null
     recordDisconnect(why, { class: this.roomId, ...place })
-    client.leave(code, encodeReason(reason))
+    dismiss(client, code, reason)
   }
 
   #guard(what: string, work: () => void): void {
@@ -182,14 +189,34 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 /** Returns a connection's `ws` socket. Colyseus types `ref` only as an event emitter. */
 const socketOf = ({ ref }: Client): Socket => ref as Socket
 
+/** The connections that the server has closed. Their messages that still wait for the class's turn are ignored. */
+const dismissed = new WeakSet<Client>()
+
+function dismiss(client: Client, code: number, reason: ServerError): void {
+  dismissed.add(client)
+  client.leave(code, encodeReason(reason))
+}
+
+/** The large messages of `InstructorFeed`, which sends the same object to every page and never changes it. */
+const SHARED_TYPES: ReadonlySet<keyof MessagesToClient> = new Set(['facts', 'plans'])
+let lastShared: { body: unknown; frame: Uint8Array } | null = null
+
+/** Encodes a message, or reuses the frame if the same message has just been sent to another page. */
+function encodeShared(type: string, body: unknown): Uint8Array {
+  if (lastShared === null || lastShared.body !== body)
+    lastShared = { body, frame: getMessageBytes.raw(Protocol.ROOM_DATA, type, body) }
+  return lastShared.frame
+}
+
 function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => void, load: string | undefined): Page {
   return {
     network: networkOfSocket(socketOf(client)),
     load,
     send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
       if (socketOf(client).bufferedAmount > unreadBytesMax) onTooSlow()
+      else if (SHARED_TYPES.has(type)) client.enqueueRaw(encodeShared(type, body))
       else client.send(type, body)
     },
-    close: (code, reason) => client.leave(code, encodeReason(reason)),
+    close: (code, reason) => dismiss(client, code, reason),
   }
 }

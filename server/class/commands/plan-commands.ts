@@ -63,7 +63,8 @@ export async function startFaultPlan(
 ): Promise<ServerError | Rejection | null> {
   if (replace !== true && clusters.some(cluster => cluster.plansRunning >= PLANS_MAX))
     return { code: 'too-many-active-plans', max: PLANS_MAX }
-  for (const { mission, sim, header } of clusters) {
+  // The clusters of a round have the same mission, size and start position.
+  for (const { mission, sim, header } of clusters.slice(0, 1)) {
     const problem = validatePlan(plan, {
       mission,
       nodes: sim.ids.length,

@@ -338,8 +338,11 @@ export class Cluster {
   nextWallMs(): number {
     if (this.ended) return Infinity
     const first = this.#queued[0]
+    // A due planned input holds the simulation until the queued inputs are applied. Counting the held events as work
+    // would look like a stall, and skipping that stall would keep the clock from ever reaching the queued inputs.
+    const isHeld = first !== undefined && this.#planned.hasDue(this.nowMs)
     const nextEventMs = Math.min(
-      this.sim.nextAtMs() ?? Infinity,
+      isHeld ? Infinity : (this.sim.nextAtMs() ?? Infinity),
       first === undefined ? (this.#planned.nextAtMs(this.nowMs) ?? Infinity) : Infinity,
     )
     const next = nextEventMs <= Math.min(this.durableMs, first?.input.atMs ?? Infinity) ? nextEventMs : Infinity

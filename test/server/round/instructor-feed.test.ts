@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { LoopShare } from '#server/infra/loop-share.ts'
 import { InstructorFeed } from '#server/round/instructor-feed.ts'
 import type { Page } from '#server/round/page.ts'
 
@@ -10,7 +11,7 @@ afterEach(() => {
 })
 
 test('sends at most one snapshot every 5 s, and none after the page has left', () => {
-  const view = new InstructorFeed([], { round: 1, mission: 'election', level: 'L2' })
+  const view = new InstructorFeed([], new LoopShare(() => 0), { round: 1, mission: 'election', level: 'L2' })
   const snapshotTimes: number[] = []
   const page = {
     send: (kind: string) => {

@@ -1,0 +1,55 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { expect, test } from 'vitest'
+import { LoopShare } from '#server/infra/loop-share.ts'
+import { Cluster } from '#server/round/cluster/cluster.ts'
+import { InstructorFeed } from '#server/round/instructor-feed.ts'
+import type { Page } from '#server/round/page.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
+import { missionOf } from '#shared/recording/replay.ts'
+import type { MissionStep } from '#shared/sim/model/plan.ts'
+
+const DURATION_MS = 300_000
+
+/** Creates a cluster of bots that runs at ten times normal speed from wall time 0. */
+function startCluster(steps: readonly MissionStep[]): Cluster {
+  const mission = missionOf({ missionId: 'heartbeat' })
+  const settings = createSettings(mission, 1, 5, DURATION_MS, 'L3', ['bot', 'bot', 'bot', 'bot', 'bot'])
+  const events = { fact: () => {}, entry: () => {}, due: () => {} }
+  const header = createHeader(mission, 1, settings, 'Busy', 1)
+  const cluster = new Cluster(0, header, [], 10, { steps, name: '', seed: null }, events)
+  cluster.durableMs = DURATION_MS
+  cluster.pace.run(0)
+  return cluster
+}
+
+test('a cluster that lags behind a queued input reaches it, although a planned fault is due first', () => {
+  const cluster = startCluster([{ do: 'fault', atMs: 100, type: 'crash', params: { nodes: ['A'] }, durationMs: 1_000 }])
+  cluster.enqueue({ kind: 'end', atMs: 30_000 }).settle(true)
+  for (let wallMs = 0; wallMs < 10_000; wallMs += 10) cluster.advance(wallMs)
+  expect(cluster.ended).toBe(true)
+})
+
+test('an instructor view that opens late gets every fact, and then the same message objects as the others', async () => {
+  const cluster = startCluster([])
+  const feed = new InstructorFeed([cluster], new LoopShare(() => 0), { round: 1, mission: 'heartbeat', level: 'L3' })
+  const openPage = (): unknown[] => {
+    const bodies: unknown[] = []
+    const page: Page = { send: (_type, body) => void bodies.push(body), close: () => {} }
+    feed.sendSnapshot(page, 0)
+    return bodies
+  }
+  const runUntil = async (atMs: number): Promise<void> => {
+    cluster.sim.runUntil(atMs)
+    feed.flushSoon(cluster)
+    for (let n = 0; n < 50; n++) await nextTurn()
+  }
+  const early = openPage()
+  await runUntil(100_000)
+  const late = openPage()
+  await runUntil(110_000)
+  await runUntil(120_000)
+  const factNumbers = (bodies: unknown[]) => JSON.stringify(bodies).match(/"n":\d+/g)
+  expect(factNumbers(late)?.length).toBeGreaterThanOrEqual(cluster.facts.length)
+  expect(factNumbers(late)).toEqual(factNumbers(early))
+  expect(late.at(-1)).toBe(early.at(-1))
+})
