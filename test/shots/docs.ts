@@ -11,7 +11,7 @@ import type { Page } from 'playwright-core'
 import { PNG } from 'pngjs'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { sheetOf } from '#shared/lesson/sheets/registry.ts'
+import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -151,11 +151,13 @@ async function reviewRound({ instructor }: Classroom, recording: string): Promis
 }
 
 async function gradeSheets({ code, classmates, instructor }: Classroom, recording: string): Promise<void> {
-  const sheet = sheetOf('leader-map')
+  const sheet = leaderMapWorksheet
+  const { moments } = sheet.examplePrefill
   const content = {
     ...createSheetWork(sheet.id),
     from: { mission: 'election', recording, cluster: 'Heron', round: 1, node: 'C' },
-    given: sheet.examplePrefill,
+    // Data that equals the example's would be labelled as the example.
+    given: { moments: moments.map(moment => ({ ...moment, atMs: moment.atMs + 1 })) },
     answers: (await sheet.text.en()).text.example,
   }
   const authors = [...classmates.values()].slice(0, 11)

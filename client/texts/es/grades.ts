@@ -55,7 +55,10 @@ export const texts: Translation<typeof english> = {
     justNow: (name, level) => `Ahora mismo, para ${name}: ${level}.`,
     takeBack: 'Retirar la calificación',
     allGraded: 'Todas tienen calificación.',
+    unverified: 'Sin verificar: los datos de la ronda en esta hoja vienen del navegador del estudiante.',
+    workedExample: 'Este es el problema de la hoja modelo, cuyas respuestas puede ver cualquiera. No se cuenta nada.',
     round: {
+      claimed: 'Según la hoja:',
       none: 'Esta hoja trata del ejemplo, no de una ronda propia.',
       alone: node => `Jugada a solas, como nodo ${node}.`,
       where: (round, cluster, node) => `Ronda ${round}, ${cluster}, como nodo ${node}.`,

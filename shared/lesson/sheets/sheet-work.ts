@@ -26,7 +26,8 @@ export type SheetOrigin = z.infer<typeof originSchema>
 
 /**
  * A worksheet as it is saved and submitted. It includes the data prefilled from a round (`given`), so later rounds do
- * not change it and the instructor sees what the student saw. `from` is null if that is example data.
+ * not change it and the instructor sees what the student saw. `from` is null if that is example data. Both come from
+ * the student's browser, so a reader must treat them as unverified.
  */
 export interface SheetWork {
   sheet: SheetId
@@ -78,16 +79,34 @@ function toParseError(part: string, { issues: [first] }: z.ZodError): SheetWorkP
   return { ok: false, error: `This is no worksheet: ${path}: ${first?.message ?? ''}`.slice(0, 200) }
 }
 
-/** Validates an untrusted worksheet, given as parsed JSON. `error` names the first invalid field. Never throws. */
+/** Returns whether validated data equals `builtIn`. The schema puts the fields of both in the same order. */
+const isBuiltIn = (id: SheetId, given: unknown, builtIn: unknown): boolean =>
+  builtIn !== undefined && JSON.stringify(given) === JSON.stringify(sheetOf(id).prefillSchema.parse(builtIn))
+
+/**
+ * Returns whether a parsed worksheet is about the worked example although students get another problem, because anybody
+ * can copy that example's answers.
+ */
+export function isWorkedExample({ sheet: id, given }: SheetWork): boolean {
+  const { examplePrefill, practicePrefill } = sheetOf(id)
+  return practicePrefill !== undefined && isBuiltIn(id, given, examplePrefill)
+}
+
+/**
+ * Validates an untrusted worksheet, given as parsed JSON. `error` names the first invalid field. If the worksheet has
+ * example data, its `from` becomes null, whatever round it names. Never throws.
+ */
 export function parseSheetWork(value: unknown): SheetWorkParseResult {
   const envelope = envelopeSchema.safeParse(value)
   if (!envelope.success) return toParseError('work', envelope.error)
-  const { prefillSchema, answersSchema } = sheetOf(envelope.data.sheet)
+  const { prefillSchema, answersSchema, examplePrefill, practicePrefill } = sheetOf(envelope.data.sheet)
   const prefill = prefillSchema.safeParse(envelope.data.given)
   const answers = answersSchema.safeParse(envelope.data.answers)
   if (!prefill.success) return toParseError('given', prefill.error)
   if (!answers.success) return toParseError('answers', answers.error)
-  const work = { ...envelope.data, given: prefill.data, answers: answers.data }
+  const { sheet, from } = envelope.data
+  const isExample = [examplePrefill, practicePrefill].some(builtIn => isBuiltIn(sheet, prefill.data, builtIn))
+  const work = { sheet, from: isExample ? null : from, given: prefill.data, answers: answers.data }
   return JSON.stringify(work).length > SHEET_CHARS_MAX
     ? { ok: false, error: `This is too long for a worksheet: expected at most ${SHEET_CHARS_MAX} characters.` }
     : { ok: true, work }

@@ -1,6 +1,6 @@
 // The data that a worksheet takes from a round is computed in the student's browser and saved with the answers. It
 // therefore stays fixed while the class plays more rounds, and grading needs no replay. The server validates the shape
-// of this data but does not check it against the recording.
+// of this data but does not check it against the recording, so the instructor sees it labelled as unverified.
 
 import type { z } from 'zod'
 import type { RecordingHeader } from '../../recording/format.ts'

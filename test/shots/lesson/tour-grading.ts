@@ -1,5 +1,5 @@
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { sheetOf } from '#shared/lesson/sheets/registry.ts'
+import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import type { TourContext } from '../tour-context.ts'
 
@@ -17,10 +17,12 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.goto(url + ((await gradingLink.getAttribute('href')) ?? ''))
   await page.getByText('No worksheet is handed in yet').waitFor()
   await capture('grades-none', page)
-  const sheet = sheetOf('partition-table')
+  const sheet = partitionTableWorksheet
   const content = {
     ...createSheetWork(sheet.id),
     from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
+    // Data that equals the example's would be labelled as the example.
+    given: { states: sheet.examplePrefill.states.map(state => ({ ...state, atMs: state.atMs + 1 })) },
     answers: (await sheet.text.en()).text.example,
   }
   for (const token of tokens.slice(0, SUBMISSION_COUNT)) {

@@ -15,7 +15,7 @@ import { findPieceInUrl } from '../piece-url.ts'
 import { FEEDBACK_INPUT_ID, GradeButtons } from './grade-buttons.tsx'
 import { formatGradingStatus, SubmissionList } from './submission-list.tsx'
 import { RoundSummary } from './round-summary.tsx'
-import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { isWorkedExample, parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
@@ -175,6 +175,10 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
           </Notice>
         )}
         {sheet?.parsed.ok === false && <Notice kind="error">{sheet.parsed.error}</Notice>}
+        {sheet?.parsed.ok === true && sheet.parsed.work.from !== null && (
+          <Notice kind="info">{texts.unverified}</Notice>
+        )}
+        {sheet?.parsed.ok === true && isWorkedExample(sheet.parsed.work) && <Notice>{texts.workedExample}</Notice>}
         {sheet?.parsed.ok === true && <FilledSheet work={sheet.parsed.work} isGrading />}
       </section>
       <aside class="marking-side" aria-label={texts.side}>
@@ -195,7 +199,7 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
         </p>
         {sheet?.parsed.ok === true && (
           <>
-            <RubricChecklist work={sheet.parsed.work} isGrading />
+            {!isWorkedExample(sheet.parsed.work) && <RubricChecklist work={sheet.parsed.work} isGrading />}
             <ExampleSheetButton sheet={sheet.parsed.work.sheet} label={texts.model} />
             <RoundSummary from={sheet.parsed.work.from} />
           </>

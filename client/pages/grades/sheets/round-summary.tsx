@@ -39,7 +39,9 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
   return (
     <section class="marking-round">
       <h3>{entry === undefined ? from.mission : getCourseEntryText(entry).question}</h3>
-      <p>{recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}</p>
+      <p>
+        {texts.claimed} {recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}
+      </p>
       {report !== null && <Summary report={report} node={from.node} />}
       {recording !== null && (
         <p>
