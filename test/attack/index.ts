@@ -49,6 +49,8 @@ import { othersWork } from './cases/work/others-work.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
+import { fastFullClass, planStream } from './cases/loop/busy-class.ts'
+import { costlyHomework, moveBurst } from './cases/loop/homework-codes.ts'
 
 /**
  * The registry of attacks, one per file. `npm run attack` runs them in this order, and `npm test` runs all but the slow
@@ -97,6 +99,10 @@ export const attacks: { readonly [name: string]: Attack } = {
   'coming-back': reconnectQuota,
   'slow-refusals': costlyRefusals,
   'full-replay': fullReplay,
+  'fast-full-class': fastFullClass,
+  'plan-stream': planStream,
+  'move-burst': moveBurst,
+  'costly-homework': costlyHomework,
   formulas,
   paths,
   origins,

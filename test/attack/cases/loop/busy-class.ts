@@ -1,0 +1,91 @@
+// Attacks by an instructor whose class costs the server as much as a class can.
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
+import { CLUSTER_SIZE_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { createTestClass, expectOk, joinAt, until } from '../../../server/harness/classroom.ts'
+import type { TestPage } from '../../../server/harness/classroom.ts'
+import { assertBlocked } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+import type { TargetServer } from '../../target-server.ts'
+
+const INSTRUCTOR_PAGES = 7
+const ATTACK_MS = 6_000
+/** The most CPU time for which the event loop may be busy without a break. */
+const STALL_CPU_MS_MAX = 75
+
+/** Starts a round of a full class at the highest speed. `openPages` opens the other instructor views. */
+async function startFullClass(url: string, missionId: string) {
+  const { opened, instructor, students } = await createTestClass(url, STUDENTS_MAX)
+  const openPage = (device: string): Promise<TestPage> =>
+    joinAt(url, opened.code, { role: 'instructor', secret: opened.secret, device })
+  await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L3', clusterSize: CLUSTER_SIZE_MAX }))
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
+  const openPages = (): Promise<TestPage[]> =>
+    Promise.all(Array.from({ length: INSTRUCTOR_PAGES - 1 }, (_, n) => openPage(`page${n}`)))
+  return { instructor, students, openPages }
+}
+
+async function assertNoStall(server: TargetServer): Promise<string> {
+  const { stallCpuMs, loopCpuMs } = await server.health()
+  const summary = `the event loop worked for ${loopCpuMs.toFixed(0)} ms, at most ${stallCpuMs.toFixed(0)} ms at a time`
+  assertBlocked(stallCpuMs < STALL_CPU_MS_MAX, summary)
+  return summary
+}
+
+async function endRound(instructor: TestPage): Promise<void> {
+  await expectOk(instructor.command({ kind: 'end' }))
+  await until('the recordings', () => instructor.all('recordings').length > 0, 30_000)
+}
+
+export const fastFullClass: Attack = {
+  description: 'seven instructor views follow 84 seats at ten times normal speed, and the round ends',
+  async run({ target }) {
+    const { instructor, students, openPages } = await startFullClass(target.url, 'heartbeat')
+    await target.health()
+    await sleep(ATTACK_MS / 2)
+    const pages = await openPages()
+    await sleep(ATTACK_MS)
+    await endRound(instructor)
+    const summary = await assertNoStall(target)
+    await Promise.all([instructor, ...pages, ...students].map(page => page.leave()))
+    return summary
+  },
+}
+
+/** A plan with as many steps as a plan can have, all due at once. */
+const largePlan: FaultPlan = {
+  format: PLAN_FORMAT,
+  title: 'Large',
+  missionId: null,
+  seed: null,
+  steps: Array.from({ length: PLAN_STEPS_MAX }, () => ({
+    do: 'fault',
+    atMs: 0,
+    type: 'crash',
+    params: { nodes: ['A'] },
+    durationMs: 1,
+  })),
+}
+
+export const planStream: Attack = {
+  description: 'an instructor starts the largest fault plan in twelve clusters, as often as messages are accepted',
+  async run({ target }) {
+    const { instructor, students, openPages } = await startFullClass(target.url, 'election')
+    const pages = await openPages()
+    const start = () => instructor.command({ kind: 'run-plan', cluster: null, plan: largePlan, replace: true })
+    await target.health()
+    const replies = Array.from({ length: 100 }, start)
+    for (const endMs = performance.now() + ATTACK_MS; performance.now() < endMs; await sleep(50)) replies.push(start())
+    const all = await Promise.all(replies)
+    assertBlocked(all[0]?.ok === true, `the first plan was refused: ${JSON.stringify(all[0])}`)
+    const summary = await assertNoStall(target)
+    await endRound(instructor)
+    await Promise.all([instructor, ...pages, ...students].map(page => page.leave()))
+    return `${all.filter(({ ok }) => ok).length} of ${all.length} plans started; ${summary}`
+  },
+}

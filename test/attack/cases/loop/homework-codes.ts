@@ -1,0 +1,89 @@
+// Attacks with homework codes that are costly to replay. The benchmark `homework` sends the same codes.
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Exercise } from '#shared/classroom/exercises.ts'
+import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
+import { MOVES_MAX } from '#shared/lesson/homework/limits.ts'
+import type { HomeworkMove } from '#shared/lesson/homework/play.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
+import { itemKey } from '#shared/wire/work.ts'
+import type { StudentCredentials } from '#shared/wire/work.ts'
+import { solve, taskOf } from '../../../shared/lesson/homework/solved.ts'
+import { assertBlocked } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+import { createClassWithAdaAndEve, firstWrite } from '../work/fixtures.ts'
+
+/** The costliest exercise: the longest round of the largest cluster, in the mission with the largest state. */
+export const COSTLIEST_EXERCISE = { mission: 'logical-clocks', level: 'L3', nodes: 7, minutes: 10 } as const
+const CLASSES = 6
+/** How long a page waits for the response to an ordinary request. */
+const PAGE_TIMEOUT_MS = 10_000
+
+/** Opens a class with one exercise. */
+export async function openHomeworkClass(url: string, spec: Partial<Exercise> & Pick<Exercise, 'mission'>) {
+  const { code, secret, request, ada, eve } = await createClassWithAdaAndEve(url)
+  const { mission, exercise: defaults } = taskOf(spec.mission, spec)
+  const { id: _id, par: _par, ...wanted } = defaults
+  const task = { mission, exercise: (await request<Exercise>(secret, 'POST', '/homework', wanted)).body }
+  return {
+    task,
+    ada,
+    eve,
+    enrol: async (name: string) => (await request<StudentCredentials>('', 'POST', '/students', { name })).body,
+    /** Encodes moves with an invented result, which only a whole replay can disprove. */
+    forge: (moves: readonly HomeworkMove[]) => encodeAttempt(task, { moves, reported: { earned: 1, fingerprint: 1 } }),
+    /** Resolves to the response's status, or to null if `signal` aborts first. */
+    handIn: ({ token }: StudentCredentials, homeworkCode: string, signal: AbortSignal): Promise<number | null> =>
+      fetch(`${url}/api/classes/${code}/work/own/${itemKey(roundItemOf(task.exercise))}`, {
+        method: 'PUT',
+        headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
+        body: JSON.stringify(firstWrite(homeworkCode)),
+        signal,
+      }).then(
+        response => response.arrayBuffer().then(() => response.status),
+        () => null,
+      ),
+  }
+}
+
+export const moveBurst: Attack = {
+  description: 'a homework code starts 5,000 elections in one millisecond',
+  async run({ target }) {
+    const { eve, forge, handIn } = await openHomeworkClass(target.url, { mission: 'election', nodes: 7 })
+    const code = forge(
+      Array.from({ length: MOVES_MAX }, () => ({ atMs: 1, action: { kind: 'start-election', durable: true } })),
+    )
+    await target.health()
+    const status = await handIn(eve, code, AbortSignal.timeout(PAGE_TIMEOUT_MS))
+    const { loopCpuMs } = await target.health()
+    const summary = `it was answered ${status}, after ${loopCpuMs.toFixed(0)} ms of work on the event loop`
+    assertBlocked(status === 422 && loopCpuMs < 500, summary)
+    return summary
+  },
+}
+
+export const costlyHomework: Attack = {
+  description: 'six classes hand in the costliest homework round, and then hang up',
+  async run({ target: { url } }) {
+    const hostile = await Promise.all(Array.from({ length: CLASSES }, () => openHomeworkClass(url, COSTLIEST_EXERCISE)))
+    const timeHonestSubmission = async (level: Exercise['level']): Promise<number> => {
+      const { task, ada, handIn } = await openHomeworkClass(url, { mission: 'election', level })
+      const code = encodeAttempt(task, solve(task).solution)
+      const startMs = performance.now()
+      const status = await handIn(ada, code, AbortSignal.timeout(PAGE_TIMEOUT_MS))
+      assertBlocked(status === 200, `an honest round at ${level} was answered ${status ?? 'too late'}`)
+      return Math.round(performance.now() - startMs)
+    }
+    const hangUp = new AbortController()
+    try {
+      for (const { eve, forge, handIn } of hostile) void handIn(eve, forge([]), hangUp.signal)
+      await sleep(500)
+      const duringMs = await timeHonestSubmission('L2')
+      hangUp.abort()
+      // A long round needs the thread that the abandoned ones had.
+      return `an honest round took ${duringMs} ms meanwhile, and a long one ${await timeHonestSubmission('L3')} ms afterwards`
+    } finally {
+      hangUp.abort()
+    }
+  },
+}
