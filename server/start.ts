@@ -22,6 +22,7 @@ import { startFailover } from './ownership/failover.ts'
 import { watchOutsideChanges } from './ownership/outside-changes.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
 import { HeartbeatTransport } from './socket/transport.ts'
+import { ReplayPool } from './work/replay/pool.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
 const GRACE_PERIOD_MS = 10_000
@@ -120,10 +121,12 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     for (const event of ['request', 'upgrade'])
       http.prependListener(event, (request: IncomingMessage) => stripBasePath(request, basePath))
   const stopWatching = lease === null && options.store === undefined ? watchOutsideChanges(classes, store) : null
+  const replays = new ReplayPool()
   const close = async (): Promise<void> => {
     stopWatching?.()
     classes.dispose()
     endPreflight()
+    await replays.close()
     await lease?.stop()
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
@@ -145,6 +148,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
       createApp({
         classes,
         store,
+        replays,
         dist: options.dist ?? DIST,
         basePath,
         host: options.host,

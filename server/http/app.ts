@@ -17,7 +17,7 @@ import { healthRoutes } from './health.ts'
 import { closeStalledConnections } from './stalled-responses.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { ClassAccess } from './class-access.ts'
-import { TooManyGuesses } from './guess-limit.ts'
+import { GuessLimit, TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
 import { recordingRoutes } from './recordings.ts'
 import { sendError } from './errors.ts'
@@ -25,6 +25,7 @@ import { retentionRoutes } from './retention-routes.ts'
 import { isSameOrigin, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
 import { workRoutes } from './work/routes.ts'
+import type { ReplayPool } from '../work/replay/pool.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
@@ -50,11 +51,10 @@ const BODY_BYTES_MAX = 4_096
  */
 const CLASS_CREATIONS = { points: 60, windowS: 300 }
 
-const UNGUESSABLE_KEY_LENGTH = 20
-
 export interface AppOptions {
   classes: ClassRegistry
   store: Store
+  replays: ReplayPool
   /** Directory of the built pages. */
   dist: string
   /**
@@ -75,11 +75,13 @@ export interface AppOptions {
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
 export function createApp(settings: AppOptions): Express {
-  const { classes, store, dist, basePath, host, openClassKey, wallMs, trust, forwarder } = settings
+  const { classes, store, replays, dist, basePath, host, openClassKey, wallMs, trust, forwarder } = settings
   const router = express()
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
   const access = new ClassAccess(store)
+  // Separate from the limit on class codes, so that students' typing errors cannot stop an instructor.
+  const keyGuesses = new GuessLimit()
   const classCreations = new RateLimiter(CLASS_CREATIONS)
   router.disable('x-powered-by')
   router.use(closeStalledConnections())
@@ -118,9 +120,8 @@ export function createApp(settings: AppOptions): Express {
     if (openClassKey !== undefined) {
       if (parsed.value.key === '') return sendError(response, 401, { code: 'open-class-key-required' })
       const isRight = isOpenClassKey(parsed.value.key, openClassKey)
-      // At the limit on guesses, even the right key is refused, unless it is too long to guess.
-      const isExempt = isRight && openClassKey.length >= UNGUESSABLE_KEY_LENGTH
-      await access.guesses.require(request, { wrongGuesses: isRight ? 0 : 1, isExempt })
+      // A person chooses this key, so it may be guessable. At the limit, even the right key is refused.
+      await keyGuesses.require(request, { wrongGuesses: isRight ? 0 : 1, isExempt: false })
       if (!isRight) return sendError(response, 401, { code: 'wrong-open-class-key' })
     }
     if (!(await classCreations.consume(network))) return sendError(response, 429, { code: 'too-many-classes' })
@@ -141,7 +142,7 @@ export function createApp(settings: AppOptions): Express {
   surveyRoutes(router, dependencies)
   shareRoutes(router, dependencies)
   retentionRoutes(router, dependencies)
-  workRoutes(router, dependencies)
+  workRoutes(router, dependencies, replays)
 
   pageRoutes(router, { dist, build, basePath })
   router.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {

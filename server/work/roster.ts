@@ -36,6 +36,8 @@ export interface WorkContext {
   readonly open: boolean
   readonly record: ClassRecord
   readonly network: string
+  /** Aborts when the sender of the request has disconnected. */
+  readonly signal: AbortSignal
   /**
    * Throws `WorkRefused` unless the request's key still proves the same identity in this state of the class. A key may
    * be replaced while a request waits, so every write calls this on the state that it changes.

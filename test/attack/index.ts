@@ -56,6 +56,8 @@ import { parallelRequests } from './cases/quotas/parallel-requests.ts'
 import { homeworkLockout } from './cases/work/homework-lockout.ts'
 import { ballotStuffing } from './cases/class/ballot-stuffing.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
+import { fastFullClass, planStream } from './cases/loop/busy-class.ts'
+import { costlyHomework, moveBurst } from './cases/loop/homework-codes.ts'
 
 /**
  * The registry of attacks, one per file. `npm run attack` runs them in this order, and `npm test` runs all but the slow
@@ -111,6 +113,10 @@ export const attacks: { readonly [name: string]: Attack } = {
   'coming-back': reconnectQuota,
   'slow-refusals': costlyRefusals,
   'full-replay': fullReplay,
+  'fast-full-class': fastFullClass,
+  'plan-stream': planStream,
+  'move-burst': moveBurst,
+  'costly-homework': costlyHomework,
   formulas,
   paths,
   origins,

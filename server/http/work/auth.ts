@@ -7,7 +7,7 @@ import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { RateLimiter } from '../../infra/rate-limiter.ts'
-import { tooManyRequestsError, WorkRefused } from '../../work/refusal.ts'
+import { tooManyRequestsError, WorkRefused, unavailableError } from '../../work/refusal.ts'
 import type { ClassState, WorkContext } from '../../work/roster.ts'
 import { identifyRequester, readBearerKeys } from '../bearer-keys.ts'
 import type { Requester } from '../bearer-keys.ts'
@@ -89,7 +89,14 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
         throw new WorkRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     }
     return {
-      context: { code: row.classId, open: row.open, record, network, requireAuthorized },
+      context: {
+        code: row.classId,
+        open: row.open,
+        record,
+        network,
+        requireAuthorized,
+        signal: disconnectSignalOf(response),
+      },
       requester: role === 'anyone' ? { role } : requester,
     }
   }
@@ -121,6 +128,17 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
 function exerciseOf({ params, query }: Request): string | undefined {
   const id = params['exercise'] ?? query['exercise']
   return typeof id === 'string' ? id : undefined
+}
+
+/** Returns a signal that aborts with `WorkRefused` if the connection closes before the response has been sent. */
+function disconnectSignalOf(response: Response): AbortSignal {
+  const controller = new AbortController()
+  const abort = (): void => {
+    if (!response.writableEnded) controller.abort(unavailableError())
+  }
+  if (response.destroyed) abort()
+  else response.once('close', abort)
+  return controller.signal
 }
 
 function itemOf(request: Request): WorkItem {

@@ -14,6 +14,7 @@ import {
 import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } from '#shared/wire/work.ts'
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
+import type { ReplayPool } from '../../work/replay/pool.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createRoleGuard } from './auth.ts'
 import { homeworkRoutes } from './homework-routes.ts'
@@ -24,9 +25,9 @@ const WORK_PATH = '/api/classes/:code/work'
  * Registers the routes for students' work and grades. The browser side is `client/link/api/work.ts`. Student routes
  * take the student's identity from the token, never from the path.
  */
-export function workRoutes(router: Express, ports: RouteDependencies): void {
+export function workRoutes(router: Express, ports: RouteDependencies, replays: ReplayPool): void {
   const { classes, store } = ports
-  const workService = new WorkService(classes, store)
+  const workService = new WorkService(classes, store, replays)
   const requireRole = createRoleGuard(ports)
   homeworkRoutes(router, requireRole, workService.roster, ports)
 
