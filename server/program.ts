@@ -1,7 +1,7 @@
 // The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
 // gracefully on SIGINT or SIGTERM.
 
-import { reachableAddresses } from './infra/reachable-addresses.ts'
+import { hasContainerNetwork, reachableAddresses } from './infra/reachable-addresses.ts'
 import { logger } from './infra/logger.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
@@ -83,8 +83,11 @@ function describeStartError(error: unknown, port: number, host: string): string 
 
 function printStartupMessage(running: RunningServer, addresses: readonly string[], path = ''): void {
   const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
-  for (const reachable of addresses)
-    lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
+  if (hasContainerNetwork())
+    lines.push('This is a container. Students open the address of its host machine, at the port that you published.')
+  else
+    for (const reachable of addresses)
+      lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
   if (running.restored > 0)
     lines.push(running.restored === 1 ? 'One class was restored.' : `${running.restored} classes were restored.`)
   if (running.clockWarning !== null) lines.push(running.clockWarning)

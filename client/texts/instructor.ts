@@ -44,8 +44,6 @@ export const english = {
     noRounds: 'It played no round.',
   },
   lobby: {
-    local:
-      'Students cannot open this address: it means their own machine. Open this page under the address of this machine in your network.',
     empty: 'Nobody is here yet. Put the code on the projector.',
     free: 'free: a bot plays',
     gone: 'away',

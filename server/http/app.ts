@@ -3,7 +3,7 @@ import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseCreateClass, parseJoinOptions } from '#shared/wire/parse.ts'
-import { reachableAddresses } from '../infra/reachable-addresses.ts'
+import { hasContainerNetwork, reachableAddresses } from '../infra/reachable-addresses.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { readSingleKey } from './bearer-keys.ts'
@@ -106,7 +106,9 @@ export function createApp({ classes, store, dist, basePath, host, wallMs, trust,
 
   // Lets an instructor view opened on localhost show an address that students can reach.
   router.get('/api/addresses', async (_request, response) => {
-    response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableAddresses(host) })
+    response
+      .setHeader('Cache-Control', 'no-store')
+      .json({ addresses: await reachableAddresses(host), isContainer: hasContainerNetwork() })
   })
 
   router.post('/api/classes', json, async (request, response) => {

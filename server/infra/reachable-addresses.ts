@@ -1,4 +1,5 @@
 import { createSocket } from 'node:dgram'
+import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import type { NetworkInterfaceInfo } from 'node:os'
@@ -58,4 +59,27 @@ export async function reachableAddresses(
     )
     .sort((a, b) => a.rank - b.rank)
     .map(({ address }) => address)
+}
+
+/** Files that Docker and Podman create in every container. */
+const CONTAINER_FILES = ['/.dockerenv', '/run/.containerenv']
+/** Variables that Kubernetes, and Podman or LXC, set in every container. */
+const CONTAINER_VARIABLES = ['KUBERNETES_SERVICE_HOST', 'container']
+/** The interface names of a container's own network. A container that shares its host's network sees others too. */
+const CONTAINER_INTERFACE = /^(eth|tap|net)\d+$/
+
+/** Returns whether this process runs in a container with its own network, whose addresses students cannot reach. */
+export function hasContainerNetwork(
+  interfaces: Interfaces = networkInterfaces(),
+  variables: NodeJS.ProcessEnv = process.env,
+  exists: (path: string) => boolean = existsSync,
+): boolean {
+  const isContainer =
+    CONTAINER_FILES.some(path => exists(path)) || CONTAINER_VARIABLES.some(name => variables[name] !== undefined)
+  return (
+    isContainer &&
+    Object.entries(interfaces).every(
+      ([name, all = []]) => CONTAINER_INTERFACE.test(name) || all.every(({ internal }) => internal),
+    )
+  )
 }

@@ -8,23 +8,48 @@ export const publicBaseUrls = signal<readonly string[]>([])
 /** Returns the URL of the start page for sharing with others, without a trailing slash. */
 export const getPublicUrl = (): string => publicBaseUrls.value[0] ?? location.origin + basePath
 
-/** Tests whether a hostname refers to the local machine. */
-export const isLoopbackHost = (hostname: string): boolean =>
-  /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(hostname)
+/** The server's addresses if it runs in a container with its own network. Empty otherwise. */
+export const containerHosts = signal<readonly string[]>([])
+
+const LOOPBACK_HOST = /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/
+/** Private, link-local and shared address ranges (RFC 1918, 3927, 6598), and their IPv6 counterparts. */
+const PRIVATE_ADDRESS =
+  /^(?:(?:10\.\d+|192\.168|172\.(?:1[6-9]|2\d|3[01])|169\.254|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\.\d+\.\d+$|\[f[c-e][\da-f]{2}:)/
+/** Names that only a local network resolves. */
+const PRIVATE_NAME = /^[^.:]+$|\.(?:local|lan|home|internal|localdomain|home\.arpa)\.?$/
+
+/** From where an address can be reached: this machine, a container's host, the local network, or anywhere. */
+type AddressScope = 'loopback' | 'container' | 'private' | 'public'
+
+/** Classifies the hostname of a URL. `ofContainer` holds the addresses of the server's container. */
+export function addressScopeOf(hostname: string, ofContainer: readonly string[] = []): AddressScope {
+  if (LOOPBACK_HOST.test(hostname)) return 'loopback'
+  if (ofContainer.includes(hostname)) return 'container'
+  // A server that was opened as localhost is this laptop, even if its network hands out public addresses.
+  const isThisMachine = publicBaseUrls.value.some(url => new URL(url).hostname === hostname)
+  return isThisMachine || PRIVATE_ADDRESS.test(hostname) || PRIVATE_NAME.test(hostname) ? 'private' : 'public'
+}
 
 const POLL_INTERVAL_MS = 3_000
 let isPolling = false
 
 /**
  * On a page opened as localhost, starts polling the server for addresses that other machines can reach. A laptop
- * changes networks on the way to the classroom, and no event reports that.
+ * changes networks on the way to the classroom, and no event reports that. At a private address it asks once, to
+ * learn whether that address is a container's.
  */
 export function startPollingOrigins(): void {
-  if (isPolling || !isLoopbackHost(location.hostname)) return
+  const scope = addressScopeOf(location.hostname)
+  if (isPolling || scope === 'public') return
   isPolling = true
   const port = location.port === '' ? '' : `:${location.port}`
   const pollOnce = async (): Promise<void> => {
-    const result = await fetchJson<{ addresses: string[] }>('/api/addresses', { timeoutMs: POLL_INTERVAL_MS })
+    const result = await fetchJson<{ addresses: string[]; isContainer: boolean }>('/api/addresses', {
+      timeoutMs: POLL_INTERVAL_MS,
+    })
+    const hosts = result.ok && result.value.isContainer ? result.value.addresses : []
+    if (result.ok && hosts.join() !== containerHosts.value.join()) containerHosts.value = hosts
+    if (scope !== 'loopback') return
     const urls = result.ok
       ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
       : publicBaseUrls.value

@@ -5,6 +5,7 @@ import { texts } from '../../texts/projector.ts'
 import { layOutRing } from './layout.ts'
 import type { GridCell } from './layout.ts'
 import { ClusterGrid } from './cluster-grid.tsx'
+import { AddressNotice } from '../../components/class/address-notice.tsx'
 
 /**
  * The projector view before the first round: the class code, as large as possible, and the occupied seats without
@@ -28,6 +29,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
           <h1 class="projector-code-letters" aria-label={[...view.code].join(' ')}>
             {formatClassCode(view.code)}
           </h1>
+          <AddressNotice use="class" />
         </div>
         <QrCode text={joinUrl(view.code)} sizePx={264} label={joinUrl(view.code)} />
       </section>

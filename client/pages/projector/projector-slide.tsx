@@ -6,6 +6,7 @@ import type { SlideViewProps } from '../../components/slides/slide.tsx'
 import { stripProtocol, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { texts } from '../../texts/slides.ts'
+import { AddressNotice } from '../../components/class/address-notice.tsx'
 
 interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
   view: ProjectorView
@@ -30,6 +31,9 @@ export function ProjectorSlide({ slide, view: { title, code, activeSlide }, link
       <p>
         {texts.join(stripProtocol(getPublicUrl()))} <b class="mono">{formatClassCode(code)}</b>
       </p>
+      {(slide.kind === 'code' || slide.kind === 'home') && (
+        <AddressNotice use={slide.kind === 'home' ? 'later' : 'class'} />
+      )}
     </main>
   )
 }

@@ -42,8 +42,6 @@ export const texts: Translation<typeof english> = {
     noRounds: 'No jugó ninguna ronda.',
   },
   lobby: {
-    local:
-      'Los estudiantes no pueden abrir esta dirección: es la de su propia máquina. Abre esta página con la dirección de esta máquina en tu red.',
     empty: 'Aún no hay nadie. Pon el código en el proyector.',
     free: 'libre: juega un bot',
     gone: 'fuera',

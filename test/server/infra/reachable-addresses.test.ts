@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reachableAddresses } from '#server/infra/reachable-addresses.ts'
+import { hasContainerNetwork, reachableAddresses } from '#server/infra/reachable-addresses.ts'
 
 test.each(['127.0.0.1', '127.8.8.8', 'localhost', '::1'])('returns no address for a server on %s', async host =>
   expect(await reachableAddresses(host)).toEqual([]),
@@ -27,4 +27,14 @@ test.each([
     Object.entries(addresses).map(([name, address]) => [name, [{ ...rest, address }]]),
   )
   expect((await reachableAddresses('0.0.0.0', interfaces, () => Promise.resolve(routed)))[0]).toBe('10.20.3.4')
+})
+
+test('detects the network of a Docker, Podman or Kubernetes container, but not that of its host', () => {
+  const info = { address: '172.17.0.2', netmask: '255.255.0.0', family: 'IPv4', mac: '', cidr: null } as const
+  const own = { lo: [{ ...info, internal: true }], eth0: [{ ...info, internal: false }] }
+  expect(hasContainerNetwork(own, {}, path => path === '/.dockerenv')).toBe(true)
+  expect(hasContainerNetwork(own, {}, path => path === '/run/.containerenv')).toBe(true)
+  expect(hasContainerNetwork(own, { KUBERNETES_SERVICE_HOST: '10.96.0.1' }, () => false)).toBe(true)
+  expect(hasContainerNetwork(own, {}, () => false)).toBe(false)
+  expect(hasContainerNetwork({ ...own, wlp2s0: own.eth0 }, {}, () => true)).toBe(false)
 })

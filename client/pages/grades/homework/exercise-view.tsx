@@ -16,6 +16,7 @@ import { texts as soloTexts } from '../../../texts/solo.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 /** Shows one exercise: its settings, its link, and the students' submissions. */
 export function ExerciseView({ task, ...props }: GradesTabProps & { task: HomeworkTask }) {
@@ -46,6 +47,7 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
           </h2>
           <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
           <CopyableLink label={texts.address} url={url} />
+          <AddressNotice use="homework" />
           <form
             class="homework-row"
             onSubmit={event => {

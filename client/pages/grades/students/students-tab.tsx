@@ -9,6 +9,7 @@ import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/grades.ts'
 import type { GradesTabProps } from '../tab.ts'
 import './students.css'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const t = all.students
 
@@ -133,6 +134,7 @@ function RenewLinkDialog({ access, student, onClose }: { access: ClassAccess; st
       ) : (
         <>
           <CopyableLink label={texts.link} url={link} />
+          <AddressNotice use="later" />
           <QrCode text={link} sizePx={200} label={texts.link} />
         </>
       )}

@@ -1,7 +1,7 @@
 import { Button, ConnectionBadge, formatClassCode, Icon, QrCode, TopBar } from '../../../components/index.ts'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { getPublicUrl, isLoopbackHost, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
+import { getPublicUrl, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import { texts } from '../../../texts/instructor.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -18,6 +18,7 @@ import { ruleCardAtLevel } from '#shared/missions/resolve-text.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 /** Maximum number of alternative addresses listed, in case the first is unreachable. */
 const OTHER_ORIGINS_MAX = 2
@@ -35,6 +36,7 @@ function JoinPanel({ session }: { session: InstructorSession }) {
       <p class="join-at">
         {prefix} <b class="mono">{address}</b> {suffix}
       </p>
+      <AddressNotice use="class" />
       <p class="join-code mono" aria-label={texts.join.code([...code].join(' '))}>
         {formatClassCode(code)}
       </p>
@@ -61,11 +63,6 @@ function JoinPanel({ session }: { session: InstructorSession }) {
           {preflightUrl}
         </a>
       </p>
-      {isLoopbackHost(new URL(primaryOrigin).hostname) && (
-        <p class="join-local" role="note">
-          {texts.lobby.local}
-        </p>
-      )}
     </section>
   )
 }

@@ -5,6 +5,7 @@ import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
 import { texts } from '../../../texts/lesson-controls.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const t = texts.share
 
@@ -26,6 +27,7 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
         <CopyableLink label={t.join} url={joinUrl(code)} />
         <QrCode text={joinUrl(code)} sizePx={92} label={t.join} />
       </div>
+      <AddressNotice use="class" />
       {keys === null ? (
         <p class="quiet">{t.onlyInstructor}</p>
       ) : (

@@ -21,6 +21,7 @@ import { encodePlanFragment } from '../../../link/storage/fault-plan-url.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, selectedStep, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
 import { formatClock, formatSeconds, formatDuration } from '#shared/i18n/format.ts'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 /** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
 const tickIntervalMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
@@ -232,6 +233,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       {link !== null && (
         <Dialog title={texts.plans.linkLong} closeLabel={common.close} onClose={() => setLink(null)}>
           <CopyableLink label={texts.plans.linkDescription} url={link} />
+          <AddressNotice use="later" />
         </Dialog>
       )}
     </section>

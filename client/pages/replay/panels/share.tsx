@@ -9,6 +9,7 @@ import { listShares, createShare, revokeShare } from '../../../link/api/shares.t
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import './share.css'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const texts = all.links
 const EXPIRY_DAYS = [1, 7, 30] as const
@@ -123,6 +124,7 @@ function Links({ id }: { id: string }) {
         {statusText}
       </p>
       <p role="alert">{errorText}</p>
+      {links.length > 0 && <AddressNotice use="later" />}
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>

@@ -19,6 +19,7 @@ import { withStartPosition, newCue, replaceItem } from './edits.ts'
 import { formatSessionPlanError } from './format-error.ts'
 import { TextField, OrderControls, SelectField } from './fields.tsx'
 import { StepFields } from './step-fields.tsx'
+import { AddressNotice } from '../../../../components/class/address-notice.tsx'
 
 const t = texts.edit
 
@@ -149,6 +150,7 @@ export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanE
       <div ref={feedbackRef}>
         <p role="status">{feedback !== null && 'text' in feedback && feedback.text}</p>
         {feedback !== null && 'link' in feedback && <CopyableLink label={t.linkLabel} url={feedback.link} />}
+        {feedback !== null && 'link' in feedback && <AddressNotice use="later" />}
       </div>
     </div>
   )
