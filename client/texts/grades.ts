@@ -67,25 +67,6 @@ export const english = {
       replay: 'Watch the replay',
     },
   },
-  students: {
-    title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),
-    description:
-      'A seat is tied to a browser. If a student changes laptops or loses browser data, you can give the seat back, with all their work.',
-    pieces: (count: number): string => (count === 0 ? 'Nothing handed in' : `${count} handed in`),
-    giveBack: 'Give the seat back',
-    seatOf: (name: string): string => `The seat of ${name}`,
-    sure: 'You get a new link to this seat. The browser that had the seat until now loses it. The work stays.',
-    make: 'Make the link',
-    handOn:
-      'Give this link to this student alone: whoever opens it has their seat and their work. It is shown only once.',
-    link: 'Link to the seat',
-    takeOff: (count: number): string => `Take ${count} off the list`,
-    tickLater: 'Tick all who came later',
-    goes: (pieces: number): string =>
-      `Their drafts, their grades and all that they handed in (${pieces}) are deleted. This cannot be undone.`,
-    yesTakeOff: 'Yes, take them off',
-    close: 'Close',
-  },
 }
 
 export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/grades.ts')).texts

@@ -66,22 +66,4 @@ export const texts: Translation<typeof english> = {
       replay: 'Ver la repetición',
     },
   },
-  students: {
-    title: count => (count === 1 ? '1 estudiante' : `${count} estudiantes`),
-    description:
-      'Cada puesto está ligado a un navegador. Si alguien cambia de portátil o pierde los datos del navegador, puedes devolverle su puesto, con todo su trabajo.',
-    pieces: count => (count === 0 ? 'Ninguna entrega' : count === 1 ? '1 entrega' : `${count} entregas`),
-    giveBack: 'Devolver el puesto',
-    seatOf: name => `El puesto de ${name}`,
-    sure: 'Recibes un enlace nuevo a este puesto. El navegador que lo tenía hasta ahora lo pierde. El trabajo se conserva.',
-    make: 'Crear el enlace',
-    handOn: 'Da este enlace solo a esta persona: quien lo abre tiene su puesto y su trabajo. Se muestra una sola vez.',
-    link: 'Enlace al puesto',
-    takeOff: count => `Quitar a ${count} de la lista`,
-    tickLater: 'Marcar a quienes llegaron después',
-    goes: pieces =>
-      `Se borran sus borradores, sus calificaciones y todas sus entregas (${pieces}). Nadie puede recuperarlos.`,
-    yesTakeOff: 'Sí, quitar de la lista',
-    close: 'Cerrar',
-  },
 }

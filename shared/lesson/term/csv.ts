@@ -11,7 +11,7 @@ import type { LabelContext } from './items.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 import { qualityPercentOf, summarizeStudent } from './table.ts'
-import type { Participation, StudentSummary, TermTableData } from './table.ts'
+import type { Participation, StudentRow, StudentSummary, TermTableData } from './table.ts'
 
 /** `students` has a row per student, `rounds` per student and round, and `work` per student and item. */
 export const TERM_TABLES = ['students', 'rounds', 'work'] as const
@@ -26,6 +26,11 @@ export function termCsv(
 ): Iterable<string> {
   return csvChunks({ students: studentRows, rounds: roundRows, work: workRows }[table](term, context, points), dialect)
 }
+
+/** The last columns of every table: whether the student is verified, and their key on the class list. */
+const identityHeadings = ({ t }: LabelContext): string[] => [t.identity.heading, t.identity.key]
+const identityCells = ({ listKey }: StudentRow, { t }: LabelContext): CsvCell[] =>
+  listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, listKey]
 
 const inPercent = (label: string): string => `${label} [%]`
 const SUMMARY = [
@@ -45,6 +50,7 @@ function studentRows({ rounds, items, rows }: TermTableData, context: LabelConte
       ...SUMMARY.map(key => (key === 'quality' ? inPercent(t.summary[key]) : t.summary[key])),
       ...items.map(item => `${fullTitle(item, context)} [${t.head.points}]`),
       ...rounds.map(({ round }) => inPercent(`${t.round(round)}: ${t.summary.quality}`)),
+      ...identityHeadings(context),
     ],
     ...rows.map(row => {
       const summary = summarizeStudent(row, points)
@@ -53,6 +59,7 @@ function studentRows({ rounds, items, rows }: TermTableData, context: LabelConte
         ...SUMMARY.map(key => summary[key]),
         ...row.pieces.map(piece => pointsFor(piece, points)),
         ...row.participations.map(part => (part.status === 'played' ? qualityPercentOf(part.decisions) : null)),
+        ...identityCells(row, context),
       ]
     }),
   ]
@@ -82,16 +89,17 @@ function roundRows({ rounds, rows }: TermTableData, context: LabelContext): CsvC
     [head.high, ({ par }) => (par === 'pending' ? null : par?.high)],
   ]
   return [
-    [t.student, head.round, head.mission, head.part, ...headings(columns)],
-    ...rows.flatMap(({ name, participations }) =>
+    [t.student, head.round, head.mission, head.part, ...headings(columns), ...identityHeadings(context)],
+    ...rows.flatMap(row =>
       rounds.map(({ round, mission }, index) => {
-        const part = participations[index] ?? { status: 'unknown' }
+        const part = row.participations[index] ?? { status: 'unknown' }
         return [
-          escapeSpreadsheetText(name),
+          escapeSpreadsheetText(row.name),
           round,
           missionTitle(mission, context),
           t.parts[part.status],
           ...cells(columns, part.status === 'played' ? part : null),
+          ...identityCells(row, context),
         ]
       }),
     ),
@@ -115,16 +123,17 @@ function workRows({ items, rows }: TermTableData, context: LabelContext, points:
     [head.par, piece => homeworkResult(piece, context)?.par?.total],
   ]
   return [
-    [t.student, head.occasion, head.item, head.status, ...headings(columns)],
-    ...rows.flatMap(({ name, pieces }) =>
+    [t.student, head.occasion, head.item, head.status, ...headings(columns), ...identityHeadings(context)],
+    ...rows.flatMap(row =>
       items.map((item, index) => {
-        const piece = pieces[index] ?? null
+        const piece = row.pieces[index] ?? null
         return [
-          escapeSpreadsheetText(name),
+          escapeSpreadsheetText(row.name),
           occasionTitle(item, context),
           itemTitle(item, context),
           t.statuses[piece === null ? 'none' : gradingStatusOf(piece)],
           ...cells(columns, piece),
+          ...identityCells(row, context),
         ]
       }),
     ),

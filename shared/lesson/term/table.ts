@@ -45,6 +45,8 @@ export type Participation = PlayedParticipation | { status: 'absent' | 'pending'
 export interface StudentRow {
   id: string
   name: string
+  /** Undefined if the name is unverified. */
+  listKey: string | undefined
   participations: readonly Participation[]
   pieces: readonly (SubmittedPiece | null)[]
 }
@@ -67,9 +69,10 @@ export function buildTermTable(
   return {
     rounds,
     items,
-    rows: students.map(({ id, name }) => ({
+    rows: students.map(({ id, name, listKey }) => ({
       id,
       name,
+      listKey,
       participations: rounds.map(round => participationOf(id, round, computed)),
       pieces: items.map(item => byKey.get(`${id} ${itemKey(item)}`) ?? null),
     })),

@@ -2,6 +2,7 @@ import type { TermText } from './text.ts'
 
 export const termText: TermText = {
   student: 'Estudiante',
+  identity: { heading: 'Identidad', key: 'Clave', verified: 'verificada', unverified: 'sin verificar' },
   round: round => `Ronda ${round}`,
   homework: number => `Tarea ${number}`,
   someHomework: 'Tarea',

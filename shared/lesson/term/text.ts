@@ -3,6 +3,7 @@ import type { Translation } from '../../i18n/catalogue.ts'
 /** The English labels of the term table, on the page and in exports. */
 export const termText = {
   student: 'Student',
+  identity: { heading: 'Identity', key: 'Key', verified: 'verified', unverified: 'unverified' },
   round: (round: number): string => `Round ${round}`,
   homework: (number: number): string => `Homework ${number}`,
   /** For an exercise that is no longer assigned. */

@@ -15,6 +15,7 @@ import { Notice } from '../../../components/inbox-cards.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
+import { StudentName } from '../students/student-name.tsx'
 import type { GradesTabProps } from '../tab.ts'
 import { formatCodeRefusal } from './refusal-text.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
@@ -86,7 +87,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
   })
   const missing = students.filter(student => !rows.some(row => row.student === student))
   const attempts = rows.flatMap(({ student, checked }) =>
-    checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [],
+    checked?.ok === true ? [[student.id, checked.solution.moves] as const] : [],
   )
   const duplicates = useMemo(() => findSimilarAttempts(new Map(attempts)), [work, attempts.length])
   const watch = async (accepted: AcceptedCode): Promise<void> => {
@@ -109,7 +110,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
           <tbody>
             {rows.map(({ student, submission, checked }) => {
               const result = homeworkResultOf(exercise, submission)
-              const duplicateNames = duplicates.get(student.name) ?? []
+              const duplicateNames = students.filter(({ id }) => duplicates.get(student.id)?.includes(id)).map(({ name }) => name)
               const sheets = pieces.filter(
                 candidate => candidate.student === student.id && candidate.item.kind === 'sheet',
               )
@@ -119,7 +120,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
               return (
                 <tr key={student.id}>
                   <th scope="row">
-                    <bdi>{student.name}</bdi>
+                    <StudentName student={student} among={students} />
                     {duplicateNames.length > 0 && <Flag text={texts.sameAs(duplicateNames.join(', '))} />}
                   </th>
                   <ScoreCells result={result} />

@@ -1,144 +1,193 @@
-import { useEffect, useState } from 'preact/hooks'
-import type { StudentCredentials } from '#shared/wire/work.ts'
-import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
-import { joinUrl, startPollingOrigins } from '../../../link/api/origins.ts'
-import { removeStudents, renewSeatToken } from '../../../link/api/work.ts'
-import type { ClassAccess } from '../../../link/api/access.ts'
-import { seatUrl } from '../../../link/storage/seats.ts'
-import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/grades.ts'
-import type { GradesTabProps } from '../tab.ts'
-import './students.css'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
+import type { RosterEntry } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
+import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
+import { Button, Notice } from '../../../components/index.ts'
+import { startPollingOrigins } from '../../../link/api/origins.ts'
+import { mergeStudents, removeStudents, setListClosed } from '../../../link/api/work.ts'
+import { language } from '../../../texts/language.ts'
+import { texts } from '../../../texts/students.ts'
+import type { GradesTabProps } from '../tab.ts'
+import { ClassListDialog } from './class-list-dialog.tsx'
+import { useListImport } from './column-picker.tsx'
+import { ConfirmDialog, MergeDialog } from './confirm-dialog.tsx'
+import { LinkButtons, PersonalLinkDialog, PrintedLinks } from './personal-links.tsx'
+import type { LinkRow } from './personal-links.tsx'
+import { describeOrigin, nameWithKey } from './student-name.tsx'
+import { SuggestionTable } from './suggestion-table.tsx'
+import './students.css'
 
-const t = all.students
+interface Merge {
+  from: RosterEntry
+  into: RosterEntry
+}
 
-/** Confirms the removal of students, listing their names and how many submissions will be deleted. */
-function RemoveStudentsDialog({
+type OpenDialog =
+  | { is: 'list' }
+  | { is: 'link'; student: RosterEntry }
+  | { is: 'merge'; merges: readonly Merge[] }
+  | { is: 'remove'; students: readonly RosterEntry[] }
+
+const isVerified = ({ listKey }: RosterEntry): boolean => listKey !== undefined
+
+/** Confirms and makes merges. For one pair of the same kind, the instructor chooses which record stays. */
+function MergeStudentsDialog({
   access,
   work,
   refresh,
-  selectedIds,
+  proposed,
   onClose,
-}: GradesTabProps & { selectedIds: string[]; onClose: () => void }) {
-  const [errorText, setErrorText] = useState('')
-  const [busy, setBusy] = useState(false)
-  const names = work.students.filter(({ id }) => selectedIds.includes(id)).map(({ name }) => name)
-  const pieces = work.pieces.filter(({ student }) => selectedIds.includes(student))
-  const remove = async (): Promise<void> => {
-    if (busy) return
-    setBusy(true)
-    const response = await removeStudents(access, selectedIds)
-    setBusy(false)
-    if (!response.ok) return setErrorText(response.reason)
-    onClose()
+}: GradesTabProps & { proposed: readonly Merge[]; onClose: () => void }) {
+  const [merges, setMerges] = useState(proposed)
+  const canSwap = merges.length === 1 && merges.every(({ from, into }) => isVerified(from) === isVerified(into))
+  // Newest first, because a student may claim an older record that is itself merged into another.
+  const request = () =>
+    mergeStudents(
+      access,
+      merges.toReversed().map(({ from, into }) => ({ from: from.id, into: into.id })),
+    )
+  return (
+    <MergeDialog {...{ work, merges, request, refresh, onClose }}>
+      {canSwap && (
+        <div>
+          <Button onClick={() => setMerges(merges.map(({ from, into }) => ({ from: into, into: from })))}>
+            {texts.merge.swap}
+          </Button>
+        </div>
+      )}
+    </MergeDialog>
+  )
+}
+
+/** The Students tab: the class list, personal links, and confirming, merging and removing students. */
+export function StudentsTab(props: GradesTabProps) {
+  const { access, work, refresh } = props
+  const { students } = work
+  const [dialog, setDialog] = useState<OpenDialog | null>(null)
+  const [tickedIds, setTickedIds] = useState<readonly string[]>([])
+  const [printedRows, setPrintedRows] = useState<readonly LinkRow[] | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const list = useListImport()
+  const suggestions = useMemo(() => suggestMerges(students, new Set(work.pieces.map(({ student }) => student))), [work])
+  useEffect(startPollingOrigins, [])
+  useFileDrop(file => {
+    setDialog({ is: 'list' })
+    void list.readFile(file)
+  })
+
+  const verified = students.filter(isVerified)
+  // In joining order.
+  const ticked = students.filter(({ id }) => tickedIds.includes(id))
+  const [older, newer] = ticked
+  const countPieces = (group: readonly RosterEntry[]): number =>
+    work.pieces.filter(({ student }) => group.some(({ id }) => id === student)).length
+  const toggle = (id: string): void =>
+    setTickedIds(tickedIds.includes(id) ? tickedIds.filter(other => other !== id) : [...tickedIds, id])
+  // The class list may have been added after a flood of typed names, and is not part of it.
+  const tickLater = (): void => {
+    const later = students.slice(students.findIndex(student => student === older))
+    setTickedIds(later.filter(student => !isVerified(student) || ticked.includes(student)).map(({ id }) => id))
+  }
+  const close = (): void => {
+    if (dialog?.is === 'list') list.readText('')
+    if (dialog?.is === 'merge') setTickedIds([])
+    setDialog(null)
+  }
+  const closeList = async (isClosed: boolean): Promise<void> => {
+    const response = await setListClosed(access, isClosed)
+    setErrorText(response.ok ? null : response.reason)
     await refresh()
   }
   return (
-    <Dialog title={t.takeOff(names.length)} closeLabel={t.close} onClose={onClose}>
-      <p>{names.join(', ')}</p>
-      <p>{t.goes(pieces.length)}</p>
-      <div>
-        <Button kind="halt" onClick={() => void remove()}>
-          {t.yesTakeOff}
-        </Button>
-      </div>
-      {errorText !== '' && <Notice kind="error">{errorText}</Notice>}
-    </Dialog>
-  )
-}
-
-const texts = all.students
-type Student = StudentCredentials['student']
-
-/** The roster tab: issues a new link to a student whose browser has lost their credentials, and removes students. */
-export function StudentsTab({ access, work, refresh }: GradesTabProps) {
-  const [studentToRelink, setStudentToRelink] = useState<Student | null>(null)
-  const [ticked, setTicked] = useState<readonly string[]>([])
-  const [isRemoving, setRemoving] = useState(false)
-  // In joining order.
-  const ids = work.students.map(({ id }) => id)
-  const selectedIds = ids.filter(id => ticked.includes(id))
-  const toggle = (id: string): void =>
-    setTicked(selectedIds.includes(id) ? selectedIds.filter(item => item !== id) : [...selectedIds, id])
-  useEffect(startPollingOrigins, [])
-  return (
-    <div class="grades-plain">
-      <h2>{texts.title(work.students.length)}</h2>
-      <p class="quiet">{texts.description}</p>
-      <ul class="grades-students">
-        {work.students
-          .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
-          .map(student => (
-            <li key={student.id}>
-              <label>
-                <input type="checkbox" checked={selectedIds.includes(student.id)} onChange={() => toggle(student.id)} />{' '}
-                <b>
-                  <bdi>{student.name}</bdi>
-                </b>
-              </label>
-              <span class="quiet">{texts.pieces(work.pieces.filter(item => item.student === student.id).length)}</span>
-              <Button label={`${texts.giveBack}: ${student.name}`} onClick={() => setStudentToRelink(student)}>
-                {texts.giveBack}
-              </Button>
-            </li>
-          ))}
-      </ul>
-      {selectedIds.length > 0 && (
-        <p class="grades-students-chosen">
-          <Button onClick={() => setRemoving(true)}>{texts.takeOff(selectedIds.length)}</Button>
-          <Button onClick={() => setTicked(ids.slice(ids.findIndex(id => selectedIds.includes(id))))}>
-            {texts.tickLater}
+    <>
+      <div class="grades-plain students-tab">
+        <h2>{texts.title(students.length)}</h2>
+        <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
+        <div class="list-line">
+          {verified.length > 0 && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
+          <Button kind={verified.length === 0 ? 'primary' : 'plain'} icon="plus" onClick={() => setDialog({ is: 'list' })}>
+            {verified.length === 0 ? texts.list.add : texts.list.addMore}
           </Button>
-        </p>
-      )}
-      {isRemoving && (
-        <RemoveStudentsDialog
-          access={access}
-          work={work}
-          refresh={refresh}
-          selectedIds={selectedIds}
-          onClose={() => setRemoving(false)}
-        />
-      )}
-      {studentToRelink !== null && (
-        <RenewLinkDialog access={access} student={studentToRelink} onClose={() => setStudentToRelink(null)} />
-      )}
-    </div>
-  )
-}
-
-/** Asks for confirmation first, because the new link invalidates the old one. */
-function RenewLinkDialog({ access, student, onClose }: { access: ClassAccess; student: Student; onClose: () => void }) {
-  const [link, setLink] = useState<string | null>(null)
-  const [errorText, setErrorText] = useState('')
-  const [busy, setBusy] = useState(false)
-  const createLink = async (): Promise<void> => {
-    if (busy) return
-    setBusy(true)
-    const response = await renewSeatToken(access, student.id)
-    setBusy(false)
-    if (!response.ok) return setErrorText(response.reason)
-    const path = seatUrl(access.code, { name: student.name, token: response.value.token })
-    setLink(new URL(path, joinUrl(access.code)).href)
-  }
-  return (
-    <Dialog title={texts.seatOf(student.name)} closeLabel={texts.close} onClose={onClose}>
-      <p>{link === null ? texts.sure : texts.handOn}</p>
-      {link === null ? (
-        <div>
-          <Button kind="primary" onClick={() => void createLink()}>
-            {texts.make}
-          </Button>
+          <label class="list-check">
+            <input type="checkbox" checked={work.isListClosed} onChange={() => void closeList(!work.isListClosed)} />
+            {texts.closeList}
+          </label>
         </div>
-      ) : (
-        <>
-          <CopyableLink label={texts.link} url={link} />
-          <AddressNotice use="later" />
-          <QrCode text={link} sizePx={200} label={texts.link} />
-        </>
-      )}
-      {link === null && errorText !== '' && <Notice kind="error">{errorText}</Notice>}
-    </Dialog>
+        {verified.length > 0 && <AddressNotice use="later" />}
+        {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+        <SuggestionTable
+          suggestions={suggestions}
+          people={verified}
+          idOf={({ id }) => id}
+          labelOf={({ name, listKey }) => nameWithKey(name, listKey)}
+          onConfirm={pairings =>
+            setDialog({ is: 'merge', merges: pairings.map(({ student, person }) => ({ from: student, into: person })) })
+          }
+        />
+        <ul class="grades-students">
+          {students
+            .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
+            .map(student => (
+              <li key={student.id}>
+                <label>
+                  <input type="checkbox" checked={ticked.includes(student)} onChange={() => toggle(student.id)} />{' '}
+                  <b>
+                    <bdi>{student.name}</bdi>
+                  </b>
+                  {isVerified(student) && student.listKey !== student.name && <small> {student.listKey}</small>}
+                </label>
+                <small>
+                  {describeOrigin(student)} · {texts.pieces(countPieces([student]))}
+                </small>
+                <Button label={texts.links.of(student.name)} onClick={() => setDialog({ is: 'link', student })}>
+                  {texts.links.open}
+                </Button>
+              </li>
+            ))}
+        </ul>
+        {older !== undefined && (
+          <p class="grades-students-chosen">
+            {newer !== undefined && ticked.length === 2 && (
+              <Button
+                onClick={() => {
+                  const keepsNewer = isVerified(newer) && !isVerified(older)
+                  const merge = keepsNewer ? { from: older, into: newer } : { from: newer, into: older }
+                  setDialog({ is: 'merge', merges: [merge] })
+                }}
+              >
+                {texts.merge.button}
+              </Button>
+            )}
+            <Button onClick={() => setDialog({ is: 'remove', students: ticked })}>
+              {texts.remove.button(ticked.length)}
+            </Button>
+            <Button onClick={tickLater}>{texts.remove.tickLater}</Button>
+          </p>
+        )}
+        {dialog?.is === 'list' && <ClassListDialog {...props} list={list} onClose={close} />}
+        {dialog?.is === 'link' && <PersonalLinkDialog access={access} student={dialog.student} onClose={close} />}
+        {dialog?.is === 'merge' && <MergeStudentsDialog {...props} proposed={dialog.merges} onClose={close} />}
+        {dialog?.is === 'remove' && (
+          <ConfirmDialog
+            title={texts.remove.button(dialog.students.length)}
+            confirmLabel={texts.remove.yes}
+            kind="halt"
+            request={() =>
+              removeStudents(
+                access,
+                dialog.students.map(({ id }) => id),
+              )
+            }
+            refresh={refresh}
+            onClose={close}
+          >
+            <p>{dialog.students.map(({ name }) => name).join(', ')}</p>
+            <p>{texts.remove.effect(countPieces(dialog.students))}</p>
+          </ConfirmDialog>
+        )}
+      </div>
+      {printedRows !== null && <PrintedLinks title={work.title} rows={printedRows} />}
+    </>
   )
 }

@@ -1,5 +1,6 @@
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts } from '../../../texts/term.ts'
+import { StudentName } from '../students/student-name.tsx'
 import type { TermColumn } from './columns.tsx'
 
 /** `key` is the key of the column to sort by, or `NAME_COLUMN_KEY` to sort by student name. */
@@ -95,7 +96,7 @@ export function TermGrid({ columns, rows, sorting }: GridProps) {
         {rows.map(row => (
           <tr key={row.id}>
             <th scope="row">
-              <bdi>{row.name}</bdi>
+              <StudentName student={row} among={rows} />
             </th>
             {columns.map(({ key, cell }, index) => (
               <td key={key} class={classes[index]}>

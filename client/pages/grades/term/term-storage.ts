@@ -1,6 +1,5 @@
 import { config, z } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
-import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import type { GradeThresholds } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
@@ -25,7 +24,6 @@ export interface GradingScale {
 export interface StoredTerm extends GradingScale {
   metrics: { readonly [recording: string]: RoundMetrics }
   pars: { readonly [recording: string]: ScoreRange }
-  choices: ManualMatches
 }
 
 // The Content-Security-Policy forbids zod from compiling validators at run time.
@@ -37,7 +35,7 @@ const seatSchema = z.object({
   decisions: z.object({ offered: z.int(), agreed: z.int() }).nullable(),
 })
 /**
- * Each field falls back independently, so that outdated metrics are recomputed while the instructor's choices survive.
+ * Each field falls back independently, so that outdated metrics are recomputed while the instructor's scale survives.
  */
 const storedTermSchema = z.object({
   metrics: z
@@ -49,7 +47,6 @@ const storedTermSchema = z.object({
     .object({ minimum: z.number(), target: z.number(), excellent: z.number() })
     .nullable()
     .catch(DEFAULT_THRESHOLDS),
-  choices: z.record(z.string(), z.string()).catch({}),
 })
 
 export const loadStoredTerm = (code: string): StoredTerm =>

@@ -18,8 +18,7 @@ import { NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { SortOrder } from './grid.tsx'
 import { loadStoredTerm, storeTerm } from './term-storage.ts'
 import type { GradingScale } from './term-storage.ts'
-import { importRosterFile } from './roster-import.ts'
-import type { RosterImport } from './roster-import.ts'
+import { useListImport } from '../students/column-picker.tsx'
 import { render } from 'preact'
 import { PointsDialog } from './points-dialog.tsx'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
@@ -187,11 +186,12 @@ function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
-export function TermTab({ access, work }: GradesTabProps) {
+export function TermTab(props: GradesTabProps) {
+  const { access, work } = props
   const rounds = useFinishedRounds(access)
   if (rounds === null) return null
   const isEmpty = rounds.length + work.pieces.length === 0
-  if (!isEmpty && work.students.length > 0) return <TermTable code={access.code} work={work} rounds={rounds} />
+  if (!isEmpty && work.students.length > 0) return <TermTable {...props} rounds={rounds} />
   return (
     <div class="grades-plain">
       <h2>{texts.title}</h2>
@@ -225,11 +225,8 @@ function sortRows(
   return key === NAME_COLUMN_KEY && descending ? byName.toReversed() : byName
 }
 
-function TermTable({
-  code,
-  work,
-  rounds,
-}: Pick<GradesTabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
+function TermTable({ access, work, refresh, rounds }: GradesTabProps & { rounds: readonly SeatedRound[] }) {
+  const { code } = access
   const [scale, setScale] = useState<GradingScale>(() => loadStoredTerm(code))
   const { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
@@ -243,17 +240,16 @@ function TermTable({
   const [measure, setMeasure] = useState<RoundMeasure>('quality')
   const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
   const [openDialog, setOpenDialog] = useState<'points' | 'csv' | 'gradebook' | null>(null)
-  const [rosterImport, setRosterImport] = useState<RosterImport>({ roster: null, refusal: null })
+  const list = useListImport()
   const close = (): void => setOpenDialog(null)
   const chooseScale = (chosen: GradingScale): void => {
     setScale(chosen)
     storeTerm(code, chosen)
   }
-  const importRoster = (file: File): void => {
+  useFileDrop(file => {
     setOpenDialog('gradebook')
-    void importRosterFile(file, rosterImport).then(setRosterImport)
-  }
-  useFileDrop(importRoster)
+    void list.readFile(file)
+  })
 
   const hasRounds = term.rounds.length > 0 && columnFilter !== 'work'
   const columns = [
@@ -331,8 +327,7 @@ function TermTable({
         )}
         {openDialog === 'gradebook' && (
           <GradebookDialog
-            {...{ code, title: work.title, term: sorted, points, naming, roundsPendingText, rosterImport }}
-            onFile={importRoster}
+            {...{ access, work, refresh, term: sorted, points, naming, roundsPendingText, list }}
             onClose={close}
           />
         )}

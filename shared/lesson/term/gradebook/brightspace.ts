@@ -1,4 +1,3 @@
-import { findColumns, nameColumns } from './platform.ts'
 import type { LearningPlatform } from './platform.ts'
 
 const END_OF_LINE_HEADING = 'End-of-Line Indicator'
@@ -9,15 +8,11 @@ const END_OF_LINE_HEADING = 'End-of-Line Indicator'
  * an exported id goes back with it.
  */
 export const brightspace: LearningPlatform = {
-  detectLayout(headings) {
-    const keys = findColumns(headings, /^Org ?Defined ?Id$/i, /^Username$/i)
-    if (
-      keys.length === 0 ||
-      !headings.some(heading => heading === END_OF_LINE_HEADING || /^Org ?Defined ?Id$/i.test(heading))
-    )
-      return null
-    const name = nameColumns(headings)
-    return { identity: keys, keys, name: name.length > 0 ? name : keys.slice(-1) }
+  identityColumns(headings) {
+    const id = headings.findIndex(heading => /^Org ?Defined ?Id$/i.test(heading))
+    const username = headings.findIndex(heading => /^Username$/i.test(heading))
+    const isExport = id >= 0 || (username >= 0 && headings.includes(END_OF_LINE_HEADING))
+    return isExport ? [id, username].filter(index => index >= 0) : null
   },
   rows: (headings, columns, people) => [
     [...headings, ...columns.map(({ title }) => `${title} Points Grade`), END_OF_LINE_HEADING],

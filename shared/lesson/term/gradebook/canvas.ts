@@ -6,17 +6,15 @@ import type { LearningPlatform } from './platform.ts'
  * A heading that no assignment has becomes a new one.
  */
 export const canvas: LearningPlatform = {
-  detectLayout(headings) {
-    const name = headings[0] === 'LastName' && headings[1] === 'FirstName' ? [1, 0] : [0]
+  identityColumns(headings) {
+    const hasSplitName = headings[0] === 'LastName' && headings[1] === 'FirstName'
+    const hasName = hasSplitName || headings[0]?.includes('Student') === true
     const section = headings.indexOf('Section')
-    if (
-      section < 0 ||
-      headings[name.length] !== 'ID' ||
-      (name.length === 1 && headings[0]?.includes('Student') !== true)
-    )
-      return null
-    return { identity: Array.from({ length: section + 1 }, (_, index) => index), keys: [name.length], name }
+    if (!hasName || section < 0 || headings[hasSplitName ? 2 : 1] !== 'ID') return null
+    return Array.from({ length: section + 1 }, (_, index) => index)
   },
+  // The rows with points possible and the posting policy have no id.
+  isPerson: (headings, row) => (row[headings.indexOf('ID')] ?? '') !== '',
   rows: (headings, columns, people) => [
     [...headings, ...columns.map(({ title }) => title)],
     [

@@ -1,17 +1,14 @@
-// Learning platforms identify students by id, whereas Netsplit knows only the names that they typed. The instructor
-// therefore supplies the platform's own export, and this module returns its identity columns unchanged, with grade
-// columns added.
+// Learning platforms identify students by id, in columns that Netsplit does not store. The instructor therefore supplies
+// the platform's own export, and this module returns its identity columns unchanged, with grade columns added.
 
 import { formatRow } from '../../../export/csv-dialect.ts'
-import type { WorkItem } from '../../../wire/work.ts'
+import type { RosterEntry, WorkItem } from '../../../wire/work.ts'
 import { pointsFor, pointsPossible } from '../points.ts'
 import type { PointScale } from '../points.ts'
 import type { StudentRow, TermTableData } from '../table.ts'
-import { personOf } from './match.ts'
-import type { RosterMatch } from './match.ts'
 import type { GradeColumn } from './platform.ts'
 import { platforms } from './roster.ts'
-import type { Roster } from './roster.ts'
+import type { Roster, RosterPerson } from './roster.ts'
 
 export interface GradebookOptions {
   points: PointScale
@@ -24,8 +21,7 @@ export interface GradebookOptions {
 }
 
 interface Column extends GradeColumn {
-  /** Returns the points of one person, who may have joined the class under several names. */
-  pointsOf: (rows: readonly StudentRow[]) => number | null
+  pointsOf: (row: StudentRow) => number | null
 }
 
 /** Removes punctuation: Brightspace rejects most of it in item names, and Canvas reads a trailing `(12)` as an id. */
@@ -36,19 +32,17 @@ const sanitizeTitle = (title: string): string =>
     .trim()
 
 function columnsOf(
-  { items, rounds, rows: all }: TermTableData,
+  { items, rounds, rows }: TermTableData,
   { points, titleOf, roundsTitle }: GradebookOptions,
 ): Column[] {
   const gradedColumns = items.flatMap((item, index): Column[] => {
-    const pointsOf: Column['pointsOf'] = rows => {
-      const gradePoints = rows.flatMap(({ pieces }) => pointsFor(pieces[index], points) ?? [])
-      return gradePoints.length === 0 ? null : Math.max(...gradePoints)
-    }
-    return pointsOf(all) === null ? [] : [{ title: titleOf(item), possible: pointsPossible(points), pointsOf }]
+    const pointsOf: Column['pointsOf'] = ({ pieces }) => pointsFor(pieces[index], points)
+    const isGraded = rows.some(row => pointsOf(row) !== null)
+    return isGraded ? [{ title: titleOf(item), possible: pointsPossible(points), pointsOf }] : []
   })
   // An unreadable recording counts as participation.
-  const countRoundsPlayed: Column['pointsOf'] = rows =>
-    rounds.filter((_, index) => rows.some(({ participations }) => participations[index]?.status !== 'absent')).length
+  const countRoundsPlayed: Column['pointsOf'] = ({ participations }) =>
+    participations.filter(({ status }) => status !== 'absent').length
   const columns = [
     ...gradedColumns,
     ...(roundsTitle === null ? [] : [{ title: roundsTitle, possible: rounds.length, pointsOf: countRoundsPlayed }]),
@@ -64,19 +58,18 @@ function columnsOf(
 
 /**
  * Returns the import file for a roster's platform, with a row for each matched person and a column for each graded
- * item. A person who joined twice gets the better grade. The format is independent of the locale: UTF-8 without a byte
- * order mark, with commas and decimal points.
+ * item. The format is independent of the locale: UTF-8 without a byte order mark, with commas and decimal points.
  */
 export function gradebookCsv(
   term: TermTableData,
   roster: Roster,
-  matches: ReadonlyMap<string, RosterMatch>,
+  matches: ReadonlyMap<RosterPerson, RosterEntry>,
   options: GradebookOptions,
 ): string {
   const columns = columnsOf(term, options)
-  const people = roster.people.flatMap(({ key, identity }) => {
-    const rows = term.rows.filter(({ id }) => personOf(matches.get(id))?.key === key)
-    return rows.length === 0 ? [] : [{ identity, points: columns.map(({ pointsOf }) => pointsOf(rows)) }]
+  const people = roster.people.flatMap(person => {
+    const row = term.rows.find(({ id }) => id === matches.get(person)?.id)
+    return row === undefined ? [] : [{ identity: person.identity, points: columns.map(({ pointsOf }) => pointsOf(row)) }]
   })
   return platforms[roster.platform]
     .rows(roster.headings, columns, people)

@@ -1,79 +1,135 @@
-// Matches the students of a class to the people on a learning platform's roster. A wrong match would give someone
-// another student's grades, so guesses need confirmation.
+// Matches the students of a class to the people of a list. Only a list key makes a match. Anybody can type any name, so
+// a name gives at most a suggestion, which takes effect when the instructor confirms it.
 
+import type { RosterEntry } from '../../../wire/work.ts'
+import { compareNames, NAME_FITS, toComparable } from './name-fit.ts'
+import type { NameFit } from './name-fit.ts'
+import { normalizeKey } from './roster.ts'
 import type { RosterPerson } from './roster.ts'
 
-/**
- * `same`: the only person with this full name. `chosen`: picked by the instructor, where a null `person` deliberately
- * means nobody. `guess`: the only plausible person, not exported until confirmed. `open`: there are no `candidates`, or
- * several.
- */
-export type RosterMatch =
-  | { is: 'same' | 'guess'; person: RosterPerson }
-  | { is: 'chosen'; person: RosterPerson | null }
-  | { is: 'open'; candidates: readonly RosterPerson[] }
-
-/** The instructor's choices: a person's key by student id, or '' for nobody. */
-export type ManualMatches = { readonly [student: string]: string }
-
-/** ASCII spellings of letters that Unicode does not decompose. */
-const TRANSLITERATIONS: { readonly [char: string]: string } = { ß: 'ss', ø: 'o', æ: 'a', ł: 'l', đ: 'd', ı: 'i' }
-
-/**
- * Splits a name into lower-case tokens without accents or punctuation. `Müller`, `Mueller` and `muller` give the same
- * token.
- */
-function tokenizeName(name: string): string[] {
-  const plain = name
-    .normalize('NFKD')
-    .toLowerCase()
-    .replace(/[\p{M}'’]/gu, '')
-    .replace(/[ßøæłđı]/g, char => TRANSLITERATIONS[char] ?? char)
-    .replace(/([aou])e/g, '$1')
-  return plain.match(/[\p{L}\p{N}]+/gu) ?? []
+interface Named {
+  name: string
+  reversedName?: string
 }
 
-/**
- * Returns true if each typed token is a prefix of a different token of the name, and at least one is complete, as in
- * `Ana G` for Ana García.
- */
-function isAbbreviationOf(typed: readonly string[], name: readonly string[]): boolean {
-  const remaining = [...name]
-  for (const token of typed.toSorted((a, b) => b.length - a.length)) {
-    const index = remaining.includes(token)
-      ? remaining.indexOf(token)
-      : remaining.findIndex(item => item.startsWith(token))
-    if (index < 0) return false
-    remaining.splice(index, 1)
+/** The people who a student may be. */
+export interface Suggestion<Person> {
+  student: RosterEntry
+  /** The people who fit best. Those who fit less well are left out. */
+  candidates: readonly Person[]
+  /** `claim`: the student said that they are this person. Null if there are no candidates. */
+  fit: NameFit | 'claim' | null
+  /** The other students who fit one of the candidates, or who are that person and have work. */
+  rivals: readonly RosterEntry[]
+}
+
+/** Returns the person to preselect: the only candidate, if no other student fits them. */
+export const preselectedOf = <Person>({ candidates, rivals }: Suggestion<Person>): Person | undefined =>
+  candidates.length === 1 && rivals.length === 0 ? candidates[0] : undefined
+
+const isExact = (fit: Suggestion<unknown>['fit']): boolean => fit === 'written' || fit === 'rearranged'
+
+/** Tests whether a suggestion may be confirmed together with others, without a look at it alone. */
+export const isClear = (suggestion: Suggestion<unknown>): boolean =>
+  preselectedOf(suggestion) !== undefined && (suggestion.fit === 'claim' || isExact(suggestion.fit))
+
+/** Returns a function that finds the people whose names fit a name best. */
+export function createNameSearch<Person extends Named>(
+  people: readonly Person[],
+): (name: string) => { candidates: Person[]; fit: NameFit | null } {
+  const listed = people.map(toComparable)
+  return name => {
+    const typed = toComparable({ name })
+    const fits = listed.map(other => compareNames(typed, other))
+    const fit = NAME_FITS.find(candidate => fits.includes(candidate)) ?? null
+    return { fit, candidates: people.filter((_, index) => fit !== null && fits[index] === fit) }
   }
-  return typed.some(token => name.includes(token))
 }
 
-/** Returns a match for each student id. Two students may match one person who joined twice. */
-export function matchStudents(
-  students: readonly { id: string; name: string }[],
+function withRivals<Person>(
+  suggestions: readonly Omit<Suggestion<Person>, 'rivals'>[],
+  activeHolderOf: (person: Person) => RosterEntry | undefined,
+): Suggestion<Person>[] {
+  return suggestions.map(own => ({
+    ...own,
+    rivals: [
+      ...(own.fit === 'claim' ? [] : own.candidates.flatMap(person => activeHolderOf(person) ?? [])),
+      ...suggestions
+        .filter(other => other !== own && other.candidates.some(person => own.candidates.includes(person)))
+        .map(({ student }) => student),
+    ],
+  }))
+}
+
+/** A number this short may be a row number, or an id of another system, and so belong to somebody else. */
+const WEAK_KEY = /^\d{1,4}$/
+
+/**
+ * Returns the student of each person whose row holds that student's list key, in any identifying column. If two records
+ * have keys of one person, the first with work gets the match. `activeIds` are the students who have work.
+ */
+export function matchByKey(
+  students: readonly RosterEntry[],
   people: readonly RosterPerson[],
-  choices: ManualMatches,
-): Map<string, RosterMatch> {
-  const tokenized = people.map(person => ({ person, tokens: tokenizeName(person.name) }))
-  const matchOf = (id: string, name: string): RosterMatch => {
-    const chosen = choices[id] === '' ? null : people.find(({ key }) => key === choices[id])
-    if (chosen !== undefined) return { is: 'chosen', person: chosen }
-    const tokens = tokenizeName(name)
-    // Ignore the suffix that distinguishes duplicate names, as in `Ana 2`.
-    const typed = tokens.filter(token => !/^\d+$/.test(token))
-    const candidates = tokenized.filter(
-      item => isAbbreviationOf(typed, item.tokens) || (item.tokens.length > 1 && isAbbreviationOf(item.tokens, typed)),
-    )
-    const [only] = candidates
-    if (only === undefined || candidates.length > 1)
-      return { is: 'open', candidates: candidates.map(({ person }) => person) }
-    const isSame = tokens.toSorted().join(' ') === only.tokens.toSorted().join(' ')
-    return { is: isSame ? 'same' : 'guess', person: only.person }
+  activeIds: ReadonlySet<string> = new Set(),
+): Map<RosterPerson, RosterEntry> {
+  const verified = students.filter(({ listKey }) => listKey !== undefined)
+  const searchPeople = createNameSearch(people)
+  const searchVerified = createNameSearch(verified)
+  const findPeople = ({ name, listKey = '' }: RosterEntry): RosterPerson[] => {
+    const key = normalizeKey(listKey)
+    const holders = people.filter(person => person.identifiers.includes(key) || normalizeKey(person.key) === key)
+    if (holders.length === 1 && !WEAK_KEY.test(key)) return holders
+    const { candidates, fit } = searchPeople(name)
+    if (holders.length > 0) return holders.filter(person => fit !== 'partial' && candidates.includes(person))
+    // The class list had only names. The instructor wrote this one, so it is a key if it is unique on both sides.
+    const isNameKey = key === normalizeKey(name) && isExact(fit) && searchVerified(name).candidates.length === 1
+    return isNameKey ? candidates : []
   }
-  return new Map(students.map(({ id, name }) => [id, matchOf(id, name)]))
+  const matches = new Map<RosterPerson, RosterEntry>()
+  for (const student of verified.toSorted((a, b) => Number(activeIds.has(b.id)) - Number(activeIds.has(a.id)))) {
+    const [person, ...others] = findPeople(student)
+    if (person !== undefined && others.length === 0 && !matches.has(person)) matches.set(person, student)
+  }
+  return matches
 }
 
-/** Returns the person who receives a student's grades, or null if there is no confirmed match. */
-export const personOf = (match: RosterMatch | undefined): RosterPerson | null =>
-  match?.is === 'same' || match?.is === 'chosen' ? match.person : null
+/**
+ * Matches a class to a gradebook. `suggestions` has an entry for each student without a match, except verified students
+ * who have no work and so nothing to export.
+ */
+export function matchStudents(
+  students: readonly RosterEntry[],
+  people: readonly RosterPerson[],
+  activeIds: ReadonlySet<string>,
+): { matches: Map<RosterPerson, RosterEntry>; suggestions: Suggestion<RosterPerson>[] } {
+  const matches = matchByKey(students, people, activeIds)
+  const matched = new Set(matches.values())
+  const search = createNameSearch(people)
+  const suggestions = withRivals(
+    students
+      .filter(student => !matched.has(student) && (student.listKey === undefined || activeIds.has(student.id)))
+      .map(student => ({ student, ...search(student.name) })),
+    person => {
+      const holder = matches.get(person)
+      return holder !== undefined && activeIds.has(holder.id) ? holder : undefined
+    },
+  )
+  return { matches, suggestions }
+}
+
+/** Suggests, for unverified students, the record that they claim or else the verified students whose names fit. */
+export function suggestMerges(
+  students: readonly RosterEntry[],
+  activeIds: ReadonlySet<string>,
+): Suggestion<RosterEntry>[] {
+  const search = createNameSearch(students.filter(({ listKey }) => listKey !== undefined))
+  const suggestions = students
+    .filter(({ listKey }) => listKey === undefined)
+    .map((student): Omit<Suggestion<RosterEntry>, 'rivals'> => {
+      const claimed = students.find(({ id }) => id === student.claims)
+      return { student, ...(claimed === undefined ? search(student.name) : { candidates: [claimed], fit: 'claim' }) }
+    })
+    .filter(({ fit }) => fit !== null)
+  return withRivals(suggestions, person => (activeIds.has(person.id) ? person : undefined))
+}

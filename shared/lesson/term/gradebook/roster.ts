@@ -1,71 +1,191 @@
-import { hashOneOffText } from '../../../sim/engine/hash.ts'
+// Turns the rows of a list into people. The columns are guessed, shown to the instructor and may be corrected, so
+// guessing (`guessColumns`) and reading (`readRoster`) are separate steps. The class list and the gradebook use both.
+
 import { brightspace } from './brightspace.ts'
 import { canvas } from './canvas.ts'
+import { kindOfHeading } from './headings.ts'
+import type { HeadingKind } from './headings.ts'
 import { moodle } from './moodle.ts'
+import { joinName } from './name-fit.ts'
+import type { ListRows } from './parse-list.ts'
 import type { LearningPlatform } from './platform.ts'
-import { parseCsv } from './parse-csv.ts'
 
-/** Platforms in detection order. Moodle is last because it accepts almost any table. */
 export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, LearningPlatform>
 export type PlatformId = keyof typeof platforms
+/** Platforms in detection order. Moodle is last because it accepts any table. */
+export const PLATFORM_IDS: readonly PlatformId[] = ['canvas', 'brightspace', 'moodle']
 
-/** Larger than the full gradebook of a course with a thousand students. */
-export const ROSTER_BYTES_MAX = 5_000_000
-export const PEOPLE_MAX = 2_000
+/** Which columns of a list are read. Each is an index, or null for none. */
+export interface ListColumns {
+  /** The number of rows above the first person. The last of them holds the headings. */
+  headingRows: number
+  /** A value that each person has and no two share, such as an e-mail address. Without one, the name is the key. */
+  key: number | null
+  /** The full name, or the given name if there is a `family` column. */
+  name: number | null
+  family: number | null
+  secondFamily: number | null
+}
 
 export interface RosterPerson {
-  /** A hash of the platform's identifier, so that a match can be stored without a name or an address. */
+  /** Unique in the list. It becomes the student's `listKey`. */
   key: string
   name: string
-  /** The e-mail address or id, which distinguishes people with the same name. */
-  id: string
+  /** The same name with the family name at the other end, if the list has it in a column of its own. */
+  reversedName?: string
+  /** The key and the person's other addresses and ids, as `normalizeKey` returns them. */
+  identifiers: readonly string[]
   /** The cells that are copied into the file for the platform. */
   identity: readonly string[]
 }
 
-/** The people of a course, as exported by its learning platform. `headings` belongs to the identity columns. */
+/** The people of a list. `headings` belongs to the identity columns. */
 export interface Roster {
   platform: PlatformId
   headings: readonly string[]
   people: readonly RosterPerson[]
+  /** The numbers of rows that were skipped, because they are not a person or repeat an earlier row. */
+  skipped: { nameless: number; repeated: number }
 }
 
-/** `not-text`: e.g. an Excel workbook. `unknown`: no column identifies people. */
-export type RosterError = 'too-large' | 'not-text' | 'unknown' | 'empty'
+/** Why the chosen columns cannot be used. `name` is the first person whose key is missing or not theirs alone. */
+export type ColumnsError = { code: 'no-names' } | { code: 'key-missing' | 'key-shared'; name: string }
 
-/** Magic numbers of ZIP files (.xlsx, .ods) and of legacy workbooks (.xls). */
-const WORKBOOK_SIGNATURES = [
-  [0x50, 0x4b, 0x03, 0x04],
-  [0xd0, 0xcf, 0x11, 0xe0],
+type Row = readonly string[]
+
+/** A title or a date may stand above the headings, in at most this many rows. */
+const HEADING_ROWS_MAX = 10
+
+/** Removes Brightspace's `#` and the apostrophe with which spreadsheets protect leading zeros. */
+const cleanKey = (cell: string): string => cell.replace(/^[#']/, '').trim()
+
+/** Returns the form in which keys are compared. */
+export const normalizeKey = (key: string): string => cleanKey(key).normalize('NFC').toLowerCase()
+
+/** Also true for `1.23E+11`, which is what a spreadsheet leaves of a long number. */
+const isPlaceholder = (cell: string): boolean =>
+  /^([^\p{L}\p{N}]*|0+|n\/a|n\.a\.|none|null|unknown|tbd|\d[.,]\d+e\+\d+)$/u.test(normalizeKey(cell))
+
+const isEmail = (cell: string): boolean => /^[^\s@]+@[^\s@]+$/.test(cell)
+/** Five characters or more, so that points and row numbers are not taken for ids. */
+const isId = (cell: string): boolean => /^(?=.*\d)[\w-]{5,}$/.test(cleanKey(cell))
+const isName = (cell: string): boolean => /\p{L}/u.test(cell) && !/[@\d]/.test(cell)
+
+const cellAt = (row: Row, column: number | null): string => (column === null ? '' : (row[column] ?? ''))
+const isMostly = (rows: ListRows, column: number, test: (cell: string) => boolean): boolean =>
+  2 * rows.filter(row => test(cellAt(row, column))).length > rows.length
+
+/** Returns the index of each column that any row has. */
+export const columnIndices = (rows: ListRows): number[] =>
+  Array.from({ length: Math.max(0, ...rows.map(row => row.length)) }, (_, index) => index)
+
+/** Separates the headings from the rows below them, and leaves out the rows that a platform adds to its export. */
+function splitList(rows: ListRows, headingRows: number): { headings: Row; body: ListRows; platform: PlatformId } {
+  const headings = rows[headingRows - 1] ?? []
+  const platform = PLATFORM_IDS.find(id => platforms[id].identityColumns(headings, []) !== null) ?? 'moodle'
+  const format: LearningPlatform = platforms[platform]
+  return { headings, platform, body: rows.slice(headingRows).filter(row => format.isPerson?.(headings, row) ?? true) }
+}
+
+const columnsOfKind = (headings: Row, kind: HeadingKind): number[] =>
+  headings.flatMap((heading, index) => (kindOfHeading(heading) === kind ? [index] : []))
+
+/** Returns the columns with e-mail addresses, ids and usernames, in that order. */
+const identifierColumns = (headings: Row, body: ListRows): number[] => [
+  ...new Set([
+    ...columnIndices(body).filter(column => isMostly(body, column, isEmail)),
+    ...(['email', 'id', 'username'] as const).flatMap(kind => columnsOfKind(headings, kind)),
+  ]),
 ]
 
-/** Parses a platform's export. Ignores grades and merges duplicate rows. */
-export function parseRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { ok: false; reason: RosterError } {
-  if (bytes.length > ROSTER_BYTES_MAX) return { ok: false, reason: 'too-large' }
-  if (WORKBOOK_SIGNATURES.some(start => start.every((byte, index) => bytes[index] === byte)))
-    return { ok: false, reason: 'not-text' }
-  const [headings = [], ...rows] = parseCsv(bytes)
-  if (rows.length === 0) return { ok: false, reason: 'empty' }
-  if (rows.length > PEOPLE_MAX) return { ok: false, reason: 'too-large' }
-  for (const platform of Object.keys(platforms) as PlatformId[]) {
-    const layout = platforms[platform].detectLayout(headings, rows)
-    if (layout === null) continue
-    const people = new Map<string, RosterPerson>()
-    for (const row of rows) {
-      const id = cellsAt(row, layout.keys).find(cell => cell !== '')
-      if (id === undefined) continue
-      // With a single hash, one in 8,000 courses of a thousand people would have a collision.
-      const key = [id, `${platform} ${id}`].map(text => hashOneOffText(text).toString(36)).join('-')
-      const name = cellsAt(row, layout.name).join(' ').trim()
-      people.set(key, { key, name, id, identity: cellsAt(row, layout.identity) })
-    }
-    if (people.size === 0) return { ok: false, reason: 'empty' }
-    return {
-      ok: true,
-      roster: { platform, headings: cellsAt(headings, layout.identity), people: [...people.values()] },
-    }
-  }
-  return { ok: false, reason: 'unknown' }
+function guessHeadingRows(rows: ListRows): number {
+  const hasData = (row: Row): boolean => row.some(cell => isEmail(cell) || /^#?\d+$/.test(cell) || isId(cell))
+  const known = rows.slice(0, HEADING_ROWS_MAX).map(row => row.filter(cell => kindOfHeading(cell)).length)
+  // One word is weak evidence: `Ad` and `Last` are also names. It counts only in the first row, with no data beside it.
+  const index = known.findIndex(count => count > 1)
+  if (index >= 0) return index + 1
+  const [first = [], ...rest] = rows
+  if (hasData(first)) return 0
+  return known[0] === 1 || 2 * rest.filter(hasData).length > rest.length ? 1 : 0
 }
 
-const cellsAt = (row: readonly string[], columns: readonly number[]): string[] => columns.map(index => row[index] ?? '')
+function guessNameColumns(headings: Row, body: ListRows): Pick<ListColumns, 'name' | 'family' | 'secondFamily'> {
+  const find = (kind: HeadingKind): number | null =>
+    columnsOfKind(headings, kind).find(column => body.some(row => cellAt(row, column) !== '')) ?? null
+  const [given, family, either] = [find('given'), find('family'), find('name')]
+  const unlabelled = columnIndices(body).filter(
+    column => kindOfHeading(cellAt(headings, column)) === undefined && isMostly(body, column, isName),
+  )
+  // A column of groups or degrees has few different values.
+  const isVaried = (column: number): boolean => 2 * new Set(body.map(row => row[column])).size > body.length
+  const beside = (column: number): number | null =>
+    unlabelled.find(other => Math.abs(other - column) === 1 && isVaried(other)) ?? null
+  if (family !== null) return { name: given ?? either ?? beside(family), family, secondFamily: find('secondFamily') }
+  if (given !== null) return { name: given, family: either ?? beside(given), secondFamily: null }
+  if (either !== null) return { name: either, family: null, secondFamily: null }
+  const first = unlabelled.find(isVaried) ?? unlabelled[0]
+  if (first !== undefined) return { name: first, family: beside(first), secondFamily: null }
+  // A list without names, such as one of addresses or usernames.
+  return { name: identifierColumns(headings, body).at(-1) ?? 0, family: null, secondFamily: null }
+}
+
+/** Guesses the columns from their headings and contents. The key is null unless `readRoster` accepts it. */
+export function guessColumns(rows: ListRows, headingRows = guessHeadingRows(rows)): ListColumns {
+  const { headings, body } = splitList(rows, headingRows)
+  const columns = { headingRows, ...guessNameColumns(headings, body) }
+  const candidates = [
+    ...identifierColumns(headings, body),
+    ...columnIndices(body).filter(column => column !== columns.name && isMostly(body, column, isId)),
+  ]
+  return { ...columns, key: candidates.find(key => readRoster(rows, { ...columns, key }).ok) ?? null }
+}
+
+/**
+ * Reads the people of a list. A row is dropped as a repetition only if both its key and its name are those of an
+ * earlier row. Without a key column every row is a person, and namesakes get the keys `NAME`, `NAME #2` and so on.
+ */
+export function readRoster(
+  rows: ListRows,
+  columns: ListColumns,
+): { ok: true; roster: Roster } | { ok: false; reason: ColumnsError } {
+  const { headings, body, platform } = splitList(rows, columns.headingRows)
+  const idColumns = [...(columns.key === null ? [] : [columns.key]), ...identifierColumns(headings, body)]
+  const chosen = [columns.name, columns.family, columns.secondFamily, ...idColumns].filter(column => column !== null)
+  const identityColumns = (platforms[platform].identityColumns(headings, [...new Set(chosen)]) ?? []).filter(
+    // Canvas needs all of its columns. The others would look for people by a column that identifies nobody.
+    column => platform === 'canvas' || body.some(row => !isPlaceholder(cellAt(row, column))),
+  )
+  const people = new Map<string, RosterPerson>()
+  let repeated = 0
+  for (const row of body) {
+    const family = `${cellAt(row, columns.family)} ${cellAt(row, columns.secondFamily)}`
+    const names = joinName(cleanKey(cellAt(row, columns.name)), family)
+    const { name } = names
+    if (!/[\p{L}\p{N}]/u.test(name)) continue
+    let key = cleanKey(cellAt(row, columns.key))
+    if (columns.key === null) {
+      key = name
+      for (let n = 2; people.has(normalizeKey(key)); n++) key = `${name} #${n}`
+    } else if (isPlaceholder(key)) return { ok: false, reason: { code: 'key-missing', name } }
+    const earlier = people.get(normalizeKey(key))
+    if (earlier !== undefined) {
+      if (earlier.name !== name) return { ok: false, reason: { code: 'key-shared', name } }
+      repeated++
+      continue
+    }
+    const ids = idColumns.map(column => cellAt(row, column)).filter(cell => !isPlaceholder(cell))
+    const identity = identityColumns.map(column => cellAt(row, column))
+    people.set(normalizeKey(key), { key, ...names, identifiers: ids.map(normalizeKey), identity })
+  }
+  if (people.size === 0) return { ok: false, reason: { code: 'no-names' } }
+  const nameless = rows.length - Math.min(1, columns.headingRows) - people.size - repeated
+  return {
+    ok: true,
+    roster: {
+      platform,
+      headings: identityColumns.map(column => cellAt(headings, column)),
+      people: [...people.values()],
+      skipped: { nameless, repeated },
+    },
+  }
+}

@@ -1,0 +1,77 @@
+import { useMemo } from 'preact/hooks'
+import { sanitizeText } from '#shared/classroom/sanitize-text.ts'
+import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
+import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
+import { FilePicker, Notice } from '../../../components/index.ts'
+import { addToClassList } from '../../../link/api/work.ts'
+import { texts as all } from '../../../texts/students.ts'
+import type { GradesTabProps } from '../tab.ts'
+import { ColumnPicker } from './column-picker.tsx'
+import type { ListImport } from './column-picker.tsx'
+import { ConfirmDialog } from './confirm-dialog.tsx'
+
+const texts = all.list
+
+/** Reads a pasted or chosen list, shows what adding it would change, and adds its people to the class list. */
+export function ClassListDialog({
+  access,
+  work,
+  refresh,
+  list,
+  onClose,
+}: GradesTabProps & { list: ListImport; onClose: () => void }) {
+  const { roster } = list
+  const entries = useMemo(() => {
+    const people = roster?.people ?? []
+    const matches = matchByKey(work.students, people)
+    const byKey = new Map(work.students.map(student => [normalizeKey(student.listKey ?? ''), student]))
+    return people.map(person => {
+      // A student keeps their key, even if this export has another key column than the last one.
+      const known = byKey.get(normalizeKey(person.key)) ?? matches.get(person)
+      return { key: known?.listKey ?? person.key, name: person.name, known }
+    })
+  }, [roster, work.students])
+  const newCount = entries.filter(({ known }) => known === undefined).length
+  const renames = entries.flatMap(({ name, known }) =>
+    known === undefined || known.name === sanitizeText(name) ? [] : [`${known.name} → ${name}`],
+  )
+  return (
+    <ConfirmDialog
+      title={texts.add}
+      confirmLabel={newCount === 0 && roster !== null ? texts.update : texts.confirm(newCount)}
+      disabledReason={roster === null ? texts.paste : null}
+      request={() =>
+        addToClassList(
+          access,
+          entries.map(({ key, name }) => ({ key, name })),
+        )
+      }
+      refresh={refresh}
+      onClose={onClose}
+    >
+      <label class="list-paste">
+        <span>{texts.paste}</span>
+        <textarea
+          class="field"
+          rows={3}
+          autofocus
+          spellcheck={false}
+          onInput={event => list.readText(event.currentTarget.value)}
+        />
+      </label>
+      <div class="list-line">
+        <FilePicker
+          label={texts.file}
+          kind="button button-plain"
+          icon="open"
+          accept=".csv,.txt,.tsv"
+          onFile={file => void list.readFile(file)}
+        />
+        <small>{texts.stored}</small>
+      </div>
+      <ColumnPicker list={list} />
+      {newCount < entries.length && <p>{texts.known(entries.length - newCount)}</p>}
+      {renames.length > 0 && <Notice kind="info">{texts.renames(renames.join('; '))}</Notice>}
+    </ConfirmDialog>
+  )
+}

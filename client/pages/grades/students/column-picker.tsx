@@ -1,0 +1,135 @@
+// Reading a list of people, for the class list and for the gradebook: the state of the list, and the form in which the
+// instructor checks and corrects its columns.
+
+import { useMemo, useState } from 'preact/hooks'
+import { LIST_BYTES_MAX, parseListFile, parseListText } from '#shared/lesson/term/gradebook/parse-list.ts'
+import type { ListError, ListRows, ParsedList } from '#shared/lesson/term/gradebook/parse-list.ts'
+import { columnIndices, guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import type { ColumnsError, ListColumns, Roster } from '#shared/lesson/term/gradebook/roster.ts'
+import { Notice } from '../../../components/index.ts'
+import { texts as all } from '../../../texts/students.ts'
+import './lists.css'
+
+const texts = all.columns
+
+/** A list that the instructor pasted or chose. It stays in the page's memory. */
+export interface ListImport {
+  table: { rows: ListRows; columns: ListColumns } | null
+  /** Null without a table, and while `columnsError` is set. */
+  roster: Roster | null
+  columnsError: ColumnsError | null
+  /** Why the latest text or file was not read. An earlier table then stays. */
+  refusal: ListError | 'unreadable' | null
+  /** Reads pasted text. Blank text clears the list. */
+  readText(text: string): void
+  /** Never rejects. */
+  readFile(file: File): Promise<void>
+  setColumns(columns: ListColumns): void
+  dismissRefusal(): void
+}
+
+/** Holds a list of people and the columns from which it is read. */
+export function useListImport(): ListImport {
+  const [table, setTable] = useState<ListImport['table']>(null)
+  const [refusal, setRefusal] = useState<ListImport['refusal']>(null)
+  const result = useMemo(() => table && readRoster(table.rows, table.columns), [table])
+  const accept = (parsed: ParsedList): void => {
+    setRefusal(parsed.ok ? null : parsed.reason)
+    if (parsed.ok) setTable({ rows: parsed.rows, columns: guessColumns(parsed.rows) })
+  }
+  return {
+    table,
+    roster: result?.ok === true ? result.roster : null,
+    columnsError: result?.ok === false ? result.reason : null,
+    refusal,
+    readText(text) {
+      setTable(null)
+      if (text.trim() === '') setRefusal(null)
+      else accept(parseListText(text))
+    },
+    async readFile(file) {
+      const bytes = await file
+        .slice(0, LIST_BYTES_MAX + 1)
+        .arrayBuffer()
+        .catch(() => null)
+      if (bytes === null) setRefusal('unreadable')
+      else accept(parseListFile(new Uint8Array(bytes)))
+    },
+    setColumns: columns => setTable(table && { ...table, columns }),
+    dismissRefusal: () => setRefusal(null),
+  }
+}
+
+function describeError(error: ColumnsError): string {
+  if (error.code === 'no-names') return texts.noNames
+  return error.code === 'key-missing' ? texts.keyMissing(error.name) : texts.keyShared(error.name)
+}
+
+function Preview({ roster: { people, skipped }, hasKey }: { roster: Roster; hasKey: boolean }) {
+  return (
+    <>
+      <p role="status">
+        <b>{texts.people(people.length)}</b> {skipped.nameless > 0 && texts.nameless(skipped.nameless)}{' '}
+        {skipped.repeated > 0 && texts.repeated(skipped.repeated)} {!hasKey && texts.noKey}
+      </p>
+      <ul class="list-preview" aria-label={texts.preview} tabIndex={0}>
+        {people.map(({ key, name }) => (
+          <li key={key}>
+            <bdi>{name}</bdi> {key !== name && <small>{key}</small>}
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+/** Shows which columns of a list were taken and which people they give, and lets the instructor choose others. */
+export function ColumnPicker({ list }: { list: ListImport }) {
+  const { table, roster, columnsError } = list
+  const refusal = list.refusal !== null && <Notice kind="error">{all.list.refused[list.refusal]}</Notice>
+  if (table === null) return refusal || null
+  const { rows, columns } = table
+  const labelOf = (column: number): string =>
+    rows[columns.headingRows - 1]?.[column] || texts.column(column + 1, rows[columns.headingRows]?.[column] ?? '')
+  const renderSelect = (part: Exclude<keyof ListColumns, 'headingRows'>) => (
+    <label>
+      <span>{texts[part]}</span>
+      <select
+        value={String(columns[part] ?? '')}
+        onChange={({ currentTarget: { value } }) =>
+          list.setColumns({ ...columns, [part]: value === '' ? null : Number(value) })
+        }
+      >
+        <option value="">{texts.none}</option>
+        {columnIndices(rows).map(column => (
+          <option key={column} value={String(column)}>
+            {labelOf(column)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+  return (
+    <div class="column-picker">
+      {refusal}
+      <div class="column-picker-fields">
+        {renderSelect('name')}
+        {renderSelect('family')}
+        {columns.secondFamily !== null && renderSelect('secondFamily')}
+        {renderSelect('key')}
+      </div>
+      <label class="list-check">
+        <input
+          type="checkbox"
+          checked={columns.headingRows > 0}
+          onChange={({ currentTarget: { checked } }) =>
+            list.setColumns(guessColumns(rows, checked ? Math.max(1, guessColumns(rows).headingRows) : 0))
+          }
+        />
+        {texts.hasHeadings}
+      </label>
+      {columnsError !== null && <Notice kind="error">{describeError(columnsError)}</Notice>}
+      {roster !== null && <Preview roster={roster} hasKey={columns.key !== null} />}
+    </div>
+  )
+}

@@ -1,0 +1,84 @@
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import { itemKey } from '#shared/wire/work.ts'
+import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
+import { Button, Dialog, Notice } from '../../../components/index.ts'
+import type { ApiResult } from '../../../link/api/http.ts'
+import { texts } from '../../../texts/students.ts'
+import { describeOrigin, nameWithKey } from './student-name.tsx'
+import './lists.css'
+
+interface ConfirmDialogProps {
+  title: string
+  confirmLabel: string
+  kind?: 'primary' | 'halt'
+  disabledReason?: string | null
+  /** Makes the change. The dialog shows its error, or closes if there is none. */
+  request: () => Promise<ApiResult<unknown>>
+  /** Refetches the class's work. It is also called after an error, because a part of the change may have been made. */
+  refresh: () => Promise<void>
+  onClose: () => void
+  children: ComponentChildren
+}
+
+/** A dialog that describes a change to the roster and has one button that makes it. */
+export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...props }: ConfirmDialogProps) {
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const [isBusy, setBusy] = useState(false)
+  const confirm = async (): Promise<void> => {
+    if (isBusy) return
+    setBusy(true)
+    const response = await props.request()
+    await props.refresh()
+    setBusy(false)
+    if (response.ok) props.onClose()
+    else setErrorText(response.reason)
+  }
+  return (
+    <Dialog title={props.title} closeLabel={texts.close} onClose={props.onClose}>
+      {props.children}
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      <div>
+        <Button kind={kind} disabledReason={disabledReason} onClick={() => void confirm()}>
+          {props.confirmLabel}
+        </Button>
+      </div>
+    </Dialog>
+  )
+}
+
+/** A record that is to be merged. `into` has no id if it is a person who is not on the class list yet. */
+export interface MergePreview {
+  from: RosterEntry
+  into: Pick<RosterEntry, 'name' | 'listKey'> & { id?: string }
+}
+
+interface MergeDialogProps extends Pick<ConfirmDialogProps, 'request' | 'refresh' | 'onClose'> {
+  work: ClassWork
+  merges: readonly MergePreview[]
+  children?: ComponentChildren
+}
+
+/** Says what merging does to each pair of records, and asks for confirmation. */
+export function MergeDialog({ work, merges, children, ...props }: MergeDialogProps) {
+  const itemsOf = (id: string | undefined): string[] =>
+    work.pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item))
+  const { merge: t } = texts
+  return (
+    <ConfirmDialog title={merges.length === 1 ? t.title : t.titleMany} confirmLabel={t.yes} {...props}>
+      <ul class="merge-pairs" tabIndex={0} aria-label={texts.suggestions.title(merges.length)}>
+        {merges.map(({ from, into }) => (
+          <li key={from.id}>
+            <b>{t.pair(nameWithKey(from.name, from.listKey), nameWithKey(into.name, into.listKey))}</b>
+            <small>
+              {describeOrigin(from)} · {texts.pieces(itemsOf(from.id).length)}
+            </small>
+            {itemsOf(from.id).some(item => itemsOf(into.id).includes(item)) && <span>{t.overlap}</span>}
+          </li>
+        ))}
+      </ul>
+      {children}
+      <p>{t.effect}</p>
+    </ConfirmDialog>
+  )
+}

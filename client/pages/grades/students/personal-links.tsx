@@ -1,0 +1,132 @@
+// The students' personal links: one in a dialog, or all as a CSV file for a mail merge or on paper.
+
+import { useEffect, useState } from 'preact/hooks'
+import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
+import type { RosterEntry, StudentCredentials } from '#shared/wire/work.ts'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
+import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import { getPublicUrl } from '../../../link/api/origins.ts'
+import { fetchPersonalLinks, renewSeatToken } from '../../../link/api/work.ts'
+import { personalUrl } from '../../../link/page/personal-link.ts'
+import { saveFile } from '../../../link/storage/save-file.ts'
+import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
+import { texts as all } from '../../../texts/students.ts'
+import type { GradesTabProps } from '../tab.ts'
+import { nameWithKey } from './student-name.tsx'
+
+const texts = all.links
+
+const linkOf = (code: string, credentials: StudentCredentials): string =>
+  new URL(personalUrl(code, credentials), getPublicUrl()).href
+
+/** Shows a student's link, and replaces it on request. An unverified student has none until one is made. */
+export function PersonalLinkDialog({
+  access,
+  student,
+  onClose,
+}: {
+  access: ClassAccess
+  student: RosterEntry
+  onClose: () => void
+}) {
+  const [credentials, setCredentials] = useState<StudentCredentials | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const [isBusy, setBusy] = useState(student.listKey !== undefined)
+  useEffect(() => {
+    if (student.listKey === undefined) return
+    void fetchPersonalLinks(access).then(response => {
+      setBusy(false)
+      if (response.ok) setCredentials(response.value.links.find(link => link.student.id === student.id) ?? null)
+      else setErrorText(response.reason)
+    })
+  }, [student.id])
+  const renew = async (): Promise<void> => {
+    if (isBusy) return
+    setBusy(true)
+    const response = await renewSeatToken(access, student.id)
+    setBusy(false)
+    setErrorText(response.ok ? null : response.reason)
+    if (response.ok) setCredentials(response.value)
+  }
+  const link = credentials && linkOf(access.code, credentials)
+  return (
+    <Dialog title={texts.of(student.name)} closeLabel={all.close} onClose={onClose}>
+      {link !== null && (
+        <>
+          <p>{texts.private}</p>
+          <CopyableLink label={texts.open} url={link} />
+          <AddressNotice use="later" />
+          <QrCode text={link} sizePx={200} label={texts.open} />
+        </>
+      )}
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      <div class="list-line">
+        <Button onClick={() => void renew()}>{texts.renew}</Button>
+        <small>{texts.renewEffect}</small>
+      </div>
+    </Dialog>
+  )
+}
+
+/** One student's line in the file or on paper. */
+export interface LinkRow {
+  name: string
+  key: string
+  link: string
+}
+
+interface LinkButtonsProps extends Pick<GradesTabProps, 'access' | 'work'> {
+  onPrint: (rows: readonly LinkRow[]) => void
+  onError: (errorText: string | null) => void
+}
+
+/** Buttons that fetch the links of all verified students, and save or print them. */
+export function LinkButtons({ access, work, onPrint, onError }: LinkButtonsProps) {
+  const withRows = async (use: (rows: readonly LinkRow[]) => void): Promise<void> => {
+    const response = await fetchPersonalLinks(access)
+    onError(response.ok ? null : response.reason)
+    if (!response.ok) return
+    use(
+      response.value.links.map(credentials => ({
+        name: credentials.student.name,
+        key: work.students.find(({ id }) => id === credentials.student.id)?.listKey ?? '',
+        link: linkOf(access.code, credentials),
+      })),
+    )
+  }
+  const download = (rows: readonly LinkRow[]): void => {
+    const cells = [texts.headings, ...rows].map(({ name, key, link }) => [name, key, link])
+    const chunks = csvChunks(cells, csvDialectFor(spreadsheetLocale()))
+    saveFile(`netsplit-${access.code}-links.csv`, [...chunks], 'text/csv')
+  }
+  return (
+    <>
+      <Button kind="primary" icon="save" onClick={() => void withRows(download)}>
+        {texts.download}
+      </Button>
+      <Button onClick={() => void withRows(onPrint)}>{texts.print}</Button>
+    </>
+  )
+}
+
+/** Lays out the links as slips to cut apart, and opens the print dialog. It is invisible on screen. */
+export function PrintedLinks({ title, rows }: { title: string; rows: readonly LinkRow[] }) {
+  useEffect(() => print(), [rows])
+  return (
+    <ul class="link-slips" data-theme="light">
+      {rows.map(({ name, key, link }) => (
+        <li key={link}>
+          <QrCode text={link} sizePx={120} label={texts.of(name)} />
+          <div>
+            <b>{nameWithKey(name, key)}</b>
+            <p>
+              {title}. {texts.onPaper}
+            </p>
+            <small class="mono">{link}</small>
+          </div>
+        </li>
+      ))}
+    </ul>
+  )
+}

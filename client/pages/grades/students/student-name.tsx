@@ -1,0 +1,31 @@
+import type { RosterEntry } from '#shared/wire/work.ts'
+import { formatDateTime } from '../../../components/homework/exercise-text.ts'
+import { texts } from '../../../texts/students.ts'
+
+/** Returns a name with its list key, if any, which tells namesakes apart. */
+export const nameWithKey = (name: string, key: string | undefined): string =>
+  key === undefined || key === name ? name : `${name} (${key})`
+
+/** Describes whether a student is verified, and how and when they came onto the roster, as far as that is known. */
+export const describeOrigin = ({ listKey, joinedBy, joinedAtMs }: RosterEntry): string =>
+  [
+    listKey === undefined ? texts.unverified : texts.verified,
+    joinedBy && texts.joinedBy[joinedBy],
+    joinedAtMs !== undefined && formatDateTime(joinedAtMs),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
+type Student = Pick<RosterEntry, 'name' | 'listKey'>
+
+/** Shows a name, and marks it if it is unverified. A verified student who has a namesake in `among` gets their key. */
+export function StudentName({ student, among }: { student: Student; among: readonly Student[] }) {
+  const hasNamesake = among.filter(({ name }) => name === student.name).length > 1
+  const note = student.listKey === undefined ? texts.unverified : hasNamesake ? student.listKey : null
+  return (
+    <>
+      <bdi>{student.name}</bdi>
+      {note !== null && <small class="student-note"> {note}</small>}
+    </>
+  )
+}

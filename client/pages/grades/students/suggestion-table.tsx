@@ -1,0 +1,125 @@
+import { useState } from 'preact/hooks'
+import { isClear, preselectedOf } from '#shared/lesson/term/gradebook/match.ts'
+import type { Suggestion } from '#shared/lesson/term/gradebook/match.ts'
+import type { RosterEntry } from '#shared/wire/work.ts'
+import { Button } from '../../../components/index.ts'
+import { language } from '../../../texts/language.ts'
+import { texts as all } from '../../../texts/students.ts'
+import { describeOrigin } from './student-name.tsx'
+import './lists.css'
+
+const texts = all.suggestions
+
+/** A student, and the person who the instructor says they are. */
+export interface Pairing<Person> {
+  student: RosterEntry
+  person: Person
+}
+
+interface SuggestionTableProps<Person> {
+  suggestions: readonly Suggestion<Person>[]
+  /** The people who can be chosen besides a student's candidates. */
+  people: readonly Person[]
+  /** Returns a unique value that survives a refetch. */
+  idOf: (person: Person) => string
+  labelOf: (person: Person) => string
+  onConfirm: (pairings: Pairing<Person>[]) => void
+}
+
+/** Lists students beside the person who each may be, for the instructor to confirm one by one or the clear ones at once. */
+export function SuggestionTable<Person>({ suggestions, people, idOf, labelOf, onConfirm }: SuggestionTableProps<Person>) {
+  const [choices, setChoices] = useState<Readonly<Record<string, string>>>({})
+  const chosenFor = (suggestion: Suggestion<Person>): Person | undefined => {
+    const choice = choices[suggestion.student.id]
+    if (choice === undefined) return preselectedOf(suggestion)
+    return [...suggestion.candidates, ...people].find(person => idOf(person) === choice)
+  }
+  // A pair is no longer clear once the instructor has chosen otherwise, or has chosen its person for somebody else.
+  const chosen = suggestions.map(chosenFor)
+  const clear = suggestions.flatMap((suggestion, index): Pairing<Person>[] => {
+    const person = chosen[index]
+    const isKept = person === preselectedOf(suggestion) && chosen.filter(other => other === person).length === 1
+    return person !== undefined && isKept && isClear(suggestion) ? [{ student: suggestion.student, person }] : []
+  })
+  const { compare } = new Intl.Collator(language, { numeric: true })
+  const sortedPeople = people.toSorted((a, b) => compare(labelOf(a), labelOf(b)))
+  const renderGroup = (label: string, group: readonly Person[]) =>
+    group.length > 0 && (
+      <optgroup label={label}>
+        {group.map(person => (
+          <option key={idOf(person)} value={idOf(person)}>
+            {labelOf(person)}
+          </option>
+        ))}
+      </optgroup>
+    )
+  const renderRow = (suggestion: Suggestion<Person>) => {
+    const { student, candidates, fit, rivals } = suggestion
+    const person = chosenFor(suggestion)
+    return (
+      <tr key={student.id}>
+        <th scope="row">
+          <bdi>{student.name}</bdi>
+          <small>{describeOrigin(student)}</small>
+        </th>
+        <td>
+          <select
+            aria-label={texts.personFor(student.name)}
+            value={person === undefined ? '' : idOf(person)}
+            onChange={event => setChoices({ ...choices, [student.id]: event.currentTarget.value })}
+          >
+            <option value="">{texts.pick}</option>
+            {renderGroup(texts.fitting, candidates)}
+            {renderGroup(
+              texts.others,
+              sortedPeople.filter(other => !candidates.includes(other)),
+            )}
+          </select>
+        </td>
+        <td>
+          {candidates.length > 1 ? texts.several(candidates.length) : fit === null ? texts.noFit : texts.fits[fit]}
+          {rivals.length > 0 && <b>{texts.rivals(rivals.map(({ name }) => name).join(', '))}</b>}
+        </td>
+        <td>
+          <Button
+            label={`${texts.confirm}: ${student.name}`}
+            disabledReason={person === undefined ? texts.chooseFirst : null}
+            onClick={() => person !== undefined && onConfirm([{ student, person }])}
+          >
+            {texts.confirm}
+          </Button>
+        </td>
+      </tr>
+    )
+  }
+  if (suggestions.length === 0) return null
+  return (
+    <section class="suggestions">
+      <header>
+        <h3>{texts.title(suggestions.length)}</h3>
+        {clear.length > 0 && (
+          <Button kind="primary" onClick={() => onConfirm(clear)}>
+            {texts.confirmAll(clear.length)}
+          </Button>
+        )}
+      </header>
+      <div class="suggestions-scroll">
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{texts.student}</th>
+              <th scope="col">{texts.person}</th>
+              <th scope="col">{texts.reason}</th>
+              <td />
+            </tr>
+          </thead>
+          <tbody>
+            {suggestions
+              .toSorted((a, b) => Number(isClear(a)) - Number(isClear(b)) || compare(a.student.name, b.student.name))
+              .map(renderRow)}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  )
+}
