@@ -55,6 +55,7 @@ export const english = {
     nobody: 'Nobody has handed in yet.',
     missing: (names: string) => `Not yet: ${names}`,
   },
+  noList: { text: 'Anybody can hand in under any name.', link: 'Add your class list for personal links' },
   codes: {
     title: 'Homework done offline',
     lead: 'A student without a network gets a code in place of handing in, and sends it to you. Paste it here: it then counts like any other homework.',
@@ -71,13 +72,13 @@ export const english = {
     holds: (mission: string, earned: number, sheets: number) =>
       `${mission}: earned ${earned}${sheets === 0 ? '' : sheets === 1 ? ', 1 worksheet' : `, ${sheets} worksheets`}.`,
     filed: 'Imported.',
-    filedNew: 'Imported. The name is new on your list.',
+    filedNew: 'Imported under a new, unverified name.',
     known: 'You have this already.',
     failed: 'Not imported.',
     again: 'Try again',
     refused: 'Refused.',
     refusedOf: (name: string) => `Refused, in the name of ${name}.`,
-    namesake: (name: string) => `${name} is on your list, but this code was not made on that seat. Check who sent it.`,
+    namesake: (names: string) => `The name fits ${names}, but anybody can type a name. Check who sent it.`,
     hasOther: (name: string) => `${name} has handed in something else for this homework.`,
     fileFor: (name: string) => `It is from ${name}`,
     replace: (name: string) => `Replace the work of ${name}`,

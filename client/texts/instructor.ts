@@ -47,6 +47,7 @@ export const english = {
     empty: 'Nobody is here yet. Put the code on the projector.',
     free: 'free: a bot plays',
     gone: 'away',
+    classList: 'Class list and personal links',
     rename: 'Click a name to rename or remove.',
   },
   bar: {

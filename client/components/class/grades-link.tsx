@@ -6,8 +6,10 @@ import { texts } from '../../texts/instructor.ts'
  * Returns the URL of the grading page. The instructor key (`secret`) goes in the URL fragment unless this browser has
  * saved it.
  */
-export const gradesPath = (code: string, secret: string): string =>
-  pathTo(`/grades?class=${code}${findSavedClass(code) === undefined ? `#${secret}` : ''}`)
+export const gradesPath = (code: string, secret: string, tab?: string): string =>
+  pathTo(
+    `/grades?class=${code}${tab === undefined ? '' : `&tab=${tab}`}${findSavedClass(code) === undefined ? `#${secret}` : ''}`,
+  )
 
 /** Links to a class's submissions. Opens a new tab, because the instructor view keeps running and may be projected. */
 export function GradesLink({ code, secret, kind: className }: { code: string; secret: string; kind?: string }) {

@@ -54,6 +54,10 @@ export const texts: Translation<typeof english> = {
     nobody: 'Nadie ha entregado todavía.',
     missing: names => `Faltan: ${names}`,
   },
+  noList: {
+    text: 'Cualquiera puede entregar con cualquier nombre.',
+    link: 'Añade tu lista de clase y tendrás enlaces personales',
+  },
   codes: {
     title: 'Tareas hechas sin red',
     lead: 'Quien no tiene red recibe un código en vez de entregar, y te lo envía. Pégalo aquí: contará como cualquier otra tarea.',
@@ -70,13 +74,13 @@ export const texts: Translation<typeof english> = {
     holds: (mission, earned, sheets) =>
       `${mission}: ganó ${earned}${sheets === 0 ? '' : sheets === 1 ? ', 1 hoja' : `, ${sheets} hojas`}.`,
     filed: 'Añadido.',
-    filedNew: 'Añadido. El nombre es nuevo en tu lista.',
+    filedNew: 'Importado con un nombre nuevo, sin verificar.',
     known: 'Ya lo tienes.',
     failed: 'No se añadió.',
     again: 'Intentarlo de nuevo',
     refused: 'Rechazado.',
     refusedOf: name => `Rechazado, a nombre de ${name}.`,
-    namesake: name => `${name} está en tu lista, pero este código no se hizo en su puesto. Mira quién lo envió.`,
+    namesake: names => `El nombre encaja con ${names}, pero cualquiera puede escribir un nombre. Mira quién lo envió.`,
     hasOther: name => `${name} ya entregó otra cosa para esta tarea.`,
     fileFor: name => `Es de ${name}`,
     replace: name => `Sustituir el trabajo de ${name}`,

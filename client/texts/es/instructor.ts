@@ -45,6 +45,7 @@ export const texts: Translation<typeof english> = {
     empty: 'Aún no hay nadie. Pon el código en el proyector.',
     free: 'libre: juega un bot',
     gone: 'fuera',
+    classList: 'Lista de clase y enlaces personales',
     rename: 'Haz clic en un nombre para cambiarlo o quitarlo.',
   },
   bar: {

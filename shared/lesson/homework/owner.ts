@@ -2,24 +2,23 @@
 // on the roster.
 
 import { distinctName } from '../../classroom/distinct-name.ts'
+import { NAME_LENGTH_MAX } from '../../classroom/names.ts'
+import { splitCharacters } from '../../classroom/sanitize-text.ts'
 import type { HomeworkPasses } from '../../wire/homework.ts'
+import type { RosterEntry } from '../../wire/work.ts'
+import { compareNames, NAME_FITS, toComparable } from '../term/gradebook/name-fit.ts'
 import type { Solution } from './code/solution.ts'
 
-export interface RosterEntry {
-  id: string
-  name: string
-}
-
 /**
- * `seat`: the code contains this student's pass, the number that identifies them. `namesake`: it only has their name or
- * a look-alike, and `freeName` is a distinct variant. `new`: nobody has that name.
+ * `seat`: the code contains this student's pass, the number that identifies them. `namesake`: it only has a name that
+ * fits these students, best first. `new`: the name fits nobody. `freeName` is the name for a new student.
  */
 export type CodeOwner =
   | { is: 'seat'; student: RosterEntry }
-  | { is: 'namesake'; student: RosterEntry; freeName: string }
+  | { is: 'namesake'; students: readonly RosterEntry[]; freeName: string }
   | { is: 'new'; freeName: string }
 
-/** `name` must have been sanitised by `cleanName`. */
+/** `name` must be sanitised. It may be longer than a typed name, if it comes from the class list. */
 export function findCodeOwner(
   { name, pass }: Pick<Solution, 'name' | 'pass'>,
   students: readonly RosterEntry[],
@@ -27,10 +26,15 @@ export function findCodeOwner(
 ): CodeOwner {
   const passHolder = students.find(({ id }) => passes[id] === pass)
   if (passHolder !== undefined) return { is: 'seat', student: passHolder }
-  const namesake = students.find(student => distinctName(name, [student.name]) !== name)
+  const typed = toComparable({ name })
+  const looksAlike = (student: RosterEntry): boolean => distinctName(name, [student.name]) !== name
+  const fits = students.map(
+    student => compareNames(typed, toComparable(student)) ?? (looksAlike(student) ? 'folded' : null),
+  )
+  const namesakes = NAME_FITS.flatMap(fit => students.filter((_, index) => fits[index] === fit))
   const freeName = distinctName(
-    name,
+    splitCharacters(name).slice(0, NAME_LENGTH_MAX).join('').trimEnd(),
     students.map(student => student.name),
   )
-  return namesake === undefined ? { is: 'new', freeName } : { is: 'namesake', student: namesake, freeName }
+  return namesakes.length === 0 ? { is: 'new', freeName } : { is: 'namesake', students: namesakes, freeName }
 }

@@ -30,7 +30,7 @@ export function termCsv(
 /** The last columns of every table: whether the student is verified, and their key on the class list. */
 const identityHeadings = ({ t }: LabelContext): string[] => [t.identity.heading, t.identity.key]
 const identityCells = ({ listKey }: StudentRow, { t }: LabelContext): CsvCell[] =>
-  listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, listKey]
+  listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, escapeSpreadsheetText(listKey)]
 
 const inPercent = (label: string): string => `${label} [%]`
 const SUMMARY = [

@@ -43,6 +43,7 @@ const ITEMS: readonly WorkItem[] = [
 const work: ClassWork = {
   title: 'Distributed systems',
   open: true,
+  isListClosed: false,
   exercises: [exercise],
   students,
   pieces: students.flatMap(({ id }, index) =>

@@ -20,6 +20,9 @@ export async function tourTerm({ url, capture, visit }: TourContext): Promise<vo
   await page
     .getByLabel('Choose the list')
     .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(MOODLE_LIST) })
+  await page.getByText('40 people').waitFor()
+  await capture('term-gradebook-columns', page)
+  await press('Use these columns')
   await page.getByText('A list for Moodle').waitFor()
   await capture('term-gradebook-matches', page)
   await page.evaluate(() => localStorage.setItem('netsplit-language', 'es'))

@@ -11,7 +11,7 @@ import { setUpApp } from '../browser.ts'
 describe('the term table', () => {
   const app = setUpApp('term')
 
-  test('exports grades for a learning platform without uploading its student list', async () => {
+  test('exports grades for a learning platform and uploads only the people who were confirmed', async () => {
     const { url } = app.served
     const { opened, tokens, recordings } = await playedClass(url, 2)
     const { code, secret } = opened
@@ -51,9 +51,9 @@ describe('the term table', () => {
         ),
       )
       .toEqual([
-        'Student 2|1 of 1|–|1 of 1|80|Target|no decisions',
-        'Late Lia|0 of 1|–|0 of 1|–|–|absent',
-        'Student 1|1 of 1|–|1 of 1|–|to grade|no decisions',
+        'Student 2 Unverified|1 of 1|–|1 of 1|80|Target|no decisions',
+        'Late Lia Unverified|0 of 1|–|0 of 1|–|–|absent',
+        'Student 1 Unverified|1 of 1|–|1 of 1|–|to grade|no decisions',
       ])
 
     await page.getByRole('button', { name: 'Points', exact: true }).click()
@@ -61,7 +61,7 @@ describe('the term table', () => {
     await page.keyboard.press('Escape')
     await press('CSV')
     await page.getByRole('radio', { name: '1,5' }).click()
-    expect((await download('Students')).split('\r\n')[1]).toBe('Student 2;1;;1;1;7,5;7,5;7,5;')
+    expect((await download('Students')).split('\r\n')[1]).toBe('Student 2;1;;1;1;7,5;7,5;7,5;;unverified;')
     await page.keyboard.press('Escape')
 
     await press('Gradebook')
@@ -69,13 +69,18 @@ describe('the term table', () => {
     await page
       .getByLabel('Choose the list')
       .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+    await press('Use these columns')
     await page.getByLabel('Who is Student 2?').selectOption({ label: 'Quill, Zed (2)' })
+    await press('Confirm: Student 2')
+    await press('Yes, merge')
+    await page.getByText('Students in the file: 1. Left out until you confirm them: Student 1; Late Lia.').waitFor()
     expect((await download('Save the file for Canvas')).split('\r\n').slice(1)).toEqual([
       'Points Possible,,,100',
       '"Quill, Zed",2,A,7.5',
       '',
     ])
-    expect(sent.join() + (await page.evaluate(() => JSON.stringify(localStorage)))).not.toMatch(/Quill|Vance|Student 2/)
+    expect(sent.join()).not.toMatch(/Vance/)
+    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toMatch(/Quill|Vance|Student 2/)
     await page.keyboard.press('Escape')
 
     await page.getByRole('button', { name: 'Before round 1' }).press('ArrowDown')

@@ -7,6 +7,7 @@ import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { nameWithKey } from '../students/student-name.tsx'
 import { importVerifiedCode, savePieces } from './import-code.ts'
 import type { ImportResult, VerifiedCode } from './import-code.ts'
 import { formatCodeRefusal } from './refusal-text.ts'
@@ -133,26 +134,21 @@ function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: I
         </>
       )
     case 'asks': {
-      const { verified, owner, pieces, replaces } = result
-      const { student } = owner
+      const { verified, choices, isByName } = result
+      const nameOf = ({ student }: (typeof choices)[number]): string => nameWithKey(student.name, student.listKey)
       const reasons = [
-        owner.is === 'namesake' && texts.namesake(student.name),
-        replaces && texts.hasOther(student.name),
+        ...(isByName ? [texts.namesake(choices.map(nameOf).join(', '))] : []),
+        ...choices.filter(({ replaces }) => replaces).map(choice => texts.hasOther(nameOf(choice))),
       ]
       return (
         <>
-          <SubmissionSummary
-            name={verified.name}
-            submission={verified}
-            statusText={reasons.filter(reason => reason !== false).join(' ')}
-          />
-          {renderChoice((replaces ? texts.replace : texts.fileFor)(student.name), access =>
-            savePieces(access, verified, student, pieces),
+          <SubmissionSummary name={verified.name} submission={verified} statusText={reasons.join(' ')} />
+          {choices.map(choice =>
+            renderChoice((choice.replaces ? texts.replace : texts.fileFor)(nameOf(choice)), access =>
+              savePieces(access, verified, choice.student, choice.pieces),
+            ),
           )}
-          {owner.is === 'namesake' &&
-            renderChoice(texts.somebodyElse, access =>
-              importVerifiedCode(access, { ...verified, name: owner.freeName }),
-            )}
+          {isByName && renderChoice(texts.somebodyElse, access => importVerifiedCode(access, verified, true))}
         </>
       )
     }

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyableLink } from '../../../components/class/copy-link.tsx'
+import { gradesPath } from '../../../components/class/grades-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-text.ts'
@@ -48,6 +49,11 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
           <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
           <CopyableLink label={texts.address} url={url} />
           <AddressNotice use="homework" />
+          {work.students.every(({ listKey }) => listKey === undefined) && (
+            <p>
+              {texts.noList.text} <a href={gradesPath(access.code, access.key, 'students')}>{texts.noList.link}</a>
+            </p>
+          )}
           <form
             class="homework-row"
             onSubmit={event => {

@@ -1,18 +1,18 @@
 // Imports a homework code (a student's submission, encoded as text) into the class's submissions. Existing work is
 // replaced only if the instructor confirms.
 
-import { cleanName } from '#shared/classroom/names.ts'
+import { LISTED_NAME_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { cleanTitle } from '#shared/classroom/names.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import { decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
-import type { RosterEntry, CodeOwner } from '#shared/lesson/homework/owner.ts'
 import { createBlankSheetsInSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
-import type { ClassWork, WorkItem, WorkImport } from '#shared/wire/work.ts'
+import type { ClassWork, RosterEntry, WorkItem, WorkImport } from '#shared/wire/work.ts'
 import { fetchPasses } from '../../../link/api/homework.ts'
 import { fetchClassWork, fetchSubmission, retryWithBackoff, importSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
@@ -36,22 +36,23 @@ export interface VerifiedCode {
   pieces: readonly Piece[]
 }
 
+/** A student to whom a code may belong. `pieces` are new or changed for them, and `replaces` if any overwrites work. */
+interface OwnerChoice {
+  student: RosterEntry
+  pieces: readonly Piece[]
+  replaces: boolean
+}
+
 /**
  * Result of importing a code. `refused`: the code is invalid. `filed`: it was saved. `known`: everything was already
- * stored. `asks`: the instructor must decide; `pieces` are the new or changed ones, and `replaces` is true if any would
- * overwrite existing work. `failed`: a request to the server failed.
+ * stored. `asks`: the instructor must choose; `isByName` is true if only the code's name points to these students.
+ * `failed`: a request to the server failed.
  */
 export type ImportResult =
   | { is: 'refused'; refusal: CodeRejection; name: string | null }
   | { is: 'filed'; verified: VerifiedCode; name: string; isNew: boolean }
   | { is: 'known'; verified: VerifiedCode; name: string }
-  | {
-      is: 'asks'
-      verified: VerifiedCode
-      owner: Exclude<CodeOwner, { is: 'new' }>
-      pieces: readonly Piece[]
-      replaces: boolean
-    }
+  | { is: 'asks'; verified: VerifiedCode; choices: readonly OwnerChoice[]; isByName: boolean }
   | { is: 'failed'; verified: VerifiedCode; reason: string }
 
 /**
@@ -64,11 +65,11 @@ export function* verifySubmissionInSteps(
 ): Generator<unknown, VerifiedCode | ImportResult, void> {
   const checked = yield* verifyCodeInSteps(code, tasks)
   if (!checked.ok) {
-    const claimedName = cleanName(checked.name ?? '')
+    const claimedName = cleanTitle(checked.name ?? '', LISTED_NAME_LENGTH_MAX)
     return { is: 'refused', refusal: checked.refusal, name: claimedName.ok ? claimedName.name : null }
   }
   const { task, solution, outcome } = checked
-  const cleanedName = cleanName(solution.name)
+  const cleanedName = cleanTitle(solution.name, LISTED_NAME_LENGTH_MAX)
   const pieces: Piece[] = [
     { item: roundItemOf(task.exercise), content: encodeAttempt(task, solution, solution.createdAtMs) },
   ]
@@ -137,9 +138,13 @@ export async function savePieces(
 
 /**
  * Saves a verified code if its owner is certain and nothing would be overwritten. Otherwise leaves the decision to the
- * instructor.
+ * instructor. With `isNewStudent`, the instructor has said that the code is from nobody whom its name fits.
  */
-export async function importVerifiedCode(access: ClassAccess, verified: VerifiedCode): Promise<ImportResult> {
+export async function importVerifiedCode(
+  access: ClassAccess,
+  verified: VerifiedCode,
+  isNewStudent = false,
+): Promise<ImportResult> {
   // Refetch for every code, because the previous one may have added a student. Importing a whole class can hit the rate
   // limit, hence the retries.
   const [work, passes] = await Promise.all([
@@ -149,12 +154,18 @@ export async function importVerifiedCode(access: ClassAccess, verified: Verified
   if (!work.ok) return { is: 'failed', verified, reason: work.reason }
   if (!passes.ok) return { is: 'failed', verified, reason: passes.reason }
   const owner = findCodeOwner(verified, work.value.students, passes.value)
-  if (owner.is === 'new') return savePieces(access, verified, owner.freeName)
-  const existingKeys = itemKeysOf(work.value, owner.student)
-  const pieces = await findChangedPieces(access, verified, owner.student, existingKeys)
-  const replaces = pieces.some(({ item }) => existingKeys.has(itemKey(item)))
-  if (pieces.length === 0) return { is: 'known', verified, name: owner.student.name }
-  return owner.is === 'seat' && !replaces
-    ? savePieces(access, verified, owner.student, pieces)
-    : { is: 'asks', verified, owner, pieces, replaces }
+  if (owner.is === 'new' || (owner.is === 'namesake' && isNewStudent))
+    return savePieces(access, verified, owner.freeName)
+  const choices: OwnerChoice[] = []
+  for (const student of owner.is === 'seat' ? [owner.student] : owner.students) {
+    const existingKeys = itemKeysOf(work.value, student)
+    const pieces = await findChangedPieces(access, verified, student, existingKeys)
+    // Equal work under a merely similar name may be another student's copy.
+    const isSameName = student.name.replace(/ \d+$/, '') === verified.name || student.name === verified.name
+    if (pieces.length === 0 && (owner.is === 'seat' || isSameName)) return { is: 'known', verified, name: student.name }
+    const replaces = pieces.some(({ item }) => existingKeys.has(itemKey(item)))
+    if (owner.is === 'seat' && !replaces) return savePieces(access, verified, student, pieces)
+    choices.push({ student, pieces, replaces })
+  }
+  return { is: 'asks', verified, choices, isByName: owner.is === 'namesake' }
 }

@@ -110,7 +110,9 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
           <tbody>
             {rows.map(({ student, submission, checked }) => {
               const result = homeworkResultOf(exercise, submission)
-              const duplicateNames = students.filter(({ id }) => duplicates.get(student.id)?.includes(id)).map(({ name }) => name)
+              const duplicateNames = students
+                .filter(({ id }) => duplicates.get(student.id)?.includes(id))
+                .map(({ name }) => name)
               const sheets = pieces.filter(
                 candidate => candidate.student === student.id && candidate.item.kind === 'sheet',
               )

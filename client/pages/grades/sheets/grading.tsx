@@ -12,6 +12,7 @@ import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/grades.ts'
 import { findPieceInUrl } from '../piece-url.ts'
+import { StudentName } from '../students/student-name.tsx'
 import { FEEDBACK_INPUT_ID, GradeButtons } from './grade-buttons.tsx'
 import { formatGradingStatus, SubmissionList } from './submission-list.tsx'
 import { RoundSummary } from './round-summary.tsx'
@@ -139,7 +140,7 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
       <section class="marking-sheet" key={piece.student} ref={sheetRef} tabIndex={0} aria-labelledby="marking-name">
         <header>
           <h2 id="marking-name">
-            <bdi>{nameOf(piece)}</bdi>
+            <StudentName student={students.find(({ id }) => id === piece.student) ?? { name: '' }} among={students} />
           </h2>
           <span class="quiet">
             {formatGradingStatus(piece)} · {texts.submittedAt(dateTimeFormat.format(piece.submission.atMs))}

@@ -106,7 +106,11 @@ export function StudentsTab(props: GradesTabProps) {
         <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
         <div class="list-line">
           {verified.length > 0 && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
-          <Button kind={verified.length === 0 ? 'primary' : 'plain'} icon="plus" onClick={() => setDialog({ is: 'list' })}>
+          <Button
+            kind={verified.length === 0 ? 'primary' : 'plain'}
+            icon="plus"
+            onClick={() => setDialog({ is: 'list' })}
+          >
             {verified.length === 0 ? texts.list.add : texts.list.addMore}
           </Button>
           <label class="list-check">

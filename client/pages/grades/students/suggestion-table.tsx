@@ -27,7 +27,13 @@ interface SuggestionTableProps<Person> {
 }
 
 /** Lists students beside the person who each may be, for the instructor to confirm one by one or the clear ones at once. */
-export function SuggestionTable<Person>({ suggestions, people, idOf, labelOf, onConfirm }: SuggestionTableProps<Person>) {
+export function SuggestionTable<Person>({
+  suggestions,
+  people,
+  idOf,
+  labelOf,
+  onConfirm,
+}: SuggestionTableProps<Person>) {
   const [choices, setChoices] = useState<Readonly<Record<string, string>>>({})
   const chosenFor = (suggestion: Suggestion<Person>): Person | undefined => {
     const choice = choices[suggestion.student.id]

@@ -19,7 +19,9 @@ export async function confirmPeople(
   pairings: readonly Pairing<RosterPerson>[],
   matches: ReadonlyMap<RosterPerson, RosterEntry>,
 ): Promise<ApiResult<unknown>> {
-  const unlisted = pairings.flatMap(({ person }) => (matches.has(person) ? [] : [{ key: person.key, name: person.name }]))
+  const unlisted = pairings.flatMap(({ person }) =>
+    matches.has(person) ? [] : [{ key: person.key, name: person.name }],
+  )
   if (unlisted.length > 0) {
     const added = await addToClassList(access, unlisted)
     if (!added.ok) return added

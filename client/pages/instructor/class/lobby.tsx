@@ -1,5 +1,5 @@
 import { Button, ConnectionBadge, formatClassCode, Icon, QrCode, TopBar } from '../../../components/index.ts'
-import { GradesLink } from '../../../components/class/grades-link.tsx'
+import { GradesLink, gradesPath } from '../../../components/class/grades-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { getPublicUrl, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
@@ -61,6 +61,11 @@ function JoinPanel({ session }: { session: InstructorSession }) {
         {texts.join.trouble}{' '}
         <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">
           {preflightUrl}
+        </a>
+      </p>
+      <p class="join-local">
+        <a class="link" href={gradesPath(code, session.secret, 'students')} target="_blank" rel="noreferrer">
+          {texts.lobby.classList}
         </a>
       </p>
     </section>

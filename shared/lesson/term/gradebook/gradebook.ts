@@ -69,7 +69,9 @@ export function gradebookCsv(
   const columns = columnsOf(term, options)
   const people = roster.people.flatMap(person => {
     const row = term.rows.find(({ id }) => id === matches.get(person)?.id)
-    return row === undefined ? [] : [{ identity: person.identity, points: columns.map(({ pointsOf }) => pointsOf(row)) }]
+    return row === undefined
+      ? []
+      : [{ identity: person.identity, points: columns.map(({ pointsOf }) => pointsOf(row)) }]
   })
   return platforms[roster.platform]
     .rows(roster.headings, columns, people)

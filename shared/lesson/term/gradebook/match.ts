@@ -62,7 +62,7 @@ function withRivals<Person>(
 }
 
 /** A number this short may be a row number, or an id of another system, and so belong to somebody else. */
-const WEAK_KEY = /^\d{1,4}$/
+const WEAK_KEY = /^[1-9]\d{0,3}$/
 
 /**
  * Returns the student of each person whose row holds that student's list key, in any identifying column. If two records

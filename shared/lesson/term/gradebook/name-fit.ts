@@ -92,6 +92,8 @@ export function compareNames(typed: ComparableName, listed: ComparableName): Nam
     typed.orders.includes(listed.unnumbered)
   )
     return 'rearranged'
+  // `Student 1` is not a spelling of `Student 2`.
+  if (typed.written !== typed.unnumbered && listed.written !== listed.unnumbered) return null
   const anySpelling = (test: (a: readonly string[], b: readonly string[]) => boolean): boolean =>
     typed.spellings.some(a => listed.spellings.some(b => test(a, b)))
   if (anySpelling((a, b) => a.length > 0 && a.length === b.length && a.toSorted().join() === b.toSorted().join()))

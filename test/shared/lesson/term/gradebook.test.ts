@@ -1,77 +1,200 @@
 import { describe, expect, test } from 'vitest'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchStudents, personOf } from '#shared/lesson/term/gradebook/match.ts'
-import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
-import { PEOPLE_MAX, parseRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
+import {
+  isClear,
+  matchByKey,
+  matchStudents,
+  preselectedOf,
+  suggestMerges,
+} from '#shared/lesson/term/gradebook/match.ts'
+import { LIST_ROWS_MAX, parseListFile } from '#shared/lesson/term/gradebook/parse-list.ts'
+import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import type { RosterEntry } from '#shared/wire/work.ts'
 import { gradebookFor, PLATFORM_EXPORTS, POINTS, rosterOf, term } from './small-term.ts'
 
-describe('parseRoster', () => {
-  test('detects the platform by its columns, and skips rows without an id', () => {
-    expect(Object.values(PLATFORM_EXPORTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(PLATFORM_EXPORTS))
-    expect(rosterOf(PLATFORM_EXPORTS.canvas).people.map(({ id }) => id)).toEqual(['101', '102', '199'])
-    expect(rosterOf('LastName,FirstName,ID,Section\nRuiz,Ana,7,A').people[0]?.name).toBe('Ana Ruiz')
-    expect(rosterOf('Prénom,Nom,Courriel\nAna,Ruiz,a@b.fr').people[0]?.identity).toEqual(['Ana', 'Ruiz', 'a@b.fr'])
-  })
+const peopleOf = (text: string): string[] => rosterOf(text).people.map(({ name, key }) => `${name}|${key}`)
+const typed = (name: string): RosterEntry => ({ id: name, name })
+const listed = (name: string, listKey: string): RosterEntry => ({ id: listKey, name, listKey })
 
-  test('accepts files re-saved by Excel: semicolons or tabs, Windows-1252 or UTF-16', () => {
-    const text = 'Vorname;Nachname;E-Mail-Adresse\r\n"Zoë ""Z""";"Müller; Dr.";z@uni.example\r\n\r\n'
-    for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le')])
-      expect(parseRoster(bytes)).toMatchObject({
-        roster: { people: [{ name: 'Zoë "Z" Müller; Dr.', id: 'z@uni.example' }] },
+describe('parseListFile', () => {
+  test('reads files re-saved by Excel: semicolons or tabs, Windows-1252 or UTF-16', () => {
+    const text = 'Vorname;Nachname\r\n"Zoë ""Z""";"Müller; Dr."\r\n\r\n'
+    const utf16 = (): Buffer => Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le')
+    for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\ufeffsep=;\n${text}`), utf16(), utf16().swap16()])
+      expect(parseListFile(bytes)).toEqual({
+        ok: true,
+        rows: [
+          ['Vorname', 'Nachname'],
+          ['Zoë "Z"', 'Müller; Dr.'],
+        ],
       })
   })
 
   test.each([
     ['PK\x03\x04 a workbook', 'not-text'],
-    ['', 'empty'],
-    ['Student,ID,Section\nPoints Possible,,', 'empty'],
-    ['Name,Grade\nAna,"1', 'unknown'],
-    [`Name,Mail\n${'Ana,a@b.c\n'.repeat(PEOPLE_MAX + 1)}`, 'too-large'],
+    [' \n,,\n', 'empty'],
+    [`Name,Mail\n${'Ana,a@b.c\n'.repeat(LIST_ROWS_MAX)}`, 'too-large'],
   ])('rejects an invalid file with a reason (%#)', (text, reason) => {
-    expect(parseRoster(Buffer.from(text))).toEqual({ ok: false, reason })
+    expect(parseListFile(Buffer.from(text))).toEqual({ ok: false, reason })
+  })
+})
+
+describe('readRoster', () => {
+  test('detects the platform by its columns, and counts the rows that are not people', () => {
+    expect(Object.values(PLATFORM_EXPORTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(PLATFORM_EXPORTS))
+    const { people, skipped } = rosterOf(PLATFORM_EXPORTS.canvas)
+    expect([people.map(({ key }) => key), skipped]).toEqual([['101', '102', '199'], { nameless: 2, repeated: 0 }])
+  })
+
+  test.each([
+    [
+      'German headings',
+      'Matrikelnummer;Familienname;Vorname\n0123;Ruiz;Ana\n0124;Ek;Bo',
+      'Ana Ruiz|0123',
+      'Bo Ek|0124',
+    ],
+    ['Name beside Vorname', 'Name,Vorname,Mail\nRuiz,Ana,a@u.de', 'Ana Ruiz|a@u.de'],
+    ['French headings', 'NOM;Prénom;Courriel\nRuiz;Ana;a@u.fr', 'Ana Ruiz|a@u.fr'],
+    ['two family names', 'Apellido 1;Apellido 2;Nombre;DNI\nRuiz;Gil;Ana;7X', 'Ana Ruiz Gil|7X'],
+    ['Chinese headings', '学号,姓,名\n2024001,王,伟', '王伟|2024001'],
+    ['unknown headings', 'Jina,Ukoo,Barua\nAna,Ruiz,a@u.ke\nBo,Ek,b@u.ke', 'Ana Ruiz|a@u.ke', 'Bo Ek|b@u.ke'],
+    ['an unknown heading beside a known one', 'Sippe,Vorname\nRuiz,Ana', 'Ana Ruiz|Ana Ruiz'],
+    ['a title above the headings', 'Course 101\nName,ID\nAna Ruiz,7\nBo Ek,8', 'Ana Ruiz|7', 'Bo Ek|8'],
+    ['pasted cells', '1\tRuiz, Ana\ts10001\tA\n2\tEk, Bo\ts10002\tA', 'Ruiz, Ana|s10001', 'Ek, Bo|s10002'],
+    ['one name per line', 'Li Wei\r\nRuiz, Ana\nLi Wei', 'Li Wei|Li Wei', 'Ruiz, Ana|Ruiz, Ana', 'Li Wei|Li Wei #2'],
+    ['names with commas', 'Ruiz, Ana\nEk, Bo', 'Ruiz, Ana|Ruiz, Ana', 'Ek, Bo|Ek, Bo'],
+    ['recipients of a mail', '"Ruiz, Ana" <a@u.es>, Bo Ek <b@u.es>', 'Ruiz, Ana|a@u.es', 'Bo Ek|b@u.es'],
+    ['only addresses', 'a@u.es\nb@u.es', 'a@u.es|a@u.es', 'b@u.es|b@u.es'],
+    ['a stray quote', 'Name,ID\n"Ana,7\nBo,8', '"Ana|7', 'Bo|8'],
+    ['placeholders', 'OrgDefinedId,Username,Last Name,First Name\n#,#a,Ruiz,Ana\n#,#b,Ek,Bo', 'Ana Ruiz|a', 'Bo Ek|b'],
+    ['a shared address', 'Name,Mail,ID\nAna,x@u.es,7\nBo,X@u.es,8', 'Ana|7', 'Bo|8'],
+    ['a missing id', 'Name,ID\nAna,7\nBo,', 'Ana|Ana', 'Bo|Bo'],
+    ['ids rounded by a spreadsheet', 'Name;ID\nAna;1,2E+11\nBo;1,3E+11', 'Ana|Ana', 'Bo|Bo'],
+  ])('reads a list with %s', (_, text, ...people) => {
+    expect(peopleOf(text)).toEqual(people)
+  })
+
+  test('skips and counts a repeated row and a row without a name', () => {
+    const { people, skipped } = rosterOf('Name,ID\nAna,7\nAna,7\n,9\nBo,8')
+    expect([people.length, skipped]).toEqual([2, { nameless: 1, repeated: 1 }])
+  })
+
+  test('refuses a chosen key that somebody lacks or shares, and names that person', () => {
+    const rows = [
+      ['Name', 'Group', 'Room'],
+      ['Ana', 'A', '1'],
+      ['Bo', 'A', '-'],
+    ]
+    expect([1, 2].map(key => readRoster(rows, { ...guessColumns(rows), key }))).toEqual([
+      { ok: false, reason: { code: 'key-shared', name: 'Bo' } },
+      { ok: false, reason: { code: 'key-missing', name: 'Bo' } },
+    ])
   })
 })
 
 describe('matchStudents', () => {
-  const NAMES = [
-    'Ana García López',
-    'Ana Ruiz',
-    'Jürgen Groß',
-    'Li Wei',
-    'Li Wei',
-    "Seán O'Neil",
-    'Bo Ek',
-    'Bo Ek Lund',
-  ]
-  const { people } = rosterOf(['Name,Mail', ...NAMES.map((name, index) => `${name},${index}@uni.example`)].join('\n'))
-  const matchOf = (name: string, choices: ManualMatches = {}) =>
-    matchStudents([{ id: 's', name }], people, choices).get('s')
+  const NAMES = ['Ana,García López', 'Ana,Ruiz', 'Jürgen,Groß', 'Li,Wei', 'Li,Wei', "Seán,O'Neil", 'Yue,Wang', '伟,王']
+  const match = (students: RosterEntry[], names = NAMES, activeIds = students.map(({ id }) => id)) => {
+    const rows = names.map((name, index) => `${name},${index + 1},p${index + 1}@uni.example`)
+    const { people } = rosterOf(['First name,Last name,ID,Mail', ...rows].join('\n'))
+    const { matches, suggestions } = matchStudents(students, people, new Set(activeIds))
+    return {
+      matched: [...matches].map(([person, student]) => `${student.name}=${person.key}`),
+      suggested: suggestions.map(item => [item.fit, preselectedOf(item)?.name, isClear(item)]),
+    }
+  }
 
   test.each([
-    ['ruiz, ana', 'same', 'Ana Ruiz'],
-    ['Juergen Gross', 'same', 'Jürgen Groß'],
-    ['Sean ONeil', 'same', "Seán O'Neil"],
-    ['Ana G.', 'guess', 'Ana García López'],
-    ['Jürgen', 'guess', 'Jürgen Groß'],
-    ['Ana Ruiz 2', 'guess', 'Ana Ruiz'],
-    ['Ana María Ruiz', 'guess', 'Ana Ruiz'],
-    ['Ana', 'open', undefined],
-    ['Li Wei', 'open', undefined],
-    ['Bo Ek', 'open', undefined],
-    ['J', 'open', undefined],
-    ['🦊', 'open', undefined],
-  ])('%s: %s %s', (typed, is, name) => {
-    const match = matchOf(typed)
-    expect([match?.is, match?.is === 'open' ? undefined : match?.person?.name]).toEqual([is, name])
-    expect(personOf(match) !== null).toBe(is === 'same')
+    ['ana  RUIZ', 'written', 'Ana Ruiz', true],
+    ['Ruiz, Ana', 'written', 'Ana Ruiz', true],
+    ['王伟', 'written', '王伟', true],
+    ['伟 王', 'rearranged', '王伟', true],
+    ['Wang Yue', 'rearranged', 'Yue Wang', true],
+    ['Ana Ruiz 2', 'rearranged', 'Ana Ruiz', true],
+    ['Juergen Gross', 'folded', 'Jürgen Groß', false],
+    ['Sean ONeil', 'folded', "Seán O'Neil", false],
+    ['Ana López García', 'folded', 'Ana García López', false],
+    ['Ana G.', 'partial', 'Ana García López', false],
+    ['Ana María Ruiz', 'partial', 'Ana Ruiz', false],
+    ['Ana', 'partial', undefined, false],
+    ['Li Wei', 'written', undefined, false],
+    ['Yu Wang', null, undefined, false],
+    ['🦊', null, undefined, false],
+  ])('only suggests a person for the typed name %s', (name, ...suggestion) => {
+    expect(match([typed(name)])).toEqual({ matched: [], suggested: [suggestion] })
   })
 
-  test('prefers a manual match to the name, and stores it under an opaque key', () => {
-    const key = people[4]?.key ?? ''
-    expect(personOf(matchOf('Ana Ruiz', { s: key }))?.id).toBe('4@uni.example')
-    expect(matchOf('Ana Ruiz', { s: '' })).toEqual({ is: 'chosen', person: null })
-    expect(matchOf('Ana Ruiz', { s: 'of another list' })?.is).toBe('same')
-    expect(key).toMatch(/^\w{1,7}-\w{1,7}$/)
+  test.each([
+    ['Yue,Wang', 'Yu,Wang'],
+    ['Hùng,Lê', 'Hưng,Lê'],
+    ['Jan,Müller', 'Jan,Mueller'],
+    ['Li,Wei', 'Wei,Li'],
+    ['राम,शर्मा', 'रमा,शर्मा'],
+    ['Bo,Ek', 'Bo,Ek Lund'],
+  ])('tells %s from %s', (...rows) => {
+    const names = rows.map(row => row.replace(',', ' '))
+    expect(match(names.map(typed), rows).suggested).toEqual(names.map(name => ['written', name, true]))
+  })
+
+  test.each([
+    ['a namesake', typed('Ana Ruiz 2')],
+    ['a similar name', typed('Ana Ruíz')],
+    ['a verified student with work', listed('Ana Ruiz', 'p2@uni.example')],
+  ])('preselects nobody if %s fits the same person', (_, rival) => {
+    const { suggested } = match([typed('Ana Ruiz'), rival])
+    expect(suggested[0]).toEqual(['written', undefined, false])
+    expect(suggested.filter(([, person]) => person !== undefined)).toEqual([])
+  })
+
+  test('finds a list key in any identifying column, or as a unique name', () => {
+    const students = [listed('Nickname', 'P5@uni.example'), listed('Ana Ruiz', '2'), listed('Yue Wang', 'Yue Wang')]
+    expect(match(students).matched).toEqual([
+      'Nickname=p5@uni.example',
+      'Ana Ruiz=p2@uni.example',
+      'Yue Wang=p7@uni.example',
+    ])
+  })
+
+  test('does not match a short number under another name, or a name that two people have', () => {
+    expect(match([listed('Yu Wang', '7'), listed('Li Wei', 'Li Wei')]).matched).toEqual([])
+    expect(match([listed('Ana Ruiz', 'Ana Ruiz'), listed('Ana Ruiz', 'Ana Ruiz #2')]).matched).toEqual([])
+  })
+
+  test('gives a person only one student, the one with work', () => {
+    const students = [listed('Ana Ruiz', '2'), listed('Ana R', 'p2@uni.example')]
+    expect(match(students, NAMES, ['p2@uni.example']).matched).toEqual(['Ana R=p2@uni.example'])
+  })
+})
+
+describe('suggestMerges', () => {
+  test('offers claims and exact names at once, unless two students want one record', () => {
+    const students = [
+      listed('Ana Ruiz', 'a'),
+      listed('Bo Ek', 'b'),
+      listed('Cy Orr', 'c'),
+      { ...typed('Calm Badger'), claims: 'a' },
+      typed('Bo Ek 2'),
+      { ...typed('Warm Fox'), claims: 'c' },
+      typed('Cy Orr'),
+      typed('Nobody'),
+    ]
+    expect(suggestMerges(students, new Set(['a'])).map(item => [item.student.name, isClear(item)])).toEqual([
+      ['Calm Badger', true],
+      ['Bo Ek 2', true],
+      ['Warm Fox', false],
+      ['Cy Orr', false],
+    ])
+  })
+})
+
+describe('findCodeOwner', () => {
+  test('offers every student whom the name fits, the exact ones first', () => {
+    const students = [typed('Ana Ruíz'), listed('Ana Ruiz', 'a'), listed('Ana Ruiz', 'b'), typed('Bo')]
+    expect(findCodeOwner({ name: 'Ana Ruiz', pass: null }, students, {})).toMatchObject({
+      is: 'namesake',
+      students: [{ id: 'a' }, { id: 'b' }, { id: 'Ana Ruíz' }],
+    })
   })
 })
 
@@ -100,10 +223,9 @@ describe('gradebookCsv', () => {
     ])
   })
 
-  test('gives a student who joined twice the better grades, and makes headings unique and safe', () => {
+  test('makes headings unique and safe', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
-    const key = roster.people[0]?.key ?? ''
-    const matches = matchStudents(term.rows, roster.people, { zoe: key, jose: key })
+    const matches = matchByKey([{ id: 'jose', name: 'José', listKey: 'a@uni.example' }], roster.people)
     expect(
       gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' }),
     ).toBe("Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n")

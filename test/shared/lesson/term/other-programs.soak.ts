@@ -118,10 +118,11 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     // Control: without escaping, this import creates dates and formulas, and misreads the other decimal separator.
     expect(unescaped?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
     expect(unescaped?.[0]?.[2]).not.toBe(7.5)
+    const { verified, unverified } = context.t.identity
     expect(actual['students']?.slice(1, 4)).toEqual([
-      ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
-      ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
-      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
+      ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100, verified, "'007"],
+      ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75, verified, "'008"],
+      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null, unverified],
     ])
     for (const [table, text] of Object.entries(filesFor('en', context))) {
       // The time of a violation is correctly detected as a time.

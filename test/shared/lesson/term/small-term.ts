@@ -1,8 +1,9 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
-import { parseRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
+import { parseListText } from '#shared/lesson/term/gradebook/parse-list.ts'
+import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
 import type { LabelContext } from '#shared/lesson/term/items.ts'
@@ -59,9 +60,14 @@ export const work: ClassWork = {
   title: 'DS',
   open: true,
   exercises: [exercise],
-  students: Object.entries({ jose: 'José Ñúñez', zoe: 'Zoë Müller', jan: 'Jan 2', evil: '=1+1', odd: '3-4' }).map(
-    ([id, name]) => ({ id, name }),
-  ),
+  isListClosed: false,
+  students: [
+    { id: 'jose', name: 'José Ñúñez', listKey: '007' },
+    { id: 'zoe', name: 'Zoë Müller', listKey: '008' },
+    { id: 'jan', name: 'Jan 2' },
+    { id: 'evil', name: '=1+1' },
+    { id: 'odd', name: '3-4' },
+  ],
   pieces: [
     piece('jose', homework, 'excellent', '', DUE_MS + 1),
     piece('jose', sheet, 'target', 'Bien; pero "¿cuándo?", no', 2_000),
@@ -120,14 +126,16 @@ export const PLATFORM_EXPORTS: { readonly [P in PlatformId]: string } = {
 }
 
 export function rosterOf(text: string): Roster {
-  const parsed = parseRoster(new TextEncoder().encode(text))
+  const parsed = parseListText(text)
   if (!parsed.ok) throw new Error(parsed.reason)
-  return parsed.roster
+  const result = readRoster(parsed.rows, guessColumns(parsed.rows))
+  if (!result.ok) throw new Error(result.reason.code)
+  return result.roster
 }
 
 export function gradebookFor(platform: PlatformId): string {
   const roster = rosterOf(PLATFORM_EXPORTS[platform])
-  return gradebookCsv(term, roster, matchStudents(term.rows, roster.people, {}), {
+  return gradebookCsv(term, roster, matchByKey(work.students, roster.people), {
     points: POINTS,
     titleOf: item => fullTitle(item, labelContext),
     roundsTitle: null,

@@ -135,21 +135,21 @@ describe('termCsv', () => {
 
   test('distinguishes missing from zero, and escapes names that look like formulas or dates', () => {
     expect(lines('students', 'de').slice(1)).toEqual([
-      'José Ñúñez;2;95;2;2;17,5;8,75;7,5;10;50;100',
-      'Zoë Müller;2;38;1;1;0;0;0;;0;75',
-      "'Jan 2;0;;1;0;;;;;;",
-      "'=1+1;0;;0;0;;;;;;",
-      "'3-4;0;;0;0;;;;;;",
+      "José Ñúñez;2;95;2;2;17,5;8,75;7,5;10;50;100;verified;'007",
+      "Zoë Müller;2;38;1;1;0;0;0;;0;75;verified;'008",
+      "'Jan 2;0;;1;0;;;;;;;unverified;",
+      "'=1+1;0;;0;0;;;;;;;unverified;",
+      "'3-4;0;;0;0;;;;;;;unverified;",
       '',
     ])
     expect([1, 5].map(index => lines('rounds', 'en')[index])).toEqual([
-      'José Ñúñez,1,Election,took part,Heron,A,L1,100,2,1,50,-12,25,22,28',
-      "'Jan 2,1,Election,absent,,,,,,,,,,,",
+      "José Ñúñez,1,Election,took part,Heron,A,L1,100,2,1,50,-12,25,22,28,verified,'007",
+      "'Jan 2,1,Election,absent,,,,,,,,,,,,unverified,",
     ])
     expect(lines('work', 'en').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,75,-4,20',
-      "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,",
-      'Zoë Müller,Homework 1,Election,not handed in,,,,,,,',
+      "José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,75,-4,20,verified,'007",
+      "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,,verified,'008",
+      "Zoë Müller,Homework 1,Election,not handed in,,,,,,,,verified,'008",
     ])
   })
 
