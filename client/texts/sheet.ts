@@ -36,7 +36,8 @@ export const english = {
   left: 'left',
   timeOver: 'Time is up. You can still hand in.',
   alone: {
-    noSeat: (code: string) => `This browser has no seat in the class ${code}, so nothing can be handed in.`,
+    noSeat: (code: string) =>
+      `This browser has no seat in the class ${code}, so nothing can be handed in. If you have a personal link, open it.`,
     join: 'Join the class',
     gone: 'This class is gone, with all that was handed in. You can still fill a sheet and print it.',
   },
@@ -81,6 +82,14 @@ export const english = {
     short: 'Your grade',
     corrections: 'Corrections',
     earlier: 'for what you handed in before',
+  },
+  history: {
+    title: 'Earlier hand-ins',
+    which: 'Version',
+    draft: 'draft, not handed in',
+    onTime: 'on time',
+    late: 'late',
+    none: 'No earlier hand-in is stored.',
   },
   rival: {
     title: 'This sheet was also changed on another laptop, or in another tab.',

@@ -31,6 +31,7 @@ export const english = {
     },
     stored: 'The server stores the names and keys, and no other column.',
     known: (count: number): string => `Already on the list: ${count}.`,
+    repeats: (names: string): string => `These names are on the list under another key, and will be added again: ${names}.`,
     renames: (pairs: string): string => `These keys are on the list under another name, which will change: ${pairs}.`,
     confirm: (count: number): string => (count === 1 ? 'Add 1 student' : `Add ${count} students`),
     update: 'Update the list',

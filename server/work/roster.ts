@@ -1,19 +1,33 @@
-import { acceptChange } from '#shared/classroom/class-record.ts'
-import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
-import { distinctName } from '#shared/classroom/distinct-name.ts'
+import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, Student, StoredToken } from '#shared/classroom/class-record.ts'
+import { findLookAlikes } from '#shared/classroom/distinct-name.ts'
 import { cleanName } from '#shared/classroom/names.ts'
-import { addToRoster, removeStudent, renewToken } from '#shared/classroom/students.ts'
+import { seatOf, isListed } from '#shared/classroom/seats.ts'
+import {
+  addToRoster,
+  mergeStudents,
+  removeStudent,
+  renewToken,
+  addToClassList,
+  claimOf,
+  findAbsentNamesakes,
+  withToken,
+} from '#shared/classroom/students.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import type { StudentCredentials } from '#shared/wire/work.ts'
+import type { StudentCredentials, StudentMerge, EnrolmentResult, ListedPerson, ListResult } from '#shared/wire/work.ts'
+import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import type { Newcomer } from '../class/attendance/newcomers.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { withSeatLocations, cleanUpRemoved } from '../class/commands/roster.ts'
 import type { RemovedStudent } from '../class/commands/roster.ts'
 import { recordOf } from '../class/record-store.ts'
-import { hashSecret, newSeatToken } from '../infra/secrets.ts'
+import { derivePersonalToken, hashSecret, newSeatToken, newStudentId } from '../infra/secrets.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
-import type { Store } from '../store/types.ts'
+import type { ClassRow, Store } from '../store/types.ts'
+import type { WorkFence } from '../store/work/types.ts'
+import { homeworkRetentionEndMs } from '../ownership/retention.ts'
 import { notInClassError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
 
 /** The context of a work request: a snapshot of the class when the request arrived, and the requester's network. */
@@ -22,10 +36,25 @@ export interface WorkContext {
   readonly open: boolean
   readonly record: ClassRecord
   readonly network: string
+  /**
+   * Throws `WorkRefused` unless the request's key still proves the same identity in this state of the class. A key may
+   * be replaced while a request waits, so every write calls this on the state that it changes.
+   */
+  requireAuthorized(state: ClassState): void
 }
+
+/** The stored values that determine which keys are valid. */
+export type ClassState = Pick<ClassRow, 'instructorSecretHash'> & { readonly body: ClassRecord }
 
 const refusalOf = (reason: ServerError): WorkRefused =>
   new WorkRefused(reason.code === 'write-failed' ? JOIN_ERROR_CODES.unavailable : UNPROCESSABLE, reason)
+
+const NOBODY: ReadonlySet<string> = new Set()
+
+const toCredentials = (student: Student, coInstructorKey: string): StudentCredentials => ({
+  student: { id: student.id, name: student.name },
+  token: derivePersonalToken(coInstructorKey, student),
+})
 
 function requireStudent({ students }: ClassRecord, id: string): StudentCredentials['student'] {
   const student = students.find(candidate => candidate.id === id)
@@ -34,16 +63,37 @@ function requireStudent({ students }: ClassRecord, id: string): StudentCredentia
 }
 
 /**
- * Returns the student with exactly this name after cleaning, if any. Throws `WorkRefused` if the name is invalid or
- * only resembles one on the roster: enrolling it would append a number, and every retry would add another student.
+ * Returns the student who has exactly this typed name after cleaning, if any. Throws `WorkRefused` if the name is
+ * invalid, is on the class list or only resembles one on the roster: enrolling it would append a number, and every retry
+ * would add another student.
  */
 export function findStudentByName({ students }: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) throw refusalOf(cleaned.reason)
-  const same = students.find(({ name }) => name === cleaned.name)
-  const alike = students.find(({ name }) => distinctName(cleaned.name, [name]) !== cleaned.name)
+  const same = students.find(student => student.name === cleaned.name && !isListed(student))
+  const [alike] = findLookAlikes(cleaned.name, students)
   if (same === undefined && alike !== undefined) throw refusalOf({ code: 'similar-name', name: alike.name })
   return same
+}
+
+/**
+ * Merges two records of a student. Repeating a merge changes nothing. It is refused while `from` plays a round, whose
+ * log lists that student as the author of inputs.
+ */
+export function applyMerge({ open }: WorkContext, record: ClassRecord, { from, into }: StudentMerge): ClassChange {
+  const target = record.students.find(({ id }) => id === into)
+  if (from !== into && target?.otherTokens?.some(({ id }) => id === from) === true) return acceptChange(record)
+  if (open && record.phase === 'round' && seatOf(record, from) !== null)
+    return rejectChange({ code: 'merge-during-round' })
+  return mergeStudents(record, from, into)
+}
+
+/** Wraps an update of an open class so that it first checks the request's key against the record that it changes. */
+function authorized(context: WorkContext, session: ClassSession, update: (record: ClassRecord) => ClassChange) {
+  return (record: ClassRecord): ClassChange => {
+    context.requireAuthorized({ body: record, instructorSecretHash: session.instructorSecretHash })
+    return update(record)
+  }
 }
 
 /**
@@ -71,50 +121,110 @@ export class Roster {
   }
 
   /**
-   * Runs `write` if the student is on the roster, and otherwise throws. If the student is removed concurrently, the
-   * deletion of their work is ordered after the write.
+   * Runs `write` if the request is still authorised and the student is on the roster, and otherwise throws. `write` must
+   * pass the fence to the store at once. The store then rejects the write if either fact has changed.
    */
-  async writeIfOnRoster(
-    context: WorkContext,
-    id: string,
-    write: (ownerEpoch: number | null) => Promise<void>,
-  ): Promise<void> {
+  async writeIfAuthorized(context: WorkContext, id: string, write: (fence: WorkFence) => Promise<void>): Promise<void> {
     const session = await this.owner(context)
     if (session === null)
       return this.#classes.runExclusive(context.code, async () => {
-        requireStudent(await this.#recordOf(context.code), id)
-        await write(null)
+        const state = await this.#stateOf(context)
+        requireStudent(state.body, id)
+        await write(state)
       })
-    // There must be no `await` between this check and the write.
-    requireStudent(session.record, id)
-    session.newcomers.markActive(id)
-    return write(session.ownerEpoch)
+    return session.recordStore.withRecord(record => {
+      context.requireAuthorized({ body: record, instructorSecretHash: session.instructorSecretHash })
+      requireStudent(record, id)
+      session.newcomers.markActive(id)
+      return write(session.ownerEpoch)
+    })
+  }
+
+  /** Adds a typed name for an instructor who imports that student's work. This works even if the list is closed. */
+  enrol(context: WorkContext, name: string): Promise<StudentCredentials> {
+    return this.#addTypedName(context, { name, joinedBy: 'import', isClaim: false })
+  }
+
+  /**
+   * Enrols somebody who typed their name to submit work. That is possible until the list is closed or the period for late
+   * homework is over. In a class without homework, it is possible until the class ends.
+   */
+  async enrolSelf(context: WorkContext, name: string, namesake?: NamesakeChoice): Promise<EnrolmentResult> {
+    const { code, open, record } = context
+    const nowMs = this.#classes.clock.nowMs()
+    const endMs = homeworkRetentionEndMs(record, nowMs)
+    if (record.isListClosed === true) throw refusalOf({ code: 'list-closed' })
+    if (endMs === null && !open) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
+    if (endMs !== null && nowMs > endMs) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'enrolment-ended' })
+    const connectedIds = this.#classes.find(code)?.connectedIds ?? NOBODY
+    if (namesake === 'ask' && findAbsentNamesakes(record, name, connectedIds).length > 0) return { hasNamesake: true }
+    return this.#addTypedName(context, { name, joinedBy: 'work', isClaim: namesake === 'claim' })
   }
 
   /** Adds a student to the roster without a seat. In an open class, the entry can be evicted like any newcomer's. */
-  async enrol(context: WorkContext, name: string): Promise<StudentCredentials> {
+  async #addTypedName(context: WorkContext, newcomer: Newcomer): Promise<StudentCredentials> {
     const session = await this.owner(context)
     if (session === null) {
+      const { name, joinedBy, isClaim } = newcomer
       const { id, token } = newSeatToken()
-      const record = await this.change(context, current => addToRoster(current, id, name, hashSecret(token)))
+      const joinedAtMs = this.#classes.clock.nowMs()
+      const record = await this.change(context, current => {
+        const claim = isClaim ? claimOf(current, name, NOBODY) : {}
+        return addToRoster(current, id, name, hashSecret(token), { joinedBy, joinedAtMs, ...claim })
+      })
       return { student: requireStudent(record, id), token }
     }
-    const listed = await session.newcomers.enrol(name, context.network)
-    if (!listed.ok) throw refusalOf(listed.reason)
-    if (listed.evictedId !== null) session.disconnectStudent(listed.evictedId, 'evicted')
+    const added = await session.newcomers.add(newcomer, context.network)
+    if (!added.ok) throw refusalOf(added.reason)
+    if (added.evictedId !== null) session.disconnectStudent(added.evictedId, 'evicted')
     session.changed()
-    return { student: requireStudent(session.record, listed.id), token: listed.token }
+    return { student: requireStudent(session.record, added.id), token: added.token }
   }
 
-  /** Issues a new token to a student and disconnects any page that uses the old one. */
-  async renewSeatToken(context: WorkContext, id: string): Promise<StudentCredentials> {
-    const { token } = newSeatToken(id)
-    const record = await this.change(context, current => renewToken(current, id, hashSecret(token)))
+  /** Adds people to the class list, and updates the names of those who are on it. */
+  async addToList(context: WorkContext, people: readonly ListedPerson[], coInstructorKey: string): Promise<ListResult> {
+    const newToken = (): StoredToken => {
+      const id = newStudentId()
+      return { id, tokenHash: hashSecret(derivePersonalToken(coInstructorKey, { id })) }
+    }
+    let before: readonly Student[] = []
+    const { students } = await this.change(context, record => {
+      before = record.students
+      return addToClassList(record, people, newToken, this.#classes.clock.nowMs())
+    })
+    this.#classes.find(context.code)?.changed()
+    return {
+      added: students.length - before.length,
+      renamed: before.filter(({ name }, index) => name !== students[index]?.name).length,
+    }
+  }
+
+  /**
+   * Returns the credentials for the personal links of all listed students. After the instructor's key was replaced, the
+   * derived tokens differ from the earlier ones. They are then added, so that both the old and the new links work.
+   */
+  async personalLinks(context: WorkContext, coInstructorKey: string): Promise<StudentCredentials[]> {
+    const tokenOf = (student: Student): string => derivePersonalToken(coInstructorKey, student)
+    const withLink = (student: Student): Student =>
+      isListed(student) ? withToken(student, hashSecret(tokenOf(student))) : student
+    const { students } = context.record.students.every(student => withLink(student) === student)
+      ? context.record
+      : await this.change(context, record => acceptChange({ ...record, students: record.students.map(withLink) }))
+    return students.filter(isListed).map(student => toCredentials(student, coInstructorKey))
+  }
+
+  /** Issues a new personal link to any student. Invalidates all their tokens, and disconnects a page that uses one. */
+  async renewSeatToken(context: WorkContext, id: string, coInstructorKey: string): Promise<StudentCredentials> {
+    const record = await this.change(context, current =>
+      renewToken(current, id, student => hashSecret(derivePersonalToken(coInstructorKey, student))),
+    )
     this.#classes
       .find(context.code)
       ?.connections.students.get(id)
       ?.close(CLOSE_CODES.removed, { code: 'seat-link-replaced' })
-    return { student: requireStudent(record, id), token }
+    const student = record.students.find(candidate => candidate.id === id)
+    if (student === undefined) throw notInClassError()
+    return toCredentials(student, coInstructorKey)
   }
 
   /** Removes students from the roster and deletes their work. Unknown ids are ignored. */
@@ -131,8 +241,8 @@ export class Roster {
         acceptChange(record),
       )
     }
-    const result = await (session?.recordStore.change(update) ??
-      this.#changeClosedClass(context.code, update, async ({ students }, ownerEpoch) => {
+    const result = await (session?.recordStore.change(authorized(context, session, update)) ??
+      this.#changeClosedClass(context, update, async ({ students }, ownerEpoch) => {
         const listed = students.map(({ id }) => id)
         let hasMore = true
         while (hasMore) hasMore = await this.#store.trimWork(context.code, ownerEpoch, listed)
@@ -141,10 +251,22 @@ export class Roster {
     if (session !== null) await cleanUpRemoved(session, removed)
   }
 
+  /** Throws `WorkRefused` if the request's key has been replaced since the request arrived. */
+  async requireAuthorized(context: WorkContext): Promise<void> {
+    await this.#stateOf(context)
+  }
+
+  /** Merges the record of `from` into that of `into`. A connected page of `from` reconnects as `into`. */
+  async merge(context: WorkContext, merge: StudentMerge): Promise<void> {
+    await this.change(context, record => applyMerge(context, record, merge))
+    this.#classes.find(context.code)?.disconnectStudent(merge.from, 'merged')
+  }
+
   /** Changes the record of an open or closed class and returns it once it is persisted. */
   async change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
     const session = await this.owner(context)
-    const result = await (session?.recordStore.change(update) ?? this.#changeClosedClass(context.code, update))
+    const result = await (session?.recordStore.change(authorized(context, session, update)) ??
+      this.#changeClosedClass(context, update))
     if (!result.ok) throw refusalOf(result.reason)
     return result.record
   }
@@ -155,15 +277,16 @@ export class Roster {
    * that an erasure of names is either seen here or fences the write. `afterPersist` runs under the same epoch.
    */
   #changeClosedClass(
-    code: string,
+    context: WorkContext,
     update: (record: ClassRecord) => ClassChange,
     afterPersist?: (record: ClassRecord, ownerEpoch: number) => Promise<void>,
   ): Promise<ClassChange> {
+    const { code } = context
     return this.#classes.runExclusive(code, async () => {
-      const dryRun = update(await this.#recordOf(code))
+      const dryRun = update((await this.#stateOf(context)).body)
       if (!dryRun.ok) return dryRun
       const { ownerEpoch } = await this.#classes.acquire(code)
-      const change = update(await this.#recordOf(code))
+      const change = update((await this.#stateOf(context)).body)
       if (!change.ok) return change
       await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())
       await afterPersist?.(change.record, ownerEpoch)
@@ -171,10 +294,13 @@ export class Roster {
     })
   }
 
-  async #recordOf(code: string): Promise<ClassRecord> {
-    const row = await this.#store.readClass(code)
-    const record = row === null ? null : recordOf(row)
-    if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
-    return record
+  /** Reads the stored state of the class, and checks that the request is authorised in it. */
+  async #stateOf(context: WorkContext): Promise<ClassState> {
+    const row = await this.#store.readClass(context.code)
+    const body = row === null ? null : recordOf(row)
+    if (row === null || body === null) throw new WorkRefused(JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
+    const state = { body, instructorSecretHash: row.instructorSecretHash }
+    context.requireAuthorized(state)
+    return state
   }
 }

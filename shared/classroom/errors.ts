@@ -56,6 +56,7 @@ export type ServerError =
   | { code: 'class-code-required' }
   | { code: 'unknown-token' }
   | { code: 'already-seated' }
+  | { code: 'name-of-absent-student' }
   | { code: 'name-empty' }
   | { code: 'name-too-long'; max: number }
   | { code: 'title-empty' }
@@ -72,6 +73,7 @@ export type ServerError =
   // Students and seats
   | { code: 'student-not-found' }
   | { code: 'merge-with-self' }
+  | { code: 'merge-during-round' }
   | { code: 'student-not-connected' }
   | { code: 'no-students-connected' }
   | { code: 'student-not-playing' }
@@ -136,6 +138,12 @@ export type ServerError =
   | { code: 'step-not-found' }
   | { code: 'content-not-found' }
   | { code: 'mission-has-no-leader' }
+  // The class list
+  | { code: 'list-closed' }
+  | { code: 'enrolment-ended' }
+  | { code: 'list-too-long'; max: number }
+  | { code: 'invalid-list-name'; row: number; max: number }
+  | { code: 'duplicate-list-key'; row: number }
   // Homework and worksheets
   | { code: 'not-enrolled' }
   | { code: 'names-erased' }
@@ -152,6 +160,7 @@ export type ServerError =
   | { code: 'no-submission' }
   | { code: 'work-too-large'; maxKb: number }
   | { code: 'too-many-work-items'; max: number }
+  | { code: 'too-many-submissions'; max: number }
   | { code: 'student-quota-exceeded'; maxMb: number }
   | { code: 'network-quota-exceeded' }
   // Recordings

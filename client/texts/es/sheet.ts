@@ -35,7 +35,8 @@ export const texts: Translation<typeof english> = {
   left: 'restantes',
   timeOver: 'Se acabó el tiempo. Aún puedes entregar.',
   alone: {
-    noSeat: code => `Este navegador no tiene puesto en la clase ${code}, así que no se puede entregar nada.`,
+    noSeat: code =>
+      `Este navegador no tiene puesto en la clase ${code}, así que no se puede entregar nada. Si tienes un enlace personal, ábrelo.`,
     join: 'Entrar en la clase',
     gone: 'Esta clase ya no existe, ni lo que se entregó. Aún puedes rellenar una ficha e imprimirla.',
   },
@@ -80,6 +81,14 @@ export const texts: Translation<typeof english> = {
     short: 'Tu calificación',
     corrections: 'Correcciones',
     earlier: 'de lo que entregaste antes',
+  },
+  history: {
+    title: 'Entregas anteriores',
+    which: 'Versión',
+    draft: 'borrador, sin entregar',
+    onTime: 'a tiempo',
+    late: 'tarde',
+    none: 'No hay ninguna entrega anterior guardada.',
   },
   rival: {
     title: 'Esta ficha también se cambió en otro portátil, o en otra pestaña.',

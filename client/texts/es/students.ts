@@ -30,6 +30,7 @@ export const texts: Translation<typeof english> = {
     },
     stored: 'El servidor guarda los nombres y las claves, y ninguna otra columna.',
     known: count => `Ya están en la lista: ${count}.`,
+    repeats: names => `Estos nombres están en la lista con otra clave, y se añadirán otra vez: ${names}.`,
     renames: pairs => `Estas claves están en la lista con otro nombre, que cambiará: ${pairs}.`,
     confirm: count => (count === 1 ? 'Añadir 1 estudiante' : `Añadir ${count} estudiantes`),
     update: 'Actualizar la lista',

@@ -1,7 +1,7 @@
 // Determines who wrote a homework code. Anyone can type any name, so a name alone never attributes a code to a student
 // on the roster.
 
-import { distinctName } from '../../classroom/distinct-name.ts'
+import { distinctName, findLookAlikes } from '../../classroom/distinct-name.ts'
 import { NAME_LENGTH_MAX } from '../../classroom/names.ts'
 import { splitCharacters } from '../../classroom/sanitize-text.ts'
 import type { HomeworkPasses } from '../../wire/homework.ts'
@@ -18,18 +18,18 @@ export type CodeOwner =
   | { is: 'namesake'; students: readonly RosterEntry[]; freeName: string }
   | { is: 'new'; freeName: string }
 
-/** `name` must be sanitised. It may be longer than a typed name, if it comes from the class list. */
+/** `name` must have been sanitised by `cleanListedName`, so it may be longer than a typed name. */
 export function findCodeOwner(
   { name, pass }: Pick<Solution, 'name' | 'pass'>,
   students: readonly RosterEntry[],
   passes: HomeworkPasses,
 ): CodeOwner {
-  const passHolder = students.find(({ id }) => passes[id] === pass)
+  const passHolder = students.find(({ id }) => pass !== null && passes[id]?.includes(pass) === true)
   if (passHolder !== undefined) return { is: 'seat', student: passHolder }
   const typed = toComparable({ name })
-  const looksAlike = (student: RosterEntry): boolean => distinctName(name, [student.name]) !== name
+  const lookAlikes = findLookAlikes(name, students)
   const fits = students.map(
-    student => compareNames(typed, toComparable(student)) ?? (looksAlike(student) ? 'folded' : null),
+    student => compareNames(typed, toComparable(student)) ?? (lookAlikes.includes(student) ? 'folded' : null),
   )
   const namesakes = NAME_FITS.flatMap(fit => students.filter((_, index) => fits[index] === fit))
   const freeName = distinctName(

@@ -35,6 +35,11 @@ export function ClassListDialog({
   const renames = entries.flatMap(({ name, known }) =>
     known === undefined || known.name === sanitizeText(name) ? [] : [`${known.name} → ${name}`],
   )
+  // A listed student whose key is not in this list, but whose name is, is probably about to be added again.
+  const otherNames = work.students
+    .filter(student => student.listKey !== undefined && !entries.some(({ known }) => known === student))
+    .map(({ name }) => name)
+  const repeats = entries.filter(({ name, known }) => known === undefined && otherNames.includes(name))
   return (
     <ConfirmDialog
       title={texts.add}
@@ -72,6 +77,7 @@ export function ClassListDialog({
       <ColumnPicker list={list} />
       {newCount < entries.length && <p>{texts.known(entries.length - newCount)}</p>}
       {renames.length > 0 && <Notice kind="info">{texts.renames(renames.join('; '))}</Notice>}
+      {repeats.length > 0 && <Notice kind="info">{texts.repeats(repeats.map(({ name }) => name).join('; '))}</Notice>}
     </ConfirmDialog>
   )
 }

@@ -16,7 +16,10 @@ export const describeOrigin = ({ listKey, joinedBy, joinedAtMs }: RosterEntry): 
     .filter(Boolean)
     .join(' · ')
 
-type Student = Pick<RosterEntry, 'name' | 'listKey'>
+interface Student {
+  name: string
+  listKey?: string | undefined
+}
 
 /** Shows a name, and marks it if it is unverified. A verified student who has a namesake in `among` gets their key. */
 export function StudentName({ student, among }: { student: Student; among: readonly Student[] }) {
