@@ -101,6 +101,7 @@ export function StudentsTab(props: GradesTabProps) {
   }
   return (
     <>
+      {printedRows !== null && <PrintedLinks title={work.title} rows={printedRows} />}
       <div class="grades-plain students-tab">
         <h2>{texts.title(students.length)}</h2>
         <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
@@ -191,7 +192,6 @@ export function StudentsTab(props: GradesTabProps) {
           </ConfirmDialog>
         )}
       </div>
-      {printedRows !== null && <PrintedLinks title={work.title} rows={printedRows} />}
     </>
   )
 }
