@@ -59,6 +59,7 @@ export const piece = (
 export const work: ClassWork = {
   title: 'DS',
   open: true,
+  isListClosed: false,
   exercises: [exercise],
   isListClosed: false,
   students: [
