@@ -57,7 +57,8 @@ describe('the class list', () => {
       ? url.replace('localhost', '127.0.0.1')
       : url.replace('127.0.0.1', 'localhost')
     await student.goto(`${otherAddress}${link.pathname}${link.search}${link.hash}`)
-    await student.getByRole('link', { name: /Replication or sharding/ }).click()
+    await student.getByText('You are signed in as Yu Wang.').waitFor()
+    await student.goto(`${otherAddress}/sheet?class=${code}&sheet=explain`)
     await student.getByRole('textbox').last().fill('Copy first, split later.')
     await student.getByRole('button', { name: /^Hand in/ }).click()
     await student.getByRole('button', { name: /^Hand in anyway/ }).click()
@@ -71,13 +72,10 @@ describe('the class list', () => {
     expect(await page.getByLabel(/^Who is Ana García/).inputValue()).toBe('')
 
     await page.getByRole('radio', { name: 'Worksheets' }).click()
-    for (const [text, key] of [
-      ['Copy first, split later.', '4'],
-      ['The text of Ana García', '1'],
-      ['The text of Ana Garcia', '3'],
-      ['The text of Bo Ek', '2'],
-    ] as const) {
-      await page.getByText(text).waitFor()
+    const gradeKeys = { 'Yu Wang': '4', 'Ana García': '1', 'Ana Garcia': '3', 'Bo Ek': '2' }
+    for (const [name, key] of Object.entries(gradeKeys)) {
+      await page.locator('.marking-list button', { hasText: name }).click()
+      await page.getByText(name === 'Yu Wang' ? 'Copy first, split later.' : `The text of ${name}`).waitFor()
       await page.keyboard.press(key)
     }
     await page.getByText('All grades are saved.').waitFor()

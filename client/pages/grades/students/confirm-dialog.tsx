@@ -48,7 +48,7 @@ export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...prop
 }
 
 /** A record that is to be merged. `into` has no id if it is a person who is not on the class list yet. */
-export interface MergePreview {
+interface MergePreview {
   from: RosterEntry
   into: Pick<RosterEntry, 'name' | 'listKey'> & { id?: string }
 }

@@ -34,7 +34,7 @@ export const isClear = (suggestion: Suggestion<unknown>): boolean =>
   preselectedOf(suggestion) !== undefined && (suggestion.fit === 'claim' || isExact(suggestion.fit))
 
 /** Returns a function that finds the people whose names fit a name best. */
-export function createNameSearch<Person extends Named>(
+function createNameSearch<Person extends Named>(
   people: readonly Person[],
 ): (name: string) => { candidates: Person[]; fit: NameFit | null } {
   const listed = people.map(toComparable)

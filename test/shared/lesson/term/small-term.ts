@@ -61,7 +61,6 @@ export const work: ClassWork = {
   open: true,
   isListClosed: false,
   exercises: [exercise],
-  isListClosed: false,
   students: [
     { id: 'jose', name: 'José Ñúñez', listKey: '007' },
     { id: 'zoe', name: 'Zoë Müller', listKey: '008' },
