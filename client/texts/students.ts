@@ -31,7 +31,8 @@ export const english = {
     },
     stored: 'The server stores the names and keys, and no other column.',
     known: (count: number): string => `Already on the list: ${count}.`,
-    repeats: (names: string): string => `These names are on the list under another key, and will be added again: ${names}.`,
+    repeats: (names: string): string =>
+      `These names are on the list under another key, and will be added again: ${names}.`,
     renames: (pairs: string): string => `These keys are on the list under another name, which will change: ${pairs}.`,
     confirm: (count: number): string => (count === 1 ? 'Add 1 student' : `Add ${count} students`),
     update: 'Update the list',
@@ -93,7 +94,7 @@ export const english = {
     titleMany: 'Is each pair the same person?',
     pair: (from: string, into: string): string => `${from} becomes ${into}`,
     effect:
-      'Work, grades and rounds move to the second name, and the browsers of both can read and change them. This cannot be undone.',
+      'Work, grades and rounds move to the second name, and the browsers of both are signed in as that student. This cannot be undone.',
     overlap: 'Both handed in the same work. Check its grade afterwards.',
     swap: 'Keep the other name',
     yes: 'Yes, merge',

@@ -92,7 +92,7 @@ export const texts: Translation<typeof english> = {
     titleMany: '¿Es cada par la misma persona?',
     pair: (from, into) => `${from} pasa a ser ${into}`,
     effect:
-      'El trabajo, las calificaciones y las rondas pasan al segundo nombre, y los navegadores de ambos pueden leerlos y cambiarlos. No se puede deshacer.',
+      'El trabajo, las calificaciones y las rondas pasan al segundo nombre, y los navegadores de ambos entran como esa persona. No se puede deshacer.',
     overlap: 'Ambos entregaron el mismo trabajo. Revisa después su calificación.',
     swap: 'Conservar el otro nombre',
     yes: 'Sí, fusionar',

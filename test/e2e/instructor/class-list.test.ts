@@ -44,12 +44,8 @@ describe('the class list', () => {
     await page.getByLabel('Paste from a spreadsheet').fill(CLASS_LIST)
     await page.getByLabel('Full or given name').selectOption({ label: 'Column 2: Yue' })
     await page.getByLabel('Family name').selectOption({ label: 'Column 1: Wang' })
-    await page.screenshot({ path: "/tmp/lists-list.png" }) //SHOT
     await press('Add 3 students')
     const links = await download('Download the links')
-    await page.evaluate(() => { window.print = () => undefined }) //SHOT
-    await press('Print the links'); await page.locator('.link-slips').waitFor({state:'attached'}); await page.emulateMedia({media:'print'}); await page.screenshot({ path: "/tmp/lists-print.png" }); await page.emulateMedia({media:null}) //SHOT
-    { const lobby = await app.visit(`/instructor#${code}.${instructor.key}`); await lobby.getByText('Class list and personal').waitFor(); await lobby.screenshot({ path: "/tmp/lists-lobby.png" }); await lobby.goto('about:blank') } //SHOT
     const link = new URL(links.find(line => line.startsWith('Yu Wang,yu@uni.example,'))?.split(',')[2] ?? '')
 
     const student = await app.laptop()
@@ -68,7 +64,6 @@ describe('the class list', () => {
       await unwrap(createPieceWriter({ code, key: token }, ITEM, 0).submit(makeWorksheet(`The text of ${name}`)))
     }
     await page.getByText('To confirm: 2').waitFor()
-    await page.screenshot({ path: "/tmp/lists-tab.png" }) //SHOT
     expect(await page.getByLabel(/^Who is Ana García/).inputValue()).toBe('')
 
     await page.getByRole('radio', { name: 'Worksheets' }).click()
@@ -83,7 +78,6 @@ describe('the class list', () => {
     const pointsById = (lines: string[]): string[] => lines.slice(2).map(line => line.replace(/^".*",(\d+),.*,/, '$1:'))
     await openGradebook()
     await page.getByText(/Left out until you confirm them: Ana García.*; Ana Garcia; Bo Ek\./).waitFor()
-    await page.screenshot({ path: "/tmp/lists-gradebook.png" }) //SHOT
     expect(pointsById(await download('Save the file for Canvas, without 3 students'))).toEqual([
       '101:',
       '102:100',
@@ -93,7 +87,6 @@ describe('the class list', () => {
     await press('Yes, merge')
     await page.getByLabel('Who is Ana Garcia?').selectOption({ label: 'García, Ana (ana@uni.example)' })
     await press('Confirm: Ana Garcia')
-    await page.screenshot({ path: "/tmp/lists-merge.png" }) //SHOT
     await press('Yes, merge')
     await page.getByText('To confirm: 1').waitFor()
 

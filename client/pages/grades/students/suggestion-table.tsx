@@ -26,7 +26,7 @@ interface SuggestionTableProps<Person> {
   onConfirm: (pairings: Pairing<Person>[]) => void
 }
 
-/** Lists students beside the person who each may be, for the instructor to confirm one by one or the clear ones at once. */
+/** Lists students beside the person who each may be, to be confirmed one by one or the clear ones at once. */
 export function SuggestionTable<Person>({
   suggestions,
   people,

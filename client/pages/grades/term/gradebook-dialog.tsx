@@ -45,9 +45,7 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
       <Dialog title={texts.title} closeLabel={all.close} onClose={onClose}>
         <div class="term-line">
           <b>{texts.listSummary(texts.platforms[roster.platform], roster.people.length)}</b>
-          <Button kind="quiet" onClick={() => setAcceptedRoster(null)}>
-            {texts.changeList}
-          </Button>
+          <Button onClick={() => setAcceptedRoster(null)}>{texts.changeList}</Button>
         </div>
         <MatchAndExport roster={roster} {...data} />
       </Dialog>

@@ -1,4 +1,4 @@
-// Learning platforms identify students by id, in columns that Netsplit does not store. The instructor therefore supplies
+// Learning platforms identify students by id, in columns that Netsplit does not store. The instructor supplies
 // the platform's own export, and this module returns its identity columns unchanged, with grade columns added.
 
 import { formatRow } from '../../../export/csv-dialect.ts'
