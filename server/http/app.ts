@@ -2,7 +2,7 @@ import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseCreateClass } from '#shared/wire/parse.ts'
-import { reachableAddresses } from '../infra/reachable-addresses.ts'
+import { reachableAddresses, hasContainerNetwork } from '../infra/reachable-addresses.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { roundRoutes } from './class-rounds.ts'
@@ -109,7 +109,9 @@ export function createApp(settings: AppOptions): Express {
   })
   // Lets an instructor view opened on localhost show an address that students can reach.
   router.get('/api/addresses', async (_request, response) => {
-    response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableAddresses(host) })
+    response
+      .setHeader('Cache-Control', 'no-store')
+      .json({ addresses: await reachableAddresses(host), isContainer: hasContainerNetwork() })
   })
 
   router.post('/api/classes', json, async (request, response) => {

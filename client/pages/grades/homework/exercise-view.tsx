@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyableLink } from '../../../components/class/copy-link.tsx'
+import { gradesPath } from '../../../components/class/grades-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-text.ts'
@@ -16,6 +17,7 @@ import { texts as soloTexts } from '../../../texts/solo.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
+import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 /** Shows one exercise: its settings, its link, and the students' submissions. */
 export function ExerciseView({ task, ...props }: GradesTabProps & { task: HomeworkTask }) {
@@ -46,6 +48,12 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
           </h2>
           <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
           <CopyableLink label={texts.address} url={url} />
+          <AddressNotice use="homework" />
+          {work.students.every(({ listKey }) => listKey === undefined) && (
+            <p>
+              {texts.noList.text} <a href={gradesPath(access.code, access.key, 'students')}>{texts.noList.link}</a>
+            </p>
+          )}
           <form
             class="homework-row"
             onSubmit={event => {

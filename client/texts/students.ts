@@ -1,0 +1,111 @@
+import type { JoinedBy } from '#shared/classroom/class-record.ts'
+import { language } from './language.ts'
+import type { Translation } from './language.ts'
+
+/** Text about who the students are: the Students tab, reading a list of people, and confirming typed names. */
+export const english = {
+  title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),
+  noList: 'Add your class list to get a personal link for each student. Until then, anybody can type any name.',
+  hasList: 'Send each student their personal link. It works on any laptop.',
+  verified: 'Verified',
+  unverified: 'Unverified',
+  joinedBy: {
+    list: 'from the class list',
+    game: 'joined a game',
+    work: 'typed a name for homework',
+    import: 'from a homework code',
+  } satisfies Record<JoinedBy, string>,
+  pieces: (count: number): string => (count === 0 ? 'nothing handed in' : `${count} handed in`),
+  closeList: 'Close the list: no new names for homework',
+  close: 'Close',
+  list: {
+    add: 'Add the class list',
+    addMore: 'Add students',
+    paste: 'Paste from a spreadsheet, or type one name per line',
+    file: 'Choose a file',
+    refused: {
+      'too-large': 'This list is too large: at most 5 MB and 2,000 rows.',
+      'not-text': 'This file is not text. Export the list as CSV, or save it as CSV from your spreadsheet.',
+      empty: 'This list is empty. It needs a row for each student.',
+      unreadable: 'This file could not be read. Choose it again.',
+    },
+    stored: 'The server stores the names and keys, and no other column.',
+    known: (count: number): string => `Already on the list: ${count}.`,
+    repeats: (names: string): string =>
+      `These names are on the list under another key, and will be added again: ${names}.`,
+    renames: (pairs: string): string => `These keys are on the list under another name, which will change: ${pairs}.`,
+    confirm: (count: number): string => (count === 1 ? 'Add 1 student' : `Add ${count} students`),
+    update: 'Update the list',
+  },
+  columns: {
+    name: 'Full or given name',
+    family: 'Family name',
+    secondFamily: 'Second family name',
+    key: 'Key: e-mail or id',
+    none: 'None',
+    column: (number: number, example: string): string => `Column ${number}: ${example}`,
+    hasHeadings: 'The list has headings',
+    people: (count: number): string => (count === 1 ? '1 person.' : `${count} people.`),
+    nameless: (count: number): string => `Rows skipped, not a person: ${count}.`,
+    repeated: (count: number): string => `Rows skipped, repeated: ${count}.`,
+    noKey: 'Without a key, people are told apart by name only.',
+    preview: 'People in the list',
+    noNames: 'This column has no names. Choose another.',
+    keyMissing: (name: string): string => `${name} has no value in the key column. Choose another key, or None.`,
+    keyShared: (name: string): string => `${name} has the key of another person. Choose another key, or None.`,
+  },
+  links: {
+    open: 'Personal link',
+    of: (name: string): string => `Personal link of ${name}`,
+    download: 'Download the links',
+    print: 'Print the links',
+    headings: { name: 'Name', key: 'Key', link: 'Link' },
+    private: 'Give this link to this student only: whoever opens it can read and change their work.',
+    onPaper: 'This is your personal link. Do not share it.',
+    renew: 'Make a new link',
+    renewEffect: 'A new link signs this student out everywhere. Their work stays.',
+  },
+  suggestions: {
+    title: (count: number): string => `To confirm: ${count}`,
+    student: 'Name in this class',
+    person: 'Person',
+    reason: 'Reason',
+    personFor: (name: string): string => `Who is ${name}?`,
+    pick: 'Choose …',
+    fitting: 'The name fits',
+    others: 'All others',
+    fits: {
+      claim: 'says so',
+      written: 'same name',
+      rearranged: 'same name',
+      folded: 'similar name',
+      partial: 'similar name',
+    },
+    noFit: 'no name fits',
+    several: (count: number): string => `${count} people fit`,
+    rivals: (names: string): string => `Also fits: ${names}`,
+    confirm: 'Confirm',
+    confirmAll: (count: number): string => (count === 1 ? 'Confirm 1 clear match' : `Confirm ${count} clear matches`),
+    chooseFirst: 'Choose a person first.',
+  },
+  merge: {
+    button: 'Merge the two',
+    title: 'Is this the same person?',
+    titleMany: 'Is each pair the same person?',
+    pair: (from: string, into: string): string => `${from} becomes ${into}`,
+    effect:
+      'Work, grades and rounds move to the second name, and the browsers of both are signed in as that student. This cannot be undone.',
+    overlap: 'Both handed in the same work. Check its grade afterwards.',
+    swap: 'Keep the other name',
+    yes: 'Yes, merge',
+  },
+  remove: {
+    button: (count: number): string => `Take ${count} off the list`,
+    tickLater: 'Tick all who came later',
+    effect: (pieces: number): string =>
+      `Their drafts, their grades and all that they handed in (${pieces}) are deleted. This cannot be undone.`,
+    yes: 'Yes, take them off',
+  },
+}
+
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/students.ts')).texts
