@@ -43,7 +43,7 @@ function CorrectionsButton({ store: { work, summary, isDirty } }: { store: Sheet
 /** How often a submitted worksheet in a visible tab polls for its grade. */
 const GRADE_POLL_INTERVAL_MS = 30_000
 
-/** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
+/** Saves the worksheet when the student leaves the page, and refreshes it when they return. */
 function useSheetSync(store: SheetSync): void {
   useEffect(() => {
     const controller = new AbortController()
@@ -52,9 +52,13 @@ function useSheetSync(store: SheetSync): void {
     const timer = setInterval(() => {
       if (!document.hidden && store.summary.value?.handed) void store.refresh()
     }, GRADE_POLL_INTERVAL_MS)
-    document.addEventListener('visibilitychange', () => void (document.hidden ? store.save() : store.refresh()), {
+    document.addEventListener('visibilitychange', () => void (document.hidden ? store.pause() : store.resume()), {
       signal,
     })
+    // Two windows side by side are both visible.
+    addEventListener('blur', () => void store.pause(), { signal })
+    addEventListener('focus', () => void store.resume(), { signal })
+    addEventListener('pagehide', () => store.release(), { signal })
     addEventListener('online', () => void store.save(), { signal })
     addEventListener(
       'beforeunload',

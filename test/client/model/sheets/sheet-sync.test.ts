@@ -173,6 +173,44 @@ describe('SheetSync', () => {
     expect([sync.summary.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
   })
 
+  test('keeps the text on the page when the server comes back with older data', async () => {
+    const sync = open()
+    await type(sync, 'one')
+    const backup = server.piece
+    await type(sync, 'one two')
+    server.piece = backup
+    await sync.refresh()
+    await sync.save()
+    expect([sync.work.value, onServer()]).toEqual(['one two', 'one two'].map(workWith))
+  })
+
+  test("does not let a draft overwrite a merged record's work that has the same revision", async () => {
+    const slot = fakeDraftSlot()
+    const sync = open(slot)
+    await type(sync, 'first record')
+    sync.change(workWith('first record, unsaved'))
+    vi.clearAllTimers()
+    server.piece = pieceOf('ana', item, null)
+    await type(open(), 'second record')
+    expect(open(slot).conflict.value).toEqual(workWith('second record'))
+  })
+
+  test('continues a draft in the format of earlier versions', async () => {
+    const slot = fakeDraftSlot()
+    await type(open(), 'a')
+    slot.write({ work: workWith('ab'), baseRevision: 1, unacknowledged: [] })
+    await open(slot).save()
+    expect([onServer(), slot.read()]).toEqual([workWith('ab'), null])
+  })
+
+  test('shows both versions if the student types before the edits of another tab have arrived', () => {
+    const slot = fakeDraftSlot()
+    const [first, second] = [open(slot), open(slot)]
+    first.change(workWith('first'))
+    second.change(workWith('second'))
+    expect([second.work.value, second.conflict.value]).toEqual(['second', 'first'].map(workWith))
+  })
+
   test('stores work in the browser without a class, and ignores an invalid draft', () => {
     const slot = fakeDraftSlot()
     const openOffline = () => new SheetSync(createSheetWork('explain'), slot, null)
