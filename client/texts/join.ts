@@ -34,6 +34,7 @@ export const english = {
   teachHint: 'For example: Distributed systems, day 1',
   teachOpen: 'Open a class',
   teachOpening: 'Opening the class',
+  teachShorten: (max: number): string => `Shorten it to ${max} characters.`,
   teachNeedsTitle: 'Give the class a name first.',
   student: 'I am a student: join a class',
   practise: 'Play the tutorial',

@@ -1,5 +1,6 @@
 import '../../style/index.css'
 import './grades.css'
+import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/grades.ts'
@@ -7,4 +8,5 @@ import { App } from './app.tsx'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
+reportLongPastes()
 mount(<App />)

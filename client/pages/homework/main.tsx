@@ -4,6 +4,7 @@ import '../solo/solo.css'
 import './homework.css'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { signInFromUrl } from '../../components/identity/sign-in.tsx'
+import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/homework.ts'
@@ -15,6 +16,7 @@ document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
 await signInFromUrl(parseClassCode(new URLSearchParams(location.search).get('class') ?? ''))
 const opened = await loadExercise(location.search)
+reportLongPastes()
 mount(
   opened.ok ? <HomeworkPage homework={createHomework(opened.value)} /> : <ExerciseLoadError reason={opened.reason} />,
 )

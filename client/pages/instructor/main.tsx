@@ -4,9 +4,11 @@ import '../../style/fault-fields.css'
 import './round/index.css'
 import { App } from './app.tsx'
 import { texts } from '../../texts/instructor.ts'
+import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'
 
 document.title = texts.pageTitle
 startPollingOrigins()
+reportLongPastes()
 mount(<App />)

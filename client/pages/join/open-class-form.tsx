@@ -19,6 +19,7 @@ export function OpenClassForm() {
     event.preventDefault()
     if (busy) return
     if (title.trim() === '') return setError(texts.teachNeedsTitle)
+    if (title.trim().length > TITLE_LENGTH_MAX) return setError(texts.teachShorten(TITLE_LENGTH_MAX))
     setBusy(true)
     setError(null)
     createClass(title.trim()).then(
@@ -44,7 +45,6 @@ export function OpenClassForm() {
           class="join-title"
           id="teach-title"
           value={title}
-          maxLength={TITLE_LENGTH_MAX}
           placeholder={texts.teachHint}
           autoFocus
           autocomplete="off"

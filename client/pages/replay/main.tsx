@@ -4,7 +4,9 @@ import '../../style/fault-fields.css'
 import './index.css'
 import { App } from './app.tsx'
 import { texts } from '../../texts/replay.ts'
+import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 
 document.title = texts.pageTitle
+reportLongPastes()
 mount(<App />)

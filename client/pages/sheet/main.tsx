@@ -2,6 +2,7 @@ import '../../style/index.css'
 import './sheet.css'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { signInFromUrl } from '../../components/identity/sign-in.tsx'
+import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { language } from '../../texts/language.ts'
@@ -13,4 +14,5 @@ const address = parseSheetAddress(location.search)
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = `${address.sheet === undefined ? texts.sheets : sheetTitle(address.sheet, language)}, Netsplit`
 await signInFromUrl(address.code)
+reportLongPastes()
 mount(<App address={address} />)

@@ -33,6 +33,7 @@ export const texts: Translation<typeof english> = {
   teachHint: 'Por ejemplo: Sistemas distribuidos, día 1',
   teachOpen: 'Abrir una clase',
   teachOpening: 'Abriendo la clase',
+  teachShorten: max => `Acórtalo a ${max} caracteres.`,
   teachNeedsTitle: 'Pon primero un nombre a la clase.',
   student: 'Soy estudiante: entrar en una clase',
   practise: 'Juega el tutorial',
