@@ -192,7 +192,8 @@ export class Roster {
     this.#classes
       .find(context.code)
       ?.connections.students.get(id)
-      ?.close(CLOSE_CODES.removed, { code: 'seat-link-replaced' })
+      // Not `removed`, at which the browser deletes the student's drafts.
+      ?.close(CLOSE_CODES.evicted, { code: 'seat-link-replaced' })
     const student = record.students.find(candidate => candidate.id === id)
     if (student === undefined) throw notInClassError()
     return toCredentials(student, coInstructorKey)

@@ -373,8 +373,9 @@ export const MESSAGE_BYTES_MAX = 8_192
 export const CLOSE_CODES = {
   /** Another tab has taken over the same seat or instructor connection. */
   replaced: 4100,
+  /** An instructor removed the student. The browser deletes their seat and drafts. */
   removed: 4101,
-  /** The roster was full, and this student was removed to make room for another. */
+  /** The token is no longer valid: it was replaced, or its student was removed to make room in a full roster. */
   evicted: 4104,
   /** A student on the class list needed the seat. */
   unseated: 4105,

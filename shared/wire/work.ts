@@ -3,6 +3,7 @@
 
 import type { RosterEntry } from '../classroom/class-record.ts'
 import type { Exercise } from '../classroom/exercises.ts'
+import type { GradingScale } from '../classroom/grading-scale.ts'
 import type { Json } from '../sim/model/types.ts'
 
 export type { RosterEntry }
@@ -112,6 +113,8 @@ export interface ClassWork {
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
+  /** Absent until an instructor changes the default. */
+  scale?: GradingScale | undefined
 }
 
 /** The instructor's view of one piece, with the submitted content. */
@@ -142,6 +145,8 @@ export interface OwnWork {
   student: { id: string; name: string }
   /** Whether the student is on the class list. */
   isListed: boolean
+  /** The ids of the records that were merged into this student. A browser may hold drafts under them. */
+  formerIds: readonly string[]
   /** Number of rounds that the class has started. */
   round: number
   exercises: readonly Exercise[]

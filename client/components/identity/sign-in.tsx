@@ -2,7 +2,7 @@
 
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
-import { idOfToken, listPreviousStudents, switchStudent } from '../../link/storage/identities.ts'
+import { idOfToken, switchStudent } from '../../link/storage/identities.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/identity.ts'
 import { Button } from '../controls.tsx'
@@ -50,10 +50,8 @@ async function signIn(code: string, token: string): Promise<boolean> {
   // The name comes from the server, because the author of the URL chooses the one in it.
   const { id, name } = own.value.student
   const heldWork = heldOwn?.ok === true ? heldOwn.value : null
-  if (heldWork?.student.id === id) {
-    // The two were merged. Unsent drafts are stored under the held token, so keep it unless the user switches back.
-    if (!listPreviousStudents(code).some(previous => previous.token === token)) return true
-  } else if (isOtherId) {
+  // If the two were merged, there is nobody to replace.
+  if (isOtherId && heldWork?.student.id !== id) {
     const heldName = heldWork?.student.name ?? held?.name ?? ''
     if (!(await ask(t.switchTitle(name), t.switchNote(heldName), t.continueAs(name), t.stayAs(heldName)))) return true
   }

@@ -6,12 +6,13 @@ import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from './proxy-error.ts'
 
 /**
- * A response's value, or an error sentence. `isNotFound`: the resource does not exist, or no longer does.
+ * A response's value, or an error sentence. `isNotFound`: this server does not know the resource, which does not prove
+ * that it was deleted. `isErased`: the server knows the class, and has erased its students' data.
  * `isTransient`: the server is unreachable or busy, so a retry may succeed.
  */
 export type ApiResult<T> =
   | { ok: true; value: T }
-  | { ok: false; reason: string; isNotFound: boolean; isTransient?: true }
+  | { ok: false; reason: string; isNotFound: boolean; isTransient?: true; isErased?: true }
 
 export interface RequestOptions {
   method?: 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -52,6 +53,7 @@ export async function fetchJson<T>(
           ok: false,
           reason: await describeFailure(payload?.reason),
           isNotFound: response.status === JOIN_ERROR_CODES.noClass,
+          ...(payload?.reason?.code === 'names-erased' ? { isErased: true } : {}),
           ...(response.status >= 500 || response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true } : {}),
         }
   } catch {

@@ -39,10 +39,15 @@ export function draftSlot(code: string, name: string): DraftSlot {
   }
 }
 
-/** Deletes all drafts of a class. */
-export function deleteDrafts(code: string): void {
-  tryOr(() => {
-    for (const key of Object.keys(localStorage))
-      if (key.startsWith(`${KEY_PREFIX}${code}-`)) localStorage.removeItem(key)
-  }, undefined)
+/**
+ * Returns the slot of a student's draft of one item. If there is no draft, first takes over one that was stored under
+ * any of `formerIds`, the ids of the records that were merged into this student.
+ */
+export function studentDraftSlot(code: string, student: string, formerIds: readonly string[], item: string): DraftSlot {
+  const slot = draftSlot(code, `${student}-${item}`)
+  for (const former of formerIds.map(id => draftSlot(code, `${id}-${item}`))) {
+    const draft = former.read()
+    if (typeof draft === 'object' && draft !== null && slot.read() === null && slot.write(draft)) former.write(null)
+  }
+  return slot
 }

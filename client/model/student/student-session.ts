@@ -8,6 +8,7 @@ import { preload } from '../../link/page/auto-reload.ts'
 import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
 import {
+  playUrl,
   seatUrl,
   deleteSeat,
   saveSeat,
@@ -28,6 +29,7 @@ import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student-types.ts'
 import { texts } from '../../texts/play.ts'
 import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
+import { deleteStudentWork } from '../../link/storage/student-data.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
 
 interface OwnSeating {
@@ -50,6 +52,8 @@ export interface StudentSession {
   answer(question: number | null, option: number, confidence: number): Promise<string | null>
   readonly theme: Signal<Theme>
   readonly name: ReadonlySignal<string>
+  /** Returns the token with which the page joins, or null if it has none. */
+  token(): string | null
   /** The student's cluster and node; null before clusters are formed. */
   readonly seating: ReadonlySignal<OwnSeating | null>
   /** Whether a bot is playing the node although the student is connected. */
@@ -72,6 +76,7 @@ interface SessionOptions {
   code: string
   link(handlers: StudentModel['handlers']): RoomConnection
   ownName(): string
+  token?: () => string | null
   onWelcome(token: string, isListed: boolean): void
   missionOf?: (id: string) => Mission | null
   isSolo?: true
@@ -83,6 +88,7 @@ export function createStudentSession({
   code,
   link: connectLink,
   ownName,
+  token = () => null,
   onWelcome,
   missionOf,
   isSolo,
@@ -149,6 +155,7 @@ export function createStudentSession({
     answer,
     theme,
     name,
+    token,
     seating,
     isBotPlaying,
     resumeControl: () => {
@@ -215,6 +222,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   const session = createStudentSession({
     code,
     ownName: () => seat.name,
+    token: () => seat.token,
     link: handlers =>
       connectToRoom(
         code,
@@ -234,10 +242,17 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   })
   effect(() => {
     const refusalCode = link.refusedBy.value
-    // Forget an invalid seat so that the student can get a new one.
-    if (refusalCode !== 'removed' && refusalCode !== 'badToken' && refusalCode !== 'malformed') return
-    if (loadSeat(code)?.token === seat.token) deleteSeat(code)
-    replaceUrl(seatUrl(code, { ...seat, token: null }))
+    if (refusalCode === 'removed') {
+      if (loadSeat(code)?.token === seat.token) deleteSeat(code)
+      replaceUrl(seatUrl(code, { ...seat, token: null }))
+      const id = student.studentId.peek()
+      if (id !== null) deleteStudentWork(code, id)
+    }
+    // The seat stays, because a server that runs on the wrong data refuses valid tokens too.
+    if (refusalCode === 'badToken' || refusalCode === 'malformed')
+      void import('../../link/api/recover-seat.ts')
+        .then(({ recoverSeat }) => recoverSeat(code, seat.token))
+        .then(isRecovered => isRecovered && location.replace(playUrl(code, '', true)))
   })
   effect(() => {
     if (link.refusedBy.value === 'ended') void saveSeatOfEndedClass(code, seat)

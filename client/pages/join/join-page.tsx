@@ -172,7 +172,7 @@ function StudentForm({ start: initialCode }: { start: string }) {
   const [name, setName] = useState(randomName)
   const [error, setError] = useState<string | null>(null)
   const [, forceRender] = useState({})
-  const [isSomebodyElse, setIsSomebodyElse] = useState(false)
+  const [isSomebodyElse, setIsSomebodyElse] = useState(location.search.endsWith('&new'))
   const [droppedInput, setDroppedInput] = useState<DroppedChars | null>(null)
   const nameField = useRef<HTMLInputElement>(null)
   const form = useRef<HTMLFormElement>(null)
@@ -253,7 +253,6 @@ function StudentForm({ start: initialCode }: { start: string }) {
               ref={nameField}
               id="join-name"
               value={name}
-              maxLength={80}
               autocomplete="off"
               spellcheck={false}
               onInput={event => {

@@ -18,13 +18,16 @@ import { NoSeatScreen, SoloLink } from './seatless.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { usePreloadDebrief } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { playUrl } from '../../link/storage/seats.ts'
+import { loadSeat, playUrl } from '../../link/storage/seats.ts'
 
 /** Explains why the page will not reconnect automatically, and what the student can do. */
 function JoinRefused({ game }: { game: StudentSession }) {
   const reason = game.link.refusedBy.value
   const namesake = useLoaded(() => (reason === 'namesake' ? import('./namesake.tsx') : undefined), [reason])
   if (reason === 'ended') return <ClassEnded game={game} />
+  // The join page must not offer the saved seat if that is the one that was refused.
+  const isSavedSeatRefused = reason !== 'full' && game.token() === loadSeat(game.code)?.token
+  const joinAgainQuery = isSavedSeatRefused ? '&new' : ''
   if (namesake !== null) return <namesake.NamesakeQuestion game={game} />
   return (
     <FogPanel>
@@ -44,7 +47,7 @@ function JoinRefused({ game }: { game: StudentSession }) {
             <Button onClick={() => location.reload()}>{texts.secondSeat.again}</Button>
           </>
         ) : reason === 'removed' || reason === 'badToken' || reason === 'malformed' || reason === 'full' ? (
-          <Button kind="primary" onClick={() => location.assign(pathTo(`/?code=${game.code}`))}>
+          <Button kind="primary" onClick={() => location.assign(pathTo(`/?code=${game.code}${joinAgainQuery}`))}>
             {texts.joinAgain}
           </Button>
         ) : (

@@ -1,10 +1,12 @@
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
+import { Dialog } from '../../components/dialog.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
+import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { texts } from '../../texts/sheet.ts'
 import type { ParsedSheetAddress } from './address.ts'
 import { SheetPageFrame } from './frame.tsx'
@@ -28,11 +30,36 @@ async function loadPage(
   return { kind: 'ready', user, sheet }
 }
 
+/** Lets a student clean a shared laptop of a class that the server no longer knows. */
+function RemoveClassDataButton({ code }: { code: string }) {
+  const [isConfirming, setConfirming] = useState(false)
+  const remove = (): void => {
+    deleteClassWork(code)
+    location.replace(pathTo('/sheet'))
+  }
+  return (
+    <>
+      <Button onClick={() => setConfirming(true)}>{texts.alone.forget}</Button>
+      {isConfirming && (
+        <Dialog title={texts.alone.forget} closeLabel={texts.close} onClose={() => setConfirming(false)}>
+          <p>{texts.alone.forgetDescription}</p>
+          <Button kind="halt" onClick={remove}>
+            {texts.alone.forget}
+          </Button>
+        </Dialog>
+      )}
+    </>
+  )
+}
+
 /** Explains why work cannot be submitted although the URL names a class. */
 function NotInClassNotice({ user, code = '' }: { user: SheetUser; code: string | undefined }) {
   if (user.kind === 'student' || user.reason === 'no-class') return null
-  return user.reason === 'gone' ? (
-    <Notice kind="error">{texts.alone.gone}</Notice>
+  if (user.reason === 'erased') return <Notice kind="error">{texts.alone.erased}</Notice>
+  return user.reason === 'unknown' ? (
+    <Notice kind="error" action={<RemoveClassDataButton code={code} />}>
+      {texts.alone.unknown}
+    </Notice>
   ) : (
     <Notice kind="error" action={<a href={pathTo(`/?code=${code}`)}>{texts.alone.join}</a>}>
       {texts.alone.noSeat(code)}
@@ -47,7 +74,9 @@ export function App({ address }: { address: ParsedSheetAddress }) {
   const retryButton = <Button onClick={() => setRetryCount(retryCount + 1)}>{texts.again}</Button>
   useEffect(() => {
     const timer =
-      loaded?.kind === 'unanswered' ? setTimeout(() => setRetryCount(retryCount + 1), RETRY_DELAY_MS) : undefined
+      loaded?.kind === 'unanswered' && loaded.isTransient
+        ? setTimeout(() => setRetryCount(retryCount + 1), RETRY_DELAY_MS)
+        : undefined
     return () => clearTimeout(timer)
   }, [loaded])
   if (loaded?.kind !== 'ready')

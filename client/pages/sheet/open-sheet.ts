@@ -8,10 +8,12 @@ import { fetchRounds } from '../../link/api/rounds.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { createPieceWriter, fetchOwnPiece } from '../../link/api/work.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
-import { deleteDrafts, draftSlot } from '../../link/storage/drafts.ts'
+import { recoverSeat } from '../../link/api/recover-seat.ts'
+import { draftSlot, studentDraftSlot } from '../../link/storage/drafts.ts'
+import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { loadHandedOverRecording } from '../../link/storage/hand-over.ts'
-import { idOfToken } from '../../link/storage/identities.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import type { SheetEndpoint } from '../../model/sheets/sheet-sync.ts'
@@ -89,12 +91,13 @@ async function createSheetFromSoloRound(sheet: SheetId, text: string): Promise<S
 /** The user of the page: a student in a class, or someone working alone, with the reason. */
 export type SheetUser =
   | { kind: 'student'; access: ClassAccess; own: OwnWork }
-  | { kind: 'alone'; reason: 'no-class' | 'no-seat' | 'gone' }
+  | { kind: 'alone'; reason: 'no-class' | 'no-seat' | 'unknown' | 'erased' }
 
-/** A request failed, usually because the server did not respond. The page offers to retry it. */
+/** A request failed. The page retries by itself only if `isTransient`, because refusals count as wrong guesses. */
 export interface NoResponse {
   kind: 'unanswered'
   reason: string
+  isTransient: boolean
 }
 
 export async function identifyUser(code: string | undefined): Promise<SheetUser | NoResponse> {
@@ -104,9 +107,15 @@ export async function identifyUser(code: string | undefined): Promise<SheetUser 
   if (key === null) return { kind: 'alone', reason: 'no-seat' }
   const result = await fetchOwnWork({ code, key })
   if (result.ok) return { kind: 'student', access: { code, key }, own: result.value }
-  if (result.isTransient === true) return { kind: 'unanswered', reason: result.reason }
-  if (result.isNotFound) deleteDrafts(code)
-  return { kind: 'alone', reason: result.isNotFound ? 'gone' : 'no-seat' }
+  if (result.isTransient === true) return { kind: 'unanswered', reason: result.reason, isTransient: true }
+  if (result.isNotFound) return { kind: 'alone', reason: 'unknown' }
+  if (result.isErased === true) {
+    deleteClassWork(code)
+    return { kind: 'alone', reason: 'erased' }
+  }
+  if (!(await recoverSeat(code, key))) return { kind: 'alone', reason: 'no-seat' }
+  replaceUrl(location.pathname + location.search)
+  return identifyUser(code)
 }
 
 export interface OpenedSheet {
@@ -162,8 +171,8 @@ export async function openSheet(
     writerFrom: base => createPieceWriter(access, item, base),
   }
   const result = await remote.fetch()
-  if (!result.ok) return { kind: 'unanswered', reason: result.reason }
-  const slot = draftSlot(access.code, `${idOfToken(access.key)}-${itemKey(item)}`)
+  if (!result.ok) return { kind: 'unanswered', reason: result.reason, isTransient: result.isTransient === true }
+  const slot = studentDraftSlot(access.code, own.student.id, own.formerIds, itemKey(item))
   return {
     kind: 'open',
     ...blank,

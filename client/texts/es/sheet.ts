@@ -38,7 +38,12 @@ export const texts: Translation<typeof english> = {
     noSeat: code =>
       `Este navegador no tiene puesto en la clase ${code}, así que no se puede entregar nada. Si tienes un enlace personal, ábrelo.`,
     join: 'Entrar en la clase',
-    gone: 'Esta clase ya no existe, ni lo que se entregó. Aún puedes rellenar una ficha e imprimirla.',
+    unknown:
+      'Este servidor no conoce la clase. Si no se borró, avisa a tu docente. Lo que escribiste para ella sigue en este navegador.',
+    erased: 'Los nombres y trabajos de esta clase se borraron. Aún puedes rellenar una ficha e imprimirla.',
+    forget: 'Quitar mis datos',
+    forgetDescription:
+      'Esto quita de este navegador los puestos, borradores y tareas de esta clase. Se pierde lo que no tenga el servidor.',
   },
   roundLost: 'No se pudo cargar tu ronda, así que la ficha muestra un ejemplo.',
   example: 'Ejemplo',

@@ -80,6 +80,7 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
         open,
         student,
         isListed,
+        formerIds: (entry?.otherTokens ?? []).map(token => token.id).filter(other => other !== id),
         round: record.round,
         exercises: record.exercises ?? [],
         pieces,
@@ -109,7 +110,7 @@ export function workRoutes(router: Express, ports: RouteDependencies): void {
       const rows = (await store.listWork(code, null)).filter(({ student }) => rosterIds.has(student))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
       const { title, exercises = [], isListClosed = false } = record
-      return { title, open, students, isListClosed, pieces, exercises }
+      return { title, open, students, isListClosed, pieces, exercises, scale: record.scale }
     }),
   )
 

@@ -148,7 +148,7 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   const { token } = await unwrap(api.renewSeatToken(instructor, ada.id))
   expect((await unwrap(api.fetchOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(makeWorksheet('mine'))
   expect((await api.fetchOwnPiece(ada, ITEM)).ok).toBe(false)
-  expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.removed)
+  expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.evicted)
 })
 
 test('a full roster evicts a student without work', async () => {
