@@ -1,5 +1,5 @@
 // A browser is signed in as one student of a class at a time (`seats.ts`). When a personal link signs it in as another,
-// this module remembers the previous student and keeps the stored work of the two apart.
+// this module remembers the previous student so that they can switch back.
 
 import { z } from 'zod'
 import type { StudentCredentials } from '#shared/wire/work.ts'
@@ -8,10 +8,8 @@ import { tryOr } from './safe-storage.ts'
 import { loadSeat, saveSeat } from './seats.ts'
 
 const identitiesSchema = z.object({
-  /** The storage suffix of the current student. */
-  suffix: z.string(),
   /** `token` is null for a student who has a personal link, so that the next user of a shared laptop cannot use it. */
-  previous: z.array(z.object({ id: z.string(), name: z.string(), token: z.string().nullable(), suffix: z.string() })),
+  previous: z.array(z.object({ id: z.string(), name: z.string(), token: z.string().nullable() })),
 })
 type Identities = z.infer<typeof identitiesSchema>
 
@@ -19,22 +17,11 @@ const storageKey = (code: string): string => `netsplit-identities-${code}`
 
 const loadIdentities = (code: string): Identities =>
   tryOr(() => identitiesSchema.parse(JSON.parse(localStorage.getItem(storageKey(code)) ?? '')), {
-    suffix: '',
     previous: [],
   })
 
 /** Returns the student id with which a token begins. Unlike the id on the roster, it does not change in a merge. */
 export const idOfToken = (token: string): string => token.split('.', 1)[0] ?? ''
-
-/**
- * Returns what to append to the storage keys of work that is begun before a student has an id, such as homework. It is
- * empty for the first student of a class in this browser.
- */
-export function storageSuffix(code: string): string {
-  const { suffix, previous } = loadIdentities(code)
-  const currentId = idOfToken(loadSeat(code)?.token ?? '')
-  return previous.find(({ id }) => id === currentId)?.suffix ?? suffix
-}
 
 /** Returns the students with a typed name as whom this browser was signed in before. */
 export const listPreviousStudents = (code: string): StudentCredentials[] =>
@@ -55,15 +42,12 @@ export async function switchStudent(code: string, seat: { name: string; token: s
   const heldWork = heldToken === null ? null : await fetchOwnWork({ code, key: heldToken })
   const hasOwnLink = heldWork?.ok === true && heldWork.value.isListed && heldWork.value.student.id === heldId
   const { previous } = loadIdentities(code)
-  const heldSuffix = storageSuffix(code)
   const others = previous.filter(student => student.id !== id && student.id !== heldId)
   const next: Identities = {
-    // Work that was begun without any identity goes to the student who signs in first.
-    suffix: previous.find(student => student.id === id)?.suffix ?? (heldId === null ? heldSuffix : `-${id}`),
     previous:
       heldId === null
         ? others
-        : [...others, { id: heldId, name: held?.name ?? '', token: hasOwnLink ? null : heldToken, suffix: heldSuffix }],
+        : [...others, { id: heldId, name: held?.name ?? '', token: hasOwnLink ? null : heldToken }],
   }
   return tryOr(() => {
     localStorage.setItem(storageKey(code), JSON.stringify(next))

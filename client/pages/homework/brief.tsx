@@ -85,7 +85,12 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
             . <span class="quiet">{texts.notYou}</span>
           </p>
         )}
-        {storedAttempts.length > attempts.length && <Notice kind="info">{texts.outdated}</Notice>}
+        {storedAttempts.length > 0 && attempts.length === 0 && <Notice kind="info">{texts.outdated}</Notice>}
+        {homework.unclaimedName.value !== null && (
+          <Notice kind="info" action={<Button onClick={() => homework.claim()}>{texts.claim}</Button>}>
+            {texts.unclaimed(homework.unclaimedName.value)}
+          </Notice>
+        )}
         {attempts.length > 0 && <AttemptPicker homework={homework} />}
         <div>
           <Button kind={attempts.length === 0 && !isRefused ? 'primary' : 'plain'} type="submit" icon="play">
@@ -109,9 +114,10 @@ function AttemptPicker({ homework }: { homework: Homework }) {
             type="radio"
             name="try"
             checked={code === homework.selectedAttempt.value?.code}
-            onChange={() => homework.save({ chosen: code })}
+            onChange={() => homework.choose(code)}
           />
           <b>{texts.earned(solution.reported.earned, par?.total ?? null)}</b>
+          {code === homework.submittedAttempt.value?.code && <span>({texts.open.done})</span>}
         </label>
       ))}
     </fieldset>

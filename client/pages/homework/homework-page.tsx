@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -20,7 +20,13 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
   const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', choice))
   const [hasPlayed, setPlayed] = useState(false)
   const isOver = solo?.isOver.value === true
-  const saveRound = (playing: SoloGame): void => homework.save({ round: serializeRound(playing) })
+  const lastSaved = useRef(homework.stored.peek().round)
+  const saveRound = (playing: SoloGame): void => {
+    const round = serializeRound(playing)
+    // A tab in which the round has not moved must not overwrite the progress of another.
+    if (round !== lastSaved.current) homework.save({ round })
+    lastSaved.current = round
+  }
   useEffect(() => {
     if (solo === null) return
     if (isOver) {
@@ -37,7 +43,9 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
       <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
     )
   const leaveRound = (): void => {
-    homework.save({ chosen: homework.saveAttempt(solo), round: null })
+    homework.choose(homework.saveAttempt(solo))
+    homework.save({ round: null })
+    lastSaved.current = null
     setPlayed(true)
     setSolo(null)
   }

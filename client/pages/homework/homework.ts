@@ -3,18 +3,22 @@ import type { ReadonlySignal } from '@preact/signals'
 import { reportedResultOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves } from '#shared/lesson/homework/play.ts'
-import { fetchOwnPass } from '../../link/api/homework.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
+import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { itemKey } from '#shared/wire/work.ts'
+import type { OwnPiece, WorkItem } from '#shared/wire/work.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { saveSeat } from '../../link/storage/seats.ts'
+import { parseWorkForSheet } from '../../model/sheets/draft.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
 import { enrolByName } from './enrolment.tsx'
-import { writeStoredHomework, readStoredHomework, homeworkStorageKey } from './storage.ts'
+import { hasWork, homeworkStorageKey, moveStoredHomework, readStoredHomework, writeStoredHomework } from './storage.ts'
 import type { StoredHomework } from './storage.ts'
+import { fetchOwnSeat, fetchPieces } from './load-exercise.ts'
 import type { LoadedExercise, OwnSeat } from './load-exercise.ts'
-
-/** Maximum number of stored attempts. Beyond it, the lowest-scoring attempt that is not selected is dropped. */
-const ATTEMPTS_MAX = 6
 
 /** A finished attempt. `code` is its encoded form, which is both stored and submitted. */
 export interface Attempt {
@@ -23,7 +27,7 @@ export interface Attempt {
 }
 
 /** Page state for one student's homework. */
-export interface Homework extends Omit<LoadedExercise, 'seat'> {
+export interface Homework extends Omit<LoadedExercise, 'seat' | 'pieces'> {
   readonly stored: ReadonlySignal<StoredHomework>
   /** False if browser storage is unavailable or the last write failed. */
   readonly isPersisted: ReadonlySignal<boolean>
@@ -31,6 +35,20 @@ export interface Homework extends Omit<LoadedExercise, 'seat'> {
   /** Oldest first. Omits attempts played with another version of the game. */
   readonly attempts: ReadonlySignal<readonly Attempt[]>
   readonly selectedAttempt: ReadonlySignal<Attempt | null>
+  /** The attempt that the server has, unless it was played with another version of the game. */
+  readonly submittedAttempt: ReadonlySignal<Attempt | null>
+  /** The name under which somebody without a seat began this homework here. Null if there is no such work. */
+  readonly unclaimedName: ReadonlySignal<string | null>
+  /** Makes that work the seated student's. */
+  claim(): void
+  /** Returns what the server had for an item when the page last asked. */
+  piece(item: WorkItem): OwnPiece | undefined
+  remoteSheet(sheet: SheetId): SheetWork | null
+  setPiece(piece: OwnPiece): void
+  /** Fetches the student's pieces again. Never rejects. */
+  refresh(): Promise<ApiResult<unknown>>
+  /** Selects the attempt to hand in. */
+  choose(code: string): void
   save(change: Partial<StoredHomework>): void
   /** Stores a finished round as an attempt and returns its code. */
   saveAttempt(solo: SoloGame): string
@@ -43,36 +61,79 @@ export interface Homework extends Omit<LoadedExercise, 'seat'> {
 
 export function createHomework(loaded: LoadedExercise): Homework {
   const { code, task } = loaded
-  const key = homeworkStorageKey(code, task.exercise.id)
-  const stored = signal(readStoredHomework(key))
-  const isPersisted = signal(!isStorageUnavailable())
+  const { exercise } = task
   const seat = signal(loaded.seat)
+  const pieces = signal(loaded.pieces)
+  const keyOf = (student: string | null): string => homeworkStorageKey(code, exercise.id, student)
+  const ownKey = (): string => keyOf(seat.peek()?.id ?? null)
+  const unclaimedName = signal<string | null>(null)
+  if (loaded.seat !== null) {
+    for (const id of loaded.seat.formerIds) moveStoredHomework(keyOf(id), ownKey())
+    // On a shared laptop, work that was begun under another name may be somebody else's.
+    const unseated = readStoredHomework(keyOf(null))
+    if (['', loaded.seat.name].includes(unseated.name.trim())) moveStoredHomework(keyOf(null), ownKey())
+    else if (hasWork(unseated)) unclaimedName.value = unseated.name
+  }
+  const stored = signal(readStoredHomework(ownKey()))
+  const isPersisted = signal(!isStorageUnavailable())
+  // Pick up what other tabs write, unless this tab holds changes that it could not store.
+  addEventListener('storage', ({ key }) => {
+    if (key?.startsWith(ownKey()) === true && isPersisted.peek()) stored.value = readStoredHomework(ownKey())
+  })
+
+  const piece = (item: WorkItem): OwnPiece | undefined =>
+    pieces.value.find(candidate => itemKey(candidate.item) === itemKey(item))
+  function decodeAttempt(text: unknown): Attempt | null {
+    const result = typeof text === 'string' ? decodeSolution(text, [task]) : null
+    // A code that the instructor imported also holds its creation time. Encoding it again makes equal attempts equal.
+    return result?.ok === true ? { code: encodeAttempt(task, result.solution), solution: result.solution } : null
+  }
+  const submittedCode = computed(() => piece(roundItemOf(exercise))?.content)
+  const submittedAttempt = computed(() => decodeAttempt(submittedCode.value))
   const codes = computed(() => stored.value.attempts)
-  const attempts = computed(() =>
-    codes.value.flatMap(attempt => {
-      const result = decodeSolution(attempt, [task])
-      return result.ok ? [{ code: attempt, solution: result.solution }] : []
-    }),
-  )
-  // Another tab may write the same key, so pick up its changes.
-  addEventListener('storage', event => {
-    if (event.key === key) stored.value = readStoredHomework(key)
+  const attempts = computed(() => {
+    const own = codes.value.flatMap(attempt => decodeAttempt(attempt) ?? [])
+    const submitted = submittedAttempt.value
+    return submitted === null || own.some(attempt => attempt.code === submitted.code) ? own : [submitted, ...own]
+  })
+  const selectedAttempt = computed(() => {
+    const { chosen, chosenOver } = stored.value
+    const submitted = submittedAttempt.value
+    // A choice does not count against a round that was handed in after it.
+    if (submitted !== null && submitted.code !== chosenOver) return submitted
+    return attempts.value.find(attempt => attempt.code === chosen) ?? attempts.value.at(-1) ?? null
   })
 
   function save(change: Partial<StoredHomework>): void {
     stored.value = { ...stored.peek(), ...change }
-    isPersisted.value = writeStoredHomework(key, stored.peek())
+    isPersisted.value = writeStoredHomework(ownKey(), isPersisted.peek() ? change : stored.peek())
   }
 
   function saveAttempt(solo: SoloGame): string {
     const reported = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
     const attemptCode = encodeAttempt(task, { moves: extractMoves(task.mission, solo.partialRecording()), reported })
-    const others = attempts.peek().filter(attempt => attempt.code !== attemptCode)
-    const [worst] = others
-      .filter(attempt => others.length >= ATTEMPTS_MAX && attempt.code !== stored.peek().chosen)
-      .toSorted((a, b) => a.solution.reported.earned - b.solution.reported.earned)
-    save({ attempts: [...others.filter(attempt => attempt !== worst).map(attempt => attempt.code), attemptCode] })
+    if (!codes.peek().includes(attemptCode)) save({ attempts: [...codes.peek(), attemptCode] })
     return attemptCode
+  }
+
+  function claim(): void {
+    moveStoredHomework(keyOf(null), ownKey())
+    unclaimedName.value = null
+    if (isPersisted.peek()) stored.value = readStoredHomework(ownKey())
+  }
+
+  function setPiece(next: OwnPiece): void {
+    pieces.value = [...pieces.peek().filter(({ item }) => itemKey(item) !== itemKey(next.item)), next]
+  }
+
+  async function refresh(): Promise<ApiResult<unknown>> {
+    const key = seat.peek()?.token
+    if (key === undefined) return { ok: true, value: null }
+    const before = pieces.peek()
+    const result = await fetchPieces({ code, key }, exercise)
+    // A write that finished in the meantime is newer than this response.
+    if (result.ok && pieces.peek() === before) pieces.value = result.value
+    return result
   }
 
   let token: string | null = null
@@ -84,10 +145,11 @@ export function createHomework(loaded: LoadedExercise): Homework {
       token = enrolment.value.token
       saveSeat(code, { name: enrolment.value.student.name, token })
     }
-    const passResult = await fetchOwnPass({ code, key: token }, task.exercise.id)
-    if (!passResult.ok) return passResult
-    seat.value = { ...passResult.value, token }
-    return { ok: true, value: seat.value }
+    const result = await fetchOwnSeat({ code, key: token }, exercise)
+    if (!result.ok) return result
+    seat.value = result.value
+    claim()
+    return result
   }
 
   return {
@@ -96,9 +158,15 @@ export function createHomework(loaded: LoadedExercise): Homework {
     isPersisted,
     seat,
     attempts,
-    selectedAttempt: computed(
-      () => attempts.value.find(attempt => attempt.code === stored.value.chosen) ?? attempts.value.at(-1) ?? null,
-    ),
+    selectedAttempt,
+    submittedAttempt,
+    unclaimedName,
+    claim,
+    piece,
+    remoteSheet: sheet => parseWorkForSheet(upgradeSheetWork(piece(sheetItemOf(exercise, sheet))?.content), sheet),
+    setPiece,
+    refresh,
+    choose: chosen => save({ chosen, chosenOver: submittedAttempt.peek()?.code ?? null }),
     save,
     saveAttempt,
     ensureSeat() {

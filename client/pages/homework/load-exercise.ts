@@ -2,24 +2,55 @@
 
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
+import type { Exercise } from '#shared/classroom/exercises.ts'
+import type { OwnPiece } from '#shared/wire/work.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchOwnPass, fetchExercise } from '../../link/api/homework.ts'
+import type { ApiResult } from '../../link/api/http.ts'
+import { fetchOwnWork } from '../../link/api/own-work.ts'
+import { recoverSeat } from '../../link/api/recover-seat.ts'
+import { fetchOwnPiece } from '../../link/api/work.ts'
+import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
 
 /** A student's entry on the class roster, with its access token. */
-export type OwnSeat = OwnPass & { token: string }
+export type OwnSeat = OwnPass & { token: string; id: string; formerIds: readonly string[] }
+
+/** Fetches the student whom a token authenticates. Never rejects. */
+export async function fetchOwnSeat(access: ClassAccess, exercise: Exercise): Promise<ApiResult<OwnSeat>> {
+  const own = await fetchOwnWork(access)
+  if (!own.ok) return own
+  const pass = await fetchOwnPass(access, exercise.id)
+  const { student, formerIds } = own.value
+  return pass.ok ? { ok: true, value: { ...pass.value, token: access.key, id: student.id, formerIds } } : pass
+}
 
 /**
  * An exercise with its class's `code` and `title`. `seat` is the roster entry of the student who uses this browser, or
- * null if they have not enrolled.
+ * null if they have not enrolled. `pieces` is what the server has of their homework.
  */
 export interface LoadedExercise {
   code: string
   title: string
   task: HomeworkTask
   seat: OwnSeat | null
+  pieces: readonly OwnPiece[]
+}
+
+/** Fetches the student's pieces of an exercise, with their content. Never rejects. */
+export async function fetchPieces(access: ClassAccess, exercise: Exercise): Promise<ApiResult<OwnPiece[]>> {
+  const items = [roundItemOf(exercise), ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet))]
+  const results = await Promise.all(items.map(item => fetchOwnPiece(access, item)))
+  return (
+    results.find(result => !result.ok) ?? {
+      ok: true,
+      value: results.flatMap(result => (result.ok ? result.value : [])),
+    }
+  )
 }
 
 /** Loads the exercise named in the query string, or returns a displayable reason for the failure. */
@@ -32,16 +63,18 @@ export async function loadExercise(
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
   // Without browser storage, the seat token is in the URL.
   const token = parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? ''
-  const [exerciseResult, passResult] = await Promise.all([
-    fetchExercise({ code, key: token }, id),
-    token === '' ? null : fetchOwnPass({ code, key: token }, id),
-  ])
+  const exerciseResult = await fetchExercise({ code, key: token }, id)
+  if (!exerciseResult.ok && exerciseResult.isErased === true) deleteClassWork(code)
   if (!exerciseResult.ok) return exerciseResult
+  const { title, exercise } = exerciseResult.value
+  const seatResult = token === '' ? null : await fetchOwnSeat({ code, key: token }, exercise)
   // Give up a seat only if the server rejected it. Enrolling again after a transient error would list the student
   // twice.
-  if (passResult?.ok === false && passResult.isTransient === true) return passResult
-  const { title, exercise } = exerciseResult.value
-  const seat = passResult?.ok === true ? { ...passResult.value, token } : null
+  if (seatResult?.ok === false && seatResult.isTransient === true) return seatResult
+  if (seatResult?.ok === false && (await recoverSeat(code, token))) return loadExercise(search)
+  const seat = seatResult?.ok === true ? seatResult.value : null
+  const pieces = seat && (await fetchPieces({ code, key: token }, exercise))
+  if (pieces?.ok === false) return pieces
   try {
     const mission = await loadMission(exercise.mission)
     if (mission === null) return { ok: false, reason: texts.unopened.mission }
@@ -52,7 +85,7 @@ export async function loadExercise(
       // used.
       Promise.allSettled(Array.from(document.fonts, font => font.load())),
     ])
-    return { ok: true, value: { code, title, task: { exercise, mission }, seat } }
+    return { ok: true, value: { code, title, task: { exercise, mission }, seat, pieces: pieces?.value ?? [] } }
   } catch {
     return { ok: false, reason: texts.unopened.files }
   }

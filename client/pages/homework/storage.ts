@@ -1,37 +1,73 @@
-import { z } from 'zod'
-import { storageSuffix } from '../../link/storage/identities.ts'
-import { tryOr } from '../../link/storage/safe-storage.ts'
+// Stores a student's state of one exercise in the browser. Each field has its own entry, so that a tab writes only what
+// was changed in it: a round that runs in one tab never overwrites the answers that are typed in another.
 
-/** The state of one exercise in `localStorage`. */
+import { z } from 'zod'
+import { tryOr } from '../../link/storage/safe-storage.ts'
 
 const storedHomeworkSchema = z.object({
   /** The name typed by a student who has no seat yet. */
-  name: z.string(),
+  name: z.string().catch(''),
   /** The round in progress, serialised. */
-  round: z.string().nullable(),
+  round: z.string().nullable().catch(null),
   /**
    * Finished attempts at the round, each encoded as a homework code without the student's name or worksheets. `chosen`
    * is the one to submit.
    */
-  attempts: z.array(z.string()),
-  chosen: z.string().nullable(),
+  attempts: z.array(z.string()).catch([]),
+  chosen: z.string().nullable().catch(null),
+  /** The attempt that the server had when `chosen` was set. */
+  chosenOver: z.string().nullable().catch(null),
   /** Worksheet answers, keyed by `formKey`. */
-  answers: z.record(z.string(), z.string()),
+  answers: z.record(z.string(), z.string()).catch({}),
+  /** By worksheet: checksums of the answers on the server that this browser's answers may replace. */
+  replaceable: z.record(z.string(), z.array(z.string())).catch({}),
+  /** By worksheet: the checksum of the answers that this browser last handed in. */
+  handedIn: z.record(z.string(), z.string()).catch({}),
 })
 export type StoredHomework = z.infer<typeof storedHomeworkSchema>
 
-const EMPTY_HOMEWORK: StoredHomework = { name: '', round: null, attempts: [], chosen: null, answers: {} }
+const FIELDS = storedHomeworkSchema.keyof().options
 
-export const homeworkStorageKey = (code: string, exerciseId: string): string =>
-  `netsplit-homework-${code}-${exerciseId}${storageSuffix(code)}`
+/** Returns the prefix of an exercise's entries. `student` is an id, or null for somebody who has no seat yet. */
+export const homeworkStorageKey = (code: string, exerciseId: string, student: string | null): string =>
+  `netsplit-homework-${code}-${student === null ? '' : `${student}-`}${exerciseId}`
 
-/** Returns the stored state, or an empty one if it is missing or malformed. */
-export const readStoredHomework = (key: string): StoredHomework =>
-  tryOr(() => storedHomeworkSchema.parse(JSON.parse(localStorage.getItem(key) ?? '')), EMPTY_HOMEWORK)
+const readJson = (key: string): unknown => tryOr<unknown>(() => JSON.parse(localStorage.getItem(key) ?? ''), undefined)
 
-/** Writes the state and returns whether that succeeded. */
-export const writeStoredHomework = (key: string, stored: StoredHomework): boolean =>
+/** Returns the stored state. A missing or malformed field is empty. */
+export function readStoredHomework(key: string): StoredHomework {
+  // Earlier versions stored all fields in one entry.
+  const whole = z.record(z.string(), z.unknown()).catch({}).parse(readJson(key))
+  const fields = FIELDS.map(field => [field, readJson(`${key}.${field}`)]).filter(([, value]) => value !== undefined)
+  return storedHomeworkSchema.parse({ ...whole, ...Object.fromEntries(fields) })
+}
+
+/** Writes the given fields and returns whether that succeeded. */
+export const writeStoredHomework = (key: string, change: Partial<StoredHomework>): boolean =>
   tryOr(() => {
-    localStorage.setItem(key, JSON.stringify(stored))
+    for (const [field, value] of Object.entries(change)) localStorage.setItem(`${key}.${field}`, JSON.stringify(value))
     return true
   }, false)
+
+/** Returns whether a round was started or anything was written. */
+export const hasWork = ({ round, attempts, answers }: StoredHomework): boolean =>
+  round !== null || attempts.length + Object.keys(answers).length > 0
+
+/**
+ * Moves work to another entry. Where the two have different answers for one worksheet, the target's stay, and so does
+ * the source, so that nothing is lost.
+ */
+export function moveStoredHomework(fromKey: string, toKey: string): void {
+  const from = readStoredHomework(fromKey)
+  const to = readStoredHomework(toKey)
+  if (!hasWork(from)) return
+  const answers = { ...from.answers, ...to.answers }
+  const isWritten = writeStoredHomework(toKey, {
+    ...(hasWork(to) ? to : from),
+    round: to.round ?? from.round,
+    attempts: [...new Set([...from.attempts, ...to.attempts])],
+    answers,
+  })
+  if (isWritten && Object.entries(from.answers).every(([form, text]) => answers[form] === text))
+    for (const key of [fromKey, ...FIELDS.map(field => `${fromKey}.${field}`)]) localStorage.removeItem(key)
+}

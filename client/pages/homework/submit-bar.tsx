@@ -3,7 +3,6 @@ import { cleanName } from '#shared/classroom/names.ts'
 import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { serializeAnswers } from '#shared/lesson/homework/sheets.ts'
-import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -13,8 +12,8 @@ import { Notice } from '../../components/inbox-cards.tsx'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework } from './homework.ts'
-import { submitHomework } from './submissions.ts'
-import type { OwnSubmissions } from './submissions.ts'
+import type { HomeworkSheet } from './sheets.ts'
+import { isRoundChanged, isSheetChanged, submitHomework } from './submissions.ts'
 
 /** Maximum message length of many chat apps, in characters. */
 const CHAT_LENGTH_MAX = 2_000
@@ -34,28 +33,24 @@ interface SubmissionCode {
  * Shows the submission status and the submit button, and falls back to a submission code on failure. `sheets` comes
  * from `useSheets`.
  */
-export function SubmitBar({
-  homework,
-  sheets,
-  submissions,
-}: {
-  homework: Homework
-  sheets: SheetWork[] | null
-  submissions: OwnSubmissions
-}) {
+export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: HomeworkSheet[] | null }) {
   const { task } = homework
   const selectedAttempt = homework.selectedAttempt.value
-  const answers = sheets?.map(serializeAnswers) ?? []
-  const content = JSON.stringify([selectedAttempt?.code, answers])
-  const submitted = submissions.find(roundItemOf(task.exercise))?.handed ?? null
+  const works = sheets?.map(({ work }) => work) ?? []
+  const answers = works.map(serializeAnswers)
+  const hasChanges = isRoundChanged(homework) || works.some(work => isSheetChanged(homework, work))
+  const conflictIndex = sheets?.findIndex(({ relation }) => relation === 'conflict') ?? -1
+  const submitted = homework.piece(roundItemOf(task.exercise))?.handed ?? null
   const [isSending, setSending] = useState(false)
-  const [sentContent, setSentContent] = useState<string | null>(null)
+  const [wasOutdated, setOutdated] = useState(false)
+  /** Why handing in failed, if there is no attempt from which to make a code. */
+  const [errorText, setErrorText] = useState<string | null>(null)
   const [submissionCode, setSubmissionCode] = useState<SubmissionCode | null>(null)
   if (selectedAttempt === null && submitted === null) return null
   const cleanedName = cleanName(homework.stored.value.name)
   const name = homework.seat.value?.name ?? (cleanedName.ok ? cleanedName.name : null)
-  const disabledReason =
-    selectedAttempt === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
+  const conflictText = conflictIndex < 0 ? null : texts.chooseVersion(conflictIndex + 1)
+  const disabledReason = sheets === null ? texts.playFirst : name === null ? texts.nameFirst : conflictText
   const makeCode = (submitError: string | null): void => {
     if (selectedAttempt === null || name === null) return
     const pass = homework.seat.peek()?.pass ?? null
@@ -69,36 +64,40 @@ export function SubmitBar({
     setSubmissionCode({ code, name, submitError, hasSheets: answers.some(text => text !== '') })
   }
   const submit = async (): Promise<void> => {
-    if (selectedAttempt === null || sheets === null || isSending) return
+    if (sheets === null || isSending) return
     setSending(true)
-    const errorText = await submitHomework(homework, selectedAttempt, sheets)
-    if (errorText === null) {
-      await submissions.refresh()
-      setSentContent(content)
-    } else makeCode(errorText)
+    const outcome = await submitHomework(homework, works)
+    setOutdated(outcome.is === 'outdated')
+    setErrorText(outcome.is === 'failed' && selectedAttempt === null ? outcome.reason : null)
+    if (outcome.is === 'failed') makeCode(outcome.reason)
     setSending(false)
   }
   const result = submitted && homeworkResultOf(task.exercise, submitted)
   const blankCount = answers.filter(text => text === '').length
   const statusSentences = [
     submitted === null || result === null
-      ? sentContent === null
-        ? texts.notSubmitted
-        : texts.arrived
+      ? texts.notSubmitted
       : texts.submitted(formatDateTime(submitted.atMs), result.earned),
     result?.lateness.is === 'late' && texts.wasLate,
-    sentContent !== null && sentContent !== content && texts.changedSince,
-    result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
+    wasOutdated && texts.otherPage,
+    errorText ?? false,
+    conflictText ?? (submitted !== null && hasChanges && texts.changedSince),
+    result?.lateness.is === 'in-time' &&
+      Date.now() > task.exercise.dueAtMs &&
+      (isRoundChanged(homework) ? texts.roundWouldBeLate : texts.wouldBeLate),
     blankCount > 0 && texts.blankSheets(blankCount),
   ]
   return (
     <footer class="homework-foot">
       <p role="status">{isSending ? texts.sending : statusSentences.filter(text => text !== false).join(' ')}</p>
-      <Button disabledReason={disabledReason} onClick={() => makeCode(null)}>
+      <Button
+        disabledReason={selectedAttempt === null ? texts.playFirst : disabledReason}
+        onClick={() => makeCode(null)}
+      >
         {texts.getCode}
       </Button>
       <Button
-        kind={sentContent === content ? 'plain' : 'primary'}
+        kind={hasChanges ? 'primary' : 'plain'}
         icon="check"
         disabledReason={disabledReason}
         onClick={() => void submit()}

@@ -1,13 +1,15 @@
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
+import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { sheetItemOf } from '#shared/wire/homework.ts'
-import type { OwnPieceSummary } from '#shared/wire/work.ts'
+import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { SegmentedControl } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-text.ts'
 import { TopBar } from '../../components/panels.tsx'
 import { ExampleSheetButton } from '../../components/sheets/editor/example.tsx'
-import { OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
+import { ConflictNotice, OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
 import '../../components/sheets/editor/sheet-editor.css'
+import { FilledSheet } from '../../components/sheets/filled-sheet.tsx'
 import { ExampleBadge } from '../../components/sheets/parts/origin.tsx'
 import { Rubric, RubricChecklist } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
@@ -18,21 +20,13 @@ import { ExerciseBrief } from './brief.tsx'
 import { EnrolmentQuestion } from './enrolment.tsx'
 import { SubmitBar } from './submit-bar.tsx'
 import type { Attempt, Homework } from './homework.ts'
-import { useOwnSubmissions } from './submissions.ts'
+import { recordChoice, recordEdit, resolveSheet } from './sheets.ts'
+import type { HomeworkSheet } from './sheets.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
-import { createBlankSheetsInSteps, serializeAnswers, withAnswers } from '#shared/lesson/homework/sheets.ts'
+import { createBlankSheetsInSteps } from '#shared/lesson/homework/sheets.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
-import { checksumHex } from '#shared/sim/engine/hash.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
-
-/**
- * Returns the key under which a worksheet's answers are stored, derived from its set of fields. The fields depend on
- * the played round: attempts that produce the same fields share their answers, and other attempts get their own, so
- * playing again never loses answers.
- */
-const formKey = ({ sheet, given: sheetData }: SheetWork): string =>
-  `${sheet} ${checksumHex(JSON.stringify(sheetOf(sheet).blank(sheetData)))}`
 
 function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
   const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
@@ -41,21 +35,22 @@ function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): 
 }
 
 /**
- * Returns the worksheets for the selected attempt, with the student's answers. `sheets` is null if there is no attempt
- * or while it is being replayed.
+ * Returns the worksheets for the selected attempt, with the student's answers. Returns null while the attempt is being
+ * replayed, and if there is neither an attempt nor a round on the server.
  */
-function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
-  const selectedAttempt = homework.selectedAttempt.value
-  const { answers } = homework.stored.value
-  const blanks = useTimeSliced(
-    () => selectedAttempt && prepareBlankSheetsInSteps(homework, selectedAttempt),
-    [selectedAttempt?.code],
-  )
-  return {
-    sheets: blanks?.map(blank => withAnswers(blank, answers[formKey(blank)] ?? '') ?? blank) ?? null,
-    write: work =>
-      homework.save({ answers: { ...homework.stored.peek().answers, [formKey(work)]: serializeAnswers(work) } }),
-  }
+function useSheets(homework: Homework): HomeworkSheet[] | null {
+  const { exercise } = homework.task
+  const attempt = homework.selectedAttempt.value
+  const replayed = useTimeSliced(() => attempt && prepareBlankSheetsInSteps(homework, attempt), [attempt?.code])
+  // A round from another version of the game cannot be replayed, but its worksheets carry their own data.
+  const isRoundOutdated = attempt === null && (homework.piece(roundItemOf(exercise))?.handed ?? null) !== null
+  const blanks = isRoundOutdated
+    ? exercise.sheets.filter(isSheetId).map(id => {
+        const work = homework.remoteSheet(id) ?? createSheetWork(id)
+        return { ...work, answers: sheetOf(id).blank(work.given) }
+      })
+    : replayed
+  return blanks?.map(blank => resolveSheet(blank, homework.remoteSheet(blank.sheet), homework.stored.value)) ?? null
 }
 
 interface Props {
@@ -71,9 +66,13 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
   const titles = sheetTitles(exercise)
   const selectedAttempt = homework.selectedAttempt.value
   const [step, setStep] = useState(startsAtSheets && titles.length > 0 ? 1 : 0)
-  const { sheets, write } = useSheets(homework)
-  const submissions = useOwnSubmissions(homework)
-  const work = sheets?.[step - 1]
+  const sheets = useSheets(homework)
+  const sheet = sheets?.[step - 1]
+  useEffect(() => {
+    const refreshIfVisible = (): void => void (document.hidden || homework.refresh())
+    document.addEventListener('visibilitychange', refreshIfVisible)
+    return () => document.removeEventListener('visibilitychange', refreshIfVisible)
+  }, [])
   const steps = [texts.round, ...titles.map((_, index) => texts.sheet(index + 1))]
   return (
     <div class="homework">
@@ -84,7 +83,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
           </b>
         }
         right={
-          selectedAttempt !== null &&
+          (selectedAttempt !== null || sheets !== null) &&
           titles.length > 0 && (
             <SegmentedControl
               label={texts.steps}
@@ -95,32 +94,20 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
           )
         }
       />
-      <main key={step} aria-busy={step > 0 && work === undefined}>
+      <main key={step} aria-busy={step > 0 && sheet === undefined}>
         {!homework.isPersisted.value && <Notice kind="info">{texts.storageUnavailable}</Notice>}
         {step === 0 && <ExerciseBrief homework={homework} onPlay={onPlay} />}
-        {work !== undefined && (
-          <Worksheet
-            title={titles[step - 1] ?? ''}
-            work={work}
-            submission={submissions.find(sheetItemOf(exercise, work.sheet))}
-            onChange={write}
-          />
-        )}
+        {sheet !== undefined && <Worksheet title={titles[step - 1] ?? ''} sheet={sheet} homework={homework} />}
       </main>
       <EnrolmentQuestion />
-      <SubmitBar homework={homework} sheets={sheets} submissions={submissions} />
+      <SubmitBar homework={homework} sheets={sheets} />
     </div>
   )
 }
 
-interface WorksheetProps {
-  title: string
-  work: SheetWork
-  submission: OwnPieceSummary | undefined
-  onChange: (work: SheetWork) => void
-}
-
-function Worksheet({ title, work, submission, onChange }: WorksheetProps) {
+function Worksheet({ title, sheet, homework }: { title: string; sheet: HomeworkSheet; homework: Homework }) {
+  const { work, remote, relation } = sheet
+  const submission = homework.piece(sheetItemOf(homework.task.exercise, work.sheet))
   return (
     <div class="homework-sheet">
       <header>
@@ -130,7 +117,22 @@ function Worksheet({ title, work, submission, onChange }: WorksheetProps) {
       <p>{getSheetText(work.sheet).task}</p>
       {work.from === null && <ExampleBadge />}
       {submission !== undefined && <OwnGrade head={submission} />}
-      <SheetForm work={work} onChange={onChange} />
+      {remote !== null && relation === 'conflict' && (
+        <ConflictNotice
+          work={remote}
+          onChoose={which => homework.save(recordChoice(homework.stored.peek(), sheet, which))}
+        />
+      )}
+      {remote !== null && relation === 'other-form' && (
+        <section class="ws-rival">
+          <p>{texts.otherAttempt}</p>
+          <details>
+            <summary>{texts.showSubmitted}</summary>
+            <FilledSheet work={remote} />
+          </details>
+        </section>
+      )}
+      <SheetForm work={work} onChange={next => homework.save(recordEdit(homework.stored.peek(), sheet, next))} />
       <RubricChecklist work={work} />
       <Rubric sheet={work.sheet} />
     </div>
