@@ -66,7 +66,7 @@ export const english = {
       'your homework: the name that you typed, your attempts, and what you wrote',
       'the moments that you bookmarked in a replay, with your notes',
       'if you teach: the keys of your classes, where your lesson stands, your session plans, and who injects faults',
-      'if you open the term overview: its metrics, your points, and who is who on your learning platform, as numbers without names. They go with the key of the class, and when you remove its names here',
+      'if you open the term overview: its metrics, and who is who on your learning platform, as numbers without names. They go with the key of the class, and when you remove its names here',
       'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the projector',
     ],
     forget: "It stays until you delete the data of this site in your browser's settings.",

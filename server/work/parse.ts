@@ -5,6 +5,8 @@ import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercis
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { NAME_LENGTH_MAX } from '#shared/classroom/names.ts'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
+import { POINTS_MAX } from '#shared/lesson/term/points.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { ExerciseChange } from '#shared/wire/homework.ts'
@@ -106,4 +108,14 @@ export const parseExerciseChange = parser<ExerciseChange>(
     z.strictObject({ par: z.strictObject({ total: z.number(), low: z.number(), high: z.number() }) }),
   ]),
   'expected "dueAtMs" or "par"',
+)
+
+const percent = z.number().min(0).max(100)
+
+export const parseGradingScale = parser<GradingScale>(
+  z.strictObject({
+    points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)),
+    thresholds: z.strictObject({ minimum: percent, target: percent, excellent: percent }).nullable(),
+  }),
+  `expected "points" from 0 to ${POINTS_MAX} for each grade, and "thresholds" from 0 to 100 or null`,
 )

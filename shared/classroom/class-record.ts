@@ -1,5 +1,6 @@
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
+import type { GradingScale } from './grading-scale.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
 import { FIRST_MISSION_ID, missions } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
@@ -40,6 +41,8 @@ export interface ClassRecord {
   earlierSeatings?: PackedSeatings
   /** The assigned homework, oldest first. */
   exercises?: readonly Exercise[]
+  /** Absent until an instructor changes the default. */
+  scale?: GradingScale
   /** Number of votes opened so far. Absent means 0. */
   questions?: number
   /** The current question to the class. */

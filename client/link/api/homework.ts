@@ -1,6 +1,8 @@
-// The HTTP API for a class's homework. Submissions go through `work.ts`. No function here rejects.
+// The HTTP API for a class's homework and grading scale.
+// Submissions go through `work.ts`. No function here rejects.
 
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import type { ExerciseChange, PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import type { ApiResult } from './http.ts'
 import { fetchWorkJson } from './work.ts'
@@ -33,3 +35,6 @@ export const withdrawExercise = (access: ClassAccess, id: string): Promise<ApiRe
 
 export const fetchPasses = (access: ClassAccess, id: string): Promise<ApiResult<HomeworkPasses>> =>
   fetchWorkJson(access, `${exerciseApiPath(id)}/passes`)
+
+export const saveGradingScale = (access: ClassAccess, body: GradingScale): Promise<ApiResult<GradingScale>> =>
+  fetchWorkJson(access, '/scale', { method: 'PUT', body })

@@ -62,7 +62,7 @@ export const texts: Translation<typeof english> = {
       'tus tareas: el nombre que escribiste, tus intentos y tus respuestas',
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases, por dónde va tu lección, tus planes de sesión, y quién inyecta fallos',
-      'si abres la tabla del curso: sus métricas, tus puntos, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase, y cuando quitas aquí sus nombres',
+      'si abres la tabla del curso: sus métricas, y quién es quién en tu plataforma, como números sin nombres. Se van con la clave de la clase, y cuando quitas aquí sus nombres',
       'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del proyector',
     ],
     forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',

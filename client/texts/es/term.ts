@@ -55,7 +55,8 @@ export const texts: Translation<typeof english> = {
     from: level => `${level} desde (%)`,
     early:
       'Quien salta el resto de una ronda deja pasar sus decisiones, y cuentan. Lo que llega tarde se señala, y no pierde nada.',
-    storageNote: 'Este navegador recuerda tus números para esta clase.',
+    storageNote: 'Tus números se guardan con la clase, en el servidor.',
+    notSaved: 'Tus números no se han guardado.',
     wrong: max => `Escribe un número de 0 a ${max}, con dos decimales como mucho.`,
     restoreDefaults: 'Volver a los números habituales',
   },

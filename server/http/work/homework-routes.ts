@@ -1,11 +1,12 @@
 import type { Express } from 'express'
+import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { tokensOf } from '#shared/classroom/students.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
+import { parseExercise, parseExerciseChange, parseGradingScale } from '../../work/parse.ts'
 import { homeworkRetentionEndMs, extendRetention } from '../../ownership/retention.ts'
 import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
 import { rowToSubmittedPiece } from '../../work/piece.ts'
@@ -22,7 +23,7 @@ function requireExercise({ exercises }: ClassRecord, id: string): Exercise {
   return exercise
 }
 
-/** Registers the homework routes for open and closed classes. The browser side is `client/link/api/homework.ts`. */
+/** Registers the routes for homework and the grading scale. The browser side is `client/link/api/homework.ts`. */
 export function homeworkRoutes(
   router: Express,
   requireRole: RoleGuard,
@@ -79,6 +80,15 @@ export function homeworkRoutes(
     requireRole('instructor', async ({ context, exercise, body }) => {
       const wanted = await body(parseExerciseChange)
       return requireExercise(await change(context, record => withExerciseChange(record, exercise, wanted)), exercise)
+    }),
+  )
+
+  router.put(
+    '/api/classes/:code/work/scale',
+    requireRole('instructor', async ({ context, body }) => {
+      const scale = await body(parseGradingScale)
+      await roster.change(context, record => acceptChange({ ...record, scale }))
+      return scale
     }),
   )
 

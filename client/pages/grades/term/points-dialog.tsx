@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, parsePoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
@@ -6,7 +7,6 @@ import type { GradeLevel } from '#shared/wire/work.ts'
 import { Button, Dialog } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
-import type { GradingScale } from './term-storage.ts'
 
 const texts = all.points
 
@@ -50,12 +50,14 @@ function LevelInputs<L extends GradeLevel>({ values, max, labelOf, onChange }: L
 
 interface PointsDialogProps {
   scale: GradingScale
+  /** Why the latest change is not on the server, or null. */
+  errorText: string | null
   onChange: (scale: GradingScale) => void
   onClose: () => void
 }
 
 /** Dialog that sets the points for each grade level and the thresholds for grading homework rounds automatically. */
-export function PointsDialog({ scale: { points, thresholds }, onChange, onClose }: PointsDialogProps) {
+export function PointsDialog({ scale: { points, thresholds }, errorText, onChange, onClose }: PointsDialogProps) {
   const [resetCount, setResetCount] = useState(0)
   const reset = (): void => {
     setResetCount(resetCount + 1)
@@ -95,7 +97,13 @@ export function PointsDialog({ scale: { points, thresholds }, onChange, onClose 
       )}
       <div class="term-line">
         <Button onClick={reset}>{texts.restoreDefaults}</Button>
-        <small>{texts.storageNote}</small>
+        {errorText === null ? (
+          <small>{texts.storageNote}</small>
+        ) : (
+          <p role="alert">
+            {texts.notSaved} {errorText}
+          </p>
+        )}
       </div>
     </Dialog>
   )

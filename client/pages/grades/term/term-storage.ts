@@ -1,26 +1,19 @@
 import { config, z } from 'zod'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
-import type { GradeThresholds } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
-import type { PointScale } from '#shared/lesson/term/points.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { tryOr } from '../../../link/storage/safe-storage.ts'
 import { termStorageKey } from '../../../link/storage/saved-classes.ts'
 
-/** Maps grades to points. If `thresholds` is null, homework rounds are not graded automatically. */
-export interface GradingScale {
-  points: PointScale
-  thresholds: GradeThresholds | null
-}
-
 /**
  * What this browser stores about a class's results for the school term. It contains no names or addresses. A finished
  * round never changes, so its metrics are computed once and remain valid when a new version of the game changes the
- * mission.
+ * mission. The grading scale is only read: earlier versions stored it here, and `useGradingScale` uploads it.
  */
 export interface StoredTerm extends GradingScale {
   metrics: { readonly [recording: string]: RoundMetrics }

@@ -17,7 +17,7 @@ import { GradebookDialog } from './gradebook-dialog.tsx'
 import { NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { SortOrder } from './grid.tsx'
 import { loadStoredTerm, storeTerm } from './term-storage.ts'
-import type { GradingScale } from './term-storage.ts'
+import { useGradingScale } from './use-grading-scale.ts'
 import { importRosterFile } from './roster-import.ts'
 import type { RosterImport } from './roster-import.ts'
 import { render } from 'preact'
@@ -187,11 +187,12 @@ function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
-export function TermTab({ access, work }: GradesTabProps) {
+export function TermTab(props: GradesTabProps) {
+  const { access, work } = props
   const rounds = useFinishedRounds(access)
   if (rounds === null) return null
   const isEmpty = rounds.length + work.pieces.length === 0
-  if (!isEmpty && work.students.length > 0) return <TermTable code={access.code} work={work} rounds={rounds} />
+  if (!isEmpty && work.students.length > 0) return <TermTable {...props} rounds={rounds} />
   return (
     <div class="grades-plain">
       <h2>{texts.title}</h2>
@@ -225,12 +226,10 @@ function sortRows(
   return key === NAME_COLUMN_KEY && descending ? byName.toReversed() : byName
 }
 
-function TermTable({
-  code,
-  work,
-  rounds,
-}: Pick<GradesTabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
-  const [scale, setScale] = useState<GradingScale>(() => loadStoredTerm(code))
+function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly SeatedRound[] }) {
+  const { work } = props
+  const { code } = props.access
+  const { scale, errorText: scaleError, setScale } = useGradingScale(props)
   const { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
   const results = useTermResults(code, ids)
@@ -245,10 +244,6 @@ function TermTable({
   const [openDialog, setOpenDialog] = useState<'points' | 'csv' | 'gradebook' | null>(null)
   const [rosterImport, setRosterImport] = useState<RosterImport>({ roster: null, refusal: null })
   const close = (): void => setOpenDialog(null)
-  const chooseScale = (chosen: GradingScale): void => {
-    setScale(chosen)
-    storeTerm(code, chosen)
-  }
   const importRoster = (file: File): void => {
     setOpenDialog('gradebook')
     void importRosterFile(file, rosterImport).then(setRosterImport)
@@ -316,7 +311,9 @@ function TermTable({
             </label>
           )}
         </footer>
-        {openDialog === 'points' && <PointsDialog scale={scale} onChange={chooseScale} onClose={close} />}
+        {openDialog === 'points' && (
+          <PointsDialog scale={scale} errorText={scaleError} onChange={setScale} onClose={close} />
+        )}
         {openDialog === 'csv' && (
           <SaveTablesDialog
             onClose={close}

@@ -1,0 +1,51 @@
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
+import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
+import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import { saveGradingScale } from '../../../link/api/homework.ts'
+import { retryWithBackoff } from '../../../link/api/work.ts'
+import type { GradesTabProps } from '../tab.ts'
+import { loadStoredTerm } from './term-storage.ts'
+
+/** Returns the scale that an earlier version stored in this browser, or else the default. */
+function loadLocalScale(code: string): GradingScale {
+  const { points, thresholds } = loadStoredTerm(code)
+  return { points, thresholds }
+}
+
+/**
+ * Returns the class's grading scale from the server. A change shows at once and is saved in the background. `errorText`
+ * says why the latest one was not saved.
+ */
+export function useGradingScale({ access, work, refresh }: GradesTabProps): {
+  scale: GradingScale
+  errorText: string | null
+  setScale: (scale: GradingScale) => void
+} {
+  const [local] = useState(() => loadLocalScale(access.code))
+  const [pending, setPending] = useState<GradingScale | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const latest = useRef({ scale: local, request: Promise.resolve() }).current
+  const send = async (scale: GradingScale): Promise<void> => {
+    if (scale !== latest.scale) return
+    const result = await retryWithBackoff(async () => {
+      const attempt = await saveGradingScale(access, scale)
+      setErrorText(attempt.ok ? null : attempt.reason)
+      return attempt
+    })
+    if (!result.ok) return
+    await refresh()
+    if (scale === latest.scale) setPending(null)
+  }
+  const setScale = (scale: GradingScale): void => {
+    setPending(scale)
+    latest.scale = scale
+    // One request at a time, so that an earlier number never overtakes a later one.
+    latest.request = latest.request.then(() => send(scale))
+  }
+  useEffect(() => {
+    const defaults: GradingScale = { points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS }
+    if (work.scale === undefined && JSON.stringify(local) !== JSON.stringify(defaults)) setScale(local)
+  }, [])
+  return { scale: pending ?? work.scale ?? local, errorText, setScale }
+}
