@@ -24,6 +24,8 @@ export interface GradeApi {
 export class GradeOutbox {
   readonly pending = signal<ReadonlyMap<string, GradeRequest>>(new Map())
   readonly failed = signal<readonly FailedGrade[]>([])
+  /** Feedback that was typed and is not on the server yet. It outlasts the view, which an error may take away. */
+  private readonly feedbackDrafts = signal<ReadonlyMap<string, string>>(new Map())
   private lastRequest: Promise<unknown> = Promise.resolve()
 
   /** Returns the submission with its pending grade applied. */
@@ -37,6 +39,24 @@ export class GradeOutbox {
     }
   }
 
+  /** Returns the feedback to show for a submission: what was typed here, or else what its grade has. */
+  feedbackFor(submission: SubmittedPiece): string {
+    return this.feedbackDrafts.value.get(submissionKey(submission)) ?? submission.grade?.line ?? ''
+  }
+
+  setFeedback(submission: SubmittedPiece, text: string): void {
+    const drafts = new Map(this.feedbackDrafts.value).set(submissionKey(submission), text)
+    const isSaved = text === (submission.grade?.line ?? '') && !this.pending.value.has(submissionKey(submission))
+    if (isSaved) drafts.delete(submissionKey(submission))
+    this.feedbackDrafts.value = drafts
+  }
+
+  /** Returns whether closing the page would lose a grade or feedback. */
+  hasUnsavedInput(): boolean {
+    const hasFeedback = [...this.feedbackDrafts.value.values()].some(text => text.trim() !== '')
+    return this.pending.value.size + this.failed.value.length > 0 || hasFeedback
+  }
+
   /** Resolves when the grade is in the refreshed list or in `failed`. */
   async submit(api: GradeApi, submission: SubmittedPiece, grade: GradeRequest): Promise<void> {
     const key = submissionKey(submission)
@@ -45,11 +65,12 @@ export class GradeOutbox {
     this.pending.value = new Map(this.pending.value).set(key, grade)
     const result = await request
     const others = this.failed.value.filter(item => submissionKey(item.submission) !== key)
-    this.failed.value =
-      result.ok && result.value.outcome === 'kept'
-        ? others
-        : [...others, { submission, reason: result.ok ? null : result.reason }]
+    const isSaved = result.ok && result.value.outcome === 'kept'
+    this.failed.value = isSaved ? others : [...others, { submission, reason: result.ok ? null : result.reason }]
     await api.refresh()
+    // A draft that stayed would later overwrite feedback that was changed in another tab.
+    if (isSaved && grade.level !== null && this.feedbackDrafts.value.get(key)?.trim() === grade.line)
+      this.feedbackDrafts.value = new Map([...this.feedbackDrafts.value].filter(([other]) => other !== key))
     this.pending.value = new Map([...this.pending.value].filter(([, item]) => item !== grade))
   }
 }

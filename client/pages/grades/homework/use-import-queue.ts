@@ -55,8 +55,15 @@ export function useImportQueue({ access, refresh }: GradesTabProps, tasks: reado
         console.error(error)
         return { is: 'refused', refusal: { code: 'runaway' }, name: null }
       })
-      return 'is' in verified ? verified : importVerifiedCode(access, verified)
-    }).catch(() => undefined)
+      if ('is' in verified) return verified
+      return importVerifiedCode(access, verified).catch((error: unknown): ImportResult => {
+        // Without a result, the entry would wait for ever and block those after it.
+        console.error(error)
+        return { is: 'failed', verified, reason: String(error) }
+      })
+    }).catch((error: unknown) => {
+      if (!controller.signal.aborted) throw error
+    })
     return () => controller.abort()
   }, [next?.n])
 

@@ -19,6 +19,7 @@ import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
+import type { GradeOutbox } from '../../../model/grading/outbox.ts'
 
 /** A worksheet's content and its submission number, which may be later than the one requested. */
 interface FetchedSheet {
@@ -70,17 +71,23 @@ interface GradingProps {
   access: ClassAccess
   pile: GradingQueue
   students: ClassWork['students']
+  outbox: GradeOutbox
   saveGrade: (piece: SubmittedPiece, grade: GradeRequest) => void
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
-export function GradingView({ access, pile: { submissions, sheet: sheetId }, students, saveGrade }: GradingProps) {
+export function GradingView({
+  access,
+  pile: { submissions, sheet: sheetId },
+  students,
+  outbox,
+  saveGrade,
+}: GradingProps) {
   // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(
     () => findPieceInUrl(submissions) ?? nextUngraded(submissions, null) ?? submissions[0] ?? null,
   )
   const [visited, setVisited] = useState<readonly string[]>([])
-  const [feedbackDrafts, setFeedbackDrafts] = useState<ReadonlyMap<string, string>>(new Map())
   const [statusText, setStatusText] = useState('')
   const index = submissions.findIndex(({ student }) => student === opened?.student)
   const piece = submissions[index]
@@ -88,7 +95,7 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
   const { sheet, errorText, again: retry } = useSubmittedSheet(access, opened, next)
   const nameOf = ({ student }: SubmittedPiece): string => students.find(({ id }) => id === student)?.name ?? ''
   const isCurrent = sheet !== null && sheet.n === piece?.submission.n
-  const feedback = feedbackDrafts.get(piece?.student ?? '') ?? piece?.grade?.line ?? ''
+  const feedback = piece === undefined ? '' : outbox.feedbackFor(piece)
   const previous = submissions.find(({ student }) => student === visited.at(-1)) ?? submissions[index - 1]
 
   // Focus the worksheet so that keys scroll it, unless a list or the tab bar is using the arrow keys.
@@ -183,7 +190,7 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
           currentLevel={isGraded ? (piece.grade?.level ?? null) : null}
           canGrade={isCurrent}
           feedback={feedback}
-          onFeedbackInput={text => setFeedbackDrafts(new Map(feedbackDrafts).set(piece.student, text))}
+          onFeedbackInput={text => outbox.setFeedback(piece, text)}
           onFeedbackBlur={() => {
             if (isGraded && piece.grade !== null && piece.grade.line !== feedback.trim()) save(piece.grade.level)
           }}

@@ -20,7 +20,7 @@ const dayFormat = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'sh
 /** Module-level, so that grades continue to be sent while another tab is open. */
 const outbox = new GradeOutbox()
 addEventListener('beforeunload', event => {
-  if (outbox.pending.value.size > 0) event.preventDefault()
+  if (outbox.hasUnsavedInput()) event.preventDefault()
 })
 
 function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
@@ -80,6 +80,7 @@ export function SheetsTab({ access, work, refresh }: GradesTabProps) {
         access={access}
         pile={pile}
         students={work.students}
+        outbox={outbox}
         saveGrade={(piece, grade) => void outbox.submit(gradeApi, piece, grade)}
       />
     </div>

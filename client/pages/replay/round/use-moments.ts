@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import {
   mergeBookmarks,
@@ -43,6 +43,14 @@ export function useMoments({ replayed }: ReplayRound): MomentsState {
   const questions = useMemo(() => recordedQuestions(recording), [recording])
   const [localBookmarks, setLocalBookmarks] = useState<readonly Bookmark[]>(() => loadBookmarks(digest, storage))
   const [errorText, setErrorText] = useState('')
+  // Each save writes the whole list, so it must include what other tabs have added.
+  useEffect(() => {
+    const onStorage = ({ key }: StorageEvent): void => {
+      if (key?.endsWith(digest) === true) setLocalBookmarks(loadBookmarks(digest, storage))
+    }
+    addEventListener('storage', onStorage)
+    return () => removeEventListener('storage', onStorage)
+  }, [digest])
   const save = (next: readonly Bookmark[] | null): void => {
     if (next === null) return setErrorText(texts.full)
     setLocalBookmarks(next)

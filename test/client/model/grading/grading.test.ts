@@ -54,3 +54,17 @@ test('shows a grade at once, sends corrections in order, and reports a failed sa
     [{ submission: ada, reason: 'No.' }],
   ])
 })
+
+test('keeps typed feedback until the server has it, and then shows what another tab changes', async () => {
+  const outbox = new GradeOutbox()
+  const ada = submission('ada', 1)
+  const grade = { of: 2, level: 'target', line: 'Who merges?' } as const
+  const submit = (result: ApiResult<GradeResult>): Promise<void> =>
+    outbox.submit({ send: async () => result, refresh: async () => {} }, ada, grade)
+  outbox.setFeedback(ada, grade.line)
+  await submit({ ok: false, reason: 'No.', isNotFound: true })
+  expect([outbox.feedbackFor(ada), outbox.hasUnsavedInput()]).toEqual([grade.line, true])
+  await submit({ ok: true, value: { outcome: 'kept', piece: ada } })
+  const changed = { ...ada, grade: { ...grade, line: 'Changed.', atMs: 1 } }
+  expect([outbox.feedbackFor(changed), outbox.hasUnsavedInput()]).toEqual(['Changed.', false])
+})

@@ -9,7 +9,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, CopyableLink, Notice } from '../../../../components/index.ts'
 import { getPublicUrl } from '../../../../link/api/origins.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
-import { saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
+import { loadSessionPlans, saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../../localized/course.ts'
 import { planFileName } from '../../../../model/faults/upcoming-steps.ts'
 import { texts as common } from '../../../../texts/common.ts'
@@ -48,6 +48,7 @@ export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanE
   /** State before the latest change, if that change removed something. Used for undo. */
   const [beforeRemoval, setBeforeRemoval] = useState<{ plan: SessionPlan; index: number } | null>(null)
   const feedbackRef = useRef<HTMLDivElement>(null)
+  const ownVersions = useRef([JSON.stringify(initialPlan)])
   const { steps } = plan
   const step = steps[index]
   const parsed = parseSessionPlan(JSON.stringify(plan))
@@ -69,8 +70,13 @@ export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanE
     if (parsed.ok) act(parsed.plan)
   }
   const save = (valid: SessionPlan): void => {
+    // Saving replaces the plan of the same title, which must be the one that was opened or last saved here.
+    const replaced = loadSessionPlans().find(({ title }) => title === valid.title)
+    if (replaced !== undefined && ![...ownVersions.current, JSON.stringify(valid)].includes(JSON.stringify(replaced)))
+      return setFeedback({ text: t.titleTaken })
     const isStored = saveSessionPlan(valid)
     if (isStored) unsavedDraft = null
+    ownVersions.current.push(JSON.stringify(valid))
     setFeedback({ text: isStored ? t.saved : t.notSaved })
   }
   const share = async (valid: SessionPlan): Promise<void> => {

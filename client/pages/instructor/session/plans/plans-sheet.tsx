@@ -10,6 +10,7 @@ import {
   deleteSessionPlan,
   loadSessionPlans,
   readSessionFile,
+  saveSessionPlan,
   decodeSessionFragment,
 } from '../../../../link/storage/session-plans.ts'
 import { texts as directTexts } from '../../../../texts/lesson-controls.ts'
@@ -30,6 +31,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
   const [imported, setImported] = useState<SessionPlan | null>(null)
   const [error, setError] = useState<string | null>(null)
   const [savedPlans, setSavedPlans] = useState(loadSessionPlans)
+  const [deleted, setDeleted] = useState<SessionPlan | null>(null)
   const running = session.runningPlan.value
   const close = (): void => {
     session.sheet.value = null
@@ -98,10 +100,25 @@ export function PlansSheet({ session, lobby }: SessionProps) {
             {savedPlans.map(plan =>
               renderRow(plan, () => {
                 deleteSessionPlan(plan)
+                setDeleted(plan)
                 setSavedPlans(loadSessionPlans())
               }),
             )}
           </ul>
+          {savedPlans.length > 0 && <p class="quiet">{t.onlyHere}</p>}
+          {deleted !== null && !savedPlans.some(({ title }) => title === deleted.title) && (
+            <div>
+              <Button
+                icon="undo"
+                onClick={() => {
+                  saveSessionPlan(deleted)
+                  setSavedPlans(loadSessionPlans())
+                }}
+              >
+                {t.restore(planName(deleted))}
+              </Button>
+            </div>
+          )}
           <FilePicker
             label={t.open}
             kind="button button-plain"
