@@ -9,7 +9,7 @@ export const english = {
   noKey: {
     title: 'Which class?',
     description:
-      'This browser holds no key of the class in this address. Open the class with your own link, then choose Grades.',
+      'This browser holds no key of the class in this address. Open the class with your own link, then choose Grades. If the link is lost, the operator of the server can issue a new key with "netsplit classes".',
   },
   tabs: {
     label: 'What is shown',

@@ -22,8 +22,8 @@ export const english = {
     classOf: (code: string): [string, string] => ['Class', code],
     another: 'Open a new class',
     title: 'This browser does not hold the key of the class',
-    description:
-      'Only the browser that opened a class can run it. Use the full link with its key, or open a new class.',
+    description: 'Paste the instructor link that you saved.',
+    lost: 'Lost the link? The operator of the server can issue a new key with this command:',
     field: 'The link with its key',
     button: 'Use this link',
     wrong: 'Not an instructor link. It ends in a code, a dot and a key.',
@@ -36,6 +36,8 @@ export const english = {
     connecting: 'Connecting to the class.',
     lost: 'The server does not answer. This page comes back by itself; nothing that was confirmed is lost.',
     refused: 'The class did not let this page in.',
+    unknownHere:
+      'If you did not delete the class, the server may have started with the wrong data: ask its operator. Keep your link. This browser has forgotten nothing.',
     elsewhere: 'The instructor view is open in another tab',
     elsewhereDescription: "A newer page has taken this one's place. It runs the class now.",
     closed: 'This class is closed.',

@@ -6,6 +6,7 @@ import { Button } from '../controls.tsx'
 export interface CopyableLinkProps {
   label: string
   url: string
+  onCopied?: () => void
   /** More controls, placed beside the copy button. */
   children?: ComponentChildren
 }
@@ -27,18 +28,28 @@ async function copyToClipboard(field: HTMLInputElement | HTMLTextAreaElement | n
 }
 
 /** A URL with a copy button. */
-export function CopyableLink({ label, url, children }: CopyableLinkProps) {
+export function CopyableLink({ label, url, onCopied, children }: CopyableLinkProps) {
   const field = useRef<HTMLInputElement>(null)
   const [statusText, setStatusText] = useState('')
   return (
     <div class="copy-link">
       <label>
         <span>{label}</span>
-        <input ref={field} class="field mono" readOnly value={url} onFocus={event => event.currentTarget.select()} />
+        <input
+          ref={field}
+          class="field mono"
+          readOnly
+          value={url}
+          onCopy={onCopied}
+          onFocus={event => event.currentTarget.select()}
+        />
       </label>
       <Button
         onClick={() => {
-          void copyToClipboard(field.current).then(setStatusText)
+          void copyToClipboard(field.current).then(text => {
+            if (text === texts.copyLink.copied) onCopied?.()
+            setStatusText(text)
+          })
         }}
       >
         {texts.copyLink.copy}

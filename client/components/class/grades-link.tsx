@@ -7,7 +7,7 @@ import { texts } from '../../texts/instructor.ts'
  * saved it.
  */
 export const gradesPath = (code: string, secret: string): string =>
-  pathTo(`/grades?class=${code}${findSavedClass(code) === undefined ? `#${secret}` : ''}`)
+  pathTo(`/grades?class=${code}${findSavedClass(code)?.secret === secret ? '' : `#${secret}`}`)
 
 /** Links to a class's submissions. Opens a new tab, because the instructor view keeps running and may be projected. */
 export function GradesLink({ code, secret, kind: className }: { code: string; secret: string; kind?: string }) {

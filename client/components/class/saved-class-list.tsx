@@ -1,4 +1,4 @@
-import type { ComponentType } from 'preact'
+import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
@@ -8,15 +8,21 @@ import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 
 /**
  * Lists the classes whose instructor keys this browser has saved, and warns if storage is unavailable. `page` is the
- * URL of the instructor view, or '' on that page itself. `ExtraLink` is rendered beside each class.
+ * URL of the instructor view, or '' on that page itself. `renderExtra` adds controls beside each class.
  */
-export function SavedClassList({ page = '', ExtraLink }: { page?: string; ExtraLink?: ComponentType<SavedClass> }) {
+export function SavedClassList({
+  page = '',
+  renderExtra,
+}: {
+  page?: string
+  renderExtra?: (saved: SavedClass) => ComponentChildren
+}) {
   const classes = loadSavedClasses()
   return (
     <>
       <StorageWarning />
       {classes.length > 0 && (
-        <section class="held">
+        <section class="saved-classes">
           <h3>
             {texts.savedClasses} ({classes.length})
           </h3>
@@ -24,7 +30,7 @@ export function SavedClassList({ page = '', ExtraLink }: { page?: string; ExtraL
             {classes.map(({ code, secret, title }) => (
               <li key={code}>
                 <a href={`${page}#${code}`}>{title}</a> {title !== code && <span class="mono quiet">{code}</span>}{' '}
-                {ExtraLink && <ExtraLink code={code} secret={secret} title={title} />}
+                {renderExtra?.({ code, secret, title })}
               </li>
             ))}
           </ul>

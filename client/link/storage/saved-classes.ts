@@ -8,6 +8,10 @@ export interface SavedClass {
   code: string
   secret: string
   title: string
+  /** Whether the instructor has copied or downloaded the link with this key. */
+  isLinkSaved?: boolean
+  /** Keys that this one replaced. One is still right if the new key came from a copy of the server's data. */
+  earlierSecrets?: string[]
 }
 
 const isSavedClass = (value: unknown): value is SavedClass =>
@@ -32,11 +36,15 @@ const writeClasses = (classes: readonly SavedClass[]): boolean =>
 
 const classesExcept = (code: string): SavedClass[] => loadSavedClasses().filter(saved => saved.code !== code)
 
-/**
- * Saves a class as the newest, and returns whether that succeeded. Never evicts another class, because a key cannot be
- * recovered.
- */
-export const saveClass = (saved: SavedClass): boolean => writeClasses([saved, ...classesExcept(saved.code)])
+/** Saves a class as the newest, and returns whether that succeeded. Never discards a key, of this class or another. */
+export function saveClass(saved: SavedClass): boolean {
+  const old = findSavedClass(saved.code)
+  const merged =
+    old === undefined || old.secret === saved.secret
+      ? { ...old, ...saved }
+      : { ...saved, earlierSecrets: [old.secret, ...(old.earlierSecrets ?? [])].filter(key => key !== saved.secret) }
+  return writeClasses([merged, ...classesExcept(saved.code)])
+}
 
 /**
  * Returns the storage key of the data for a class's table of results over the academic term. That data is deleted with

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
+import { SaveLinkReminder } from '../../components/class/instructor-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
 import { formatClassCode, Notice, SegmentedControl, TopBar } from '../../components/index.ts'
@@ -29,12 +30,12 @@ const allTabs: Readonly<Record<string, GradesTab>> = tabs
 const tabIds = Object.keys(allTabs)
 
 /**
- * Returns the class code from the URL, with the instructor's secret from browser storage. If none is stored, the secret
- * is taken from the URL fragment.
+ * Returns the class code from the URL, with the instructor's secret from the URL fragment or else from browser storage.
+ * The fragment comes first, because it may hold a newly issued key.
  */
 function readAccessFromUrl(): ClassAccess | null {
   const code = parseClassCode(new URLSearchParams(location.search).get('class') ?? '')
-  const key = code === null ? '' : (findSavedClass(code)?.secret ?? location.hash.slice(1))
+  const key = code === null ? '' : location.hash.slice(1) || (findSavedClass(code)?.secret ?? '')
   return code === null || key === '' ? null : { code, key }
 }
 
@@ -48,7 +49,7 @@ export function App() {
       <main class="grades-plain">
         <h1>{texts.noKey.title}</h1>
         <p>{texts.noKey.description}</p>
-        <SavedClassList page={pathTo('/instructor')} ExtraLink={GradesLink} />
+        <SavedClassList page={pathTo('/instructor')} renderExtra={saved => <GradesLink {...saved} />} />
       </main>
     </div>
   )
@@ -73,7 +74,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
             <a
               class="grades-back"
               href={pathTo(
-                `/instructor#${access.code}${findSavedClass(access.code) === undefined ? `.${access.key}` : ''}`,
+                `/instructor#${access.code}${findSavedClass(access.code)?.secret === access.key ? '' : `.${access.key}`}`,
               )}
             >
               {texts.toClass}
@@ -100,6 +101,9 @@ function ClassGrades({ access }: { access: ClassAccess }) {
         <div class="grades-trouble" role="alert">
           <Notice kind="error">{errorText}</Notice>
         </div>
+      )}
+      {work !== null && work.pieces.length > 0 && (
+        <SaveLinkReminder code={access.code} secret={access.key} title={work.title} hasWork />
       )}
       <main class="grades-tab" aria-busy={work === null && errorText === null}>
         {work !== null && <LazyTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}

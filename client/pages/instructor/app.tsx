@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
 import { fetchClassRetention } from '../../link/api/retention.ts'
-import { removeSavedClass, findSavedClass } from '../../link/storage/saved-classes.ts'
+import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { findCourseEntry } from '../../localized/course.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -13,6 +13,7 @@ import { PollSheet } from './lesson/poll/poll-sheet.tsx'
 import { Debrief } from './class/debrief.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
 import { CloseClassSheet, RetentionControls, classTitleOf } from './class/close-class.tsx'
+import { ClassLinkReminder } from './class/link-reminder.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { SessionFrame } from './session/frame.tsx'
@@ -28,7 +29,7 @@ import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
-import { takeClassFromUrl } from './state/class-secret.ts'
+import { restoreEarlierSecret, storeSecretIfValid, takeClassFromUrl } from './state/class-secret.ts'
 
 /** The class code and secret from the URL, or null if the URL names no class. */
 const address = signal(takeClassFromUrl())
@@ -152,7 +153,6 @@ function LazyPlansSheet(props: SessionProps) {
 function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
   const refusalCode = session.link.refusedBy.value
   const [canRestore, setCanRestore] = useState(false)
-  const [isGone, setIsGone] = useState(false)
   useEffect(() => {
     // The secret in the link was wrong, but this browser has stored a different one: try that.
     if (
@@ -160,9 +160,10 @@ function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
       (findSavedClass(session.code)?.secret ?? session.secret) !== session.secret
     )
       location.replace(`#${session.code}`)
+    else if (refusalCode === 'badSecret')
+      void restoreEarlierSecret(session.code).then(isRestored => isRestored && location.reload())
     if (refusalCode === 'noClass')
       void fetchClassRetention(session.code, session.secret).then(response => {
-        setIsGone(!response.ok && response.isNotFound)
         setCanRestore(response.ok && response.value.restorableUntilMs !== null)
       })
   }, [refusalCode])
@@ -176,11 +177,12 @@ function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
       <main>
         <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
         <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
+        {refusalCode === 'noClass' && <p>{texts.link.unknownHere}</p>}
         <div class="instructor-row">
           <Button kind="primary" onClick={() => location.reload()}>
             {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
           </Button>
-          <OpenAnotherClassButton codeToForget={isGone ? session.code : undefined} />
+          <OpenAnotherClassButton />
         </div>
       </main>
     </div>
@@ -202,12 +204,11 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
 }
 
 /**
- * Button that leaves this class. `codeToForget` names a deleted class to remove from browser storage. The current URL
- * stays in the history because it may hold the only copy of the secret.
+ * Button that leaves this class and forgets nothing. The current URL stays in the history because it may hold the only
+ * copy of the secret.
  */
-function OpenAnotherClassButton({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: string | undefined }) {
+function OpenAnotherClassButton({ kind }: { kind?: 'primary' }) {
   const leave = (): void => {
-    if (codeToForget !== undefined) removeSavedClass(codeToForget)
     history.pushState(null, '', location.pathname + location.search)
     address.value = null
   }
@@ -219,10 +220,16 @@ function OpenAnotherClassButton({ kind, codeToForget }: { kind?: 'primary'; code
 }
 
 function ClassEndedPage({ session }: { session: InstructorSession }) {
+  const { code, secret } = session
+  // A closed class sends no welcome, which is what normally stores a newly issued key.
+  useEffect(() => {
+    if (findSavedClass(code)?.secret !== secret) void storeSecretIfValid(code, secret)
+  }, [])
   return (
     <div class="instructor-wait">
       <TopBar />
       <main>
+        <ClassLinkReminder session={session} when="has-work" />
         <h1>{texts.link.over}</h1>
         <p>{texts.link.closed}</p>
         <PlayedRounds session={session} head={<p>{texts.link.stays}</p>}>

@@ -8,7 +8,7 @@ export const texts: Translation<typeof english> = {
   noKey: {
     title: '¿Qué clase?',
     description:
-      'Este navegador no tiene la clave de la clase de esta dirección. Abre la clase con tu enlace y elige Calificaciones.',
+      'Este navegador no tiene la clave de la clase de esta dirección. Abre la clase con tu enlace y elige Calificaciones. Si perdiste el enlace, quien administra el servidor puede emitir otra clave con «netsplit classes».',
   },
   tabs: {
     label: 'Qué se muestra',

@@ -20,8 +20,8 @@ export const texts: Translation<typeof english> = {
     classOf: code => ['Clase', code],
     another: 'Abrir otra clase',
     title: 'Este navegador no tiene la clave de la clase',
-    description:
-      'Solo puede dirigir una clase el navegador que la abrió. Usa el enlace completo con su clave, o abre otra clase.',
+    description: 'Pega el enlace de docente que guardaste.',
+    lost: '¿Perdiste el enlace? Quien administra el servidor puede emitir otra clave con este comando:',
     field: 'El enlace con su clave',
     button: 'Usar este enlace',
     wrong: 'Eso no es un enlace de docente. Acaba en un código, un punto y una clave.',
@@ -34,6 +34,8 @@ export const texts: Translation<typeof english> = {
     connecting: 'Conectando con la clase.',
     lost: 'El servidor no responde. La página vuelve sola; no se pierde nada de lo confirmado.',
     refused: 'La clase no dejó entrar a esta página.',
+    unknownHere:
+      'Si no borraste la clase, puede que el servidor haya arrancado con otros datos: pregunta a quien lo administra. Conserva tu enlace. Este navegador no ha olvidado nada.',
     elsewhere: 'La vista del docente está abierta en otra pestaña',
     elsewhereDescription: 'Esta página tiene la misma identidad que otra más reciente. La otra dirige ahora.',
     closed: 'Esta clase está cerrada.',

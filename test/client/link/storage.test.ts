@@ -3,7 +3,9 @@ import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { fetchRecordingInfo } from '#client/link/api/recording-info.ts'
 import { gzip, isGzip, gunzip } from '#client/link/storage/gzip.ts'
-import { saveClass } from '#client/link/storage/saved-classes.ts'
+import { draftSlot, studentDraftSlot } from '#client/link/storage/drafts.ts'
+import { homeworkStorageKey, moveStoredHomework, readStoredHomework } from '#client/pages/homework/storage.ts'
+import { findSavedClass, saveClass } from '#client/link/storage/saved-classes.ts'
 import { getKeyHeaders } from '#client/link/storage/key-headers.ts'
 import { saveSeat } from '#client/link/storage/seats.ts'
 import { listShares, createShare, revokeShare } from '#client/link/api/shares.ts'
@@ -59,7 +61,34 @@ const text = encodeRecording(
 )
 const publicInfo = { viewer: 'anyone', clusters: [], seats: [] }
 
+describe('stored work', () => {
+  test('follows a student into a merged record, and goes to nobody else', () => {
+    draftSlot('ABC234', 'ana-item').write({ text: 'mine' })
+    expect(studentDraftSlot('ABC234', 'ben', [], 'item').read()).toBeNull()
+    expect(studentDraftSlot('ABC234', 'listed', ['ana'], 'item').read()).toEqual({ text: 'mine' })
+  })
+
+  test('includes homework that an earlier version stored in one entry', () => {
+    const homework = { name: '', round: null, attempts: ['code'], chosen: 'code', answers: { form: 'text' } }
+    const key = homeworkStorageKey('ABC234', 'e1', 'ana')
+    storage.set('netsplit-homework-ABC234-e1', JSON.stringify(homework))
+    moveStoredHomework(homeworkStorageKey('ABC234', 'e1', null), key)
+    expect([readStoredHomework(key), storage.has('netsplit-homework-ABC234-e1')]).toMatchObject([homework, false])
+  })
+})
+
 describe('stored access keys', () => {
+  test('include the key that a new one has replaced, and the new link counts as unsaved', () => {
+    saveClass({ code: 'ABC234', secret: 'old', title: 'A class', isLinkSaved: true })
+    saveClass({ code: 'ABC234', secret: 'new', title: 'A class' })
+    expect(findSavedClass('ABC234')).toEqual({
+      code: 'ABC234',
+      secret: 'new',
+      title: 'A class',
+      earlierSecrets: ['old'],
+    })
+  })
+
   test("are sent with their class code, the instructor's first, skipping seats without a token", () => {
     saveSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
     saveSeat('XYZ788', { name: 'Ann', token: null })

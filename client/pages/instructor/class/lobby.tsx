@@ -7,6 +7,7 @@ import { texts } from '../../../texts/instructor.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
+import { ClassLinkReminder } from './link-reminder.tsx'
 import { Roster } from './roster.tsx'
 import { ProjectorCards } from '../lesson/projector-cards.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
@@ -164,6 +165,7 @@ export function LobbyPage({ session, lobby }: { session: InstructorSession; lobb
         <Roster session={session} lobby={lobby}>
           {lobby.phase === 'briefing' && <RunbookList session={session} />}
           <ProjectorCards session={session} missionId={lobby.missionId} />
+          {session.links.value !== null && <ClassLinkReminder session={session} when="always" />}
         </Roster>
         {lobby.phase === 'briefing' ? (
           <Briefing session={session} lobby={lobby} />

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import { Button, FogPanel, Notice, TopBar } from '../../../components/index.ts'
 import { SavedClassList } from '../../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
+import { ForgetClassButton } from '../../../components/class/instructor-link.tsx'
 import { createClass } from '../../../link/room/connection.ts'
 import { saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
@@ -14,6 +15,7 @@ import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
 const TITLE_LENGTH_MAX = 60
+const newKeyCommand = (code: string): string => `netsplit classes new-key ${code}`
 
 /** Start page: opens a new class or returns to an existing one. */
 export function OpenClassPage() {
@@ -65,13 +67,27 @@ export function OpenClassPage() {
           {lastDeletedTitle.value !== null && (
             <Notice kind="info">{privacy.classes.gone(lastDeletedTitle.value)}</Notice>
           )}
-          <SavedClassList ExtraLink={GradesLink} />
+          <ClassList />
           <p>
             <a href={pathTo('/privacy')}>{privacy.retention.more}</a>
           </p>
         </main>
       </FogPanel>
     </div>
+  )
+}
+
+/** Lists the classes whose keys this browser holds, each with its grades and a way to forget it. */
+function ClassList() {
+  const [, forceRender] = useState({})
+  return (
+    <SavedClassList
+      renderExtra={saved => (
+        <>
+          <GradesLink {...saved} /> <ForgetClassButton {...saved} onForgotten={() => forceRender({})} />
+        </>
+      )}
+    />
   )
 }
 
@@ -131,6 +147,10 @@ export function MissingSecretPage({ code }: { code: string }) {
             </Button>
           </form>
           {isInvalid && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
+          <p class="quiet">
+            {texts.noSecret.lost} <code translate={false}>{newKeyCommand(code)}</code>
+          </p>
+          <ClassList />
           <p>
             <a href={pathTo('/instructor')}>{texts.noSecret.another}</a>
           </p>

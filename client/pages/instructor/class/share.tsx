@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
 import { Button, CopyableLink, QrCode, SegmentedControl, Dialog } from '../../../components/index.ts'
+import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
 import { texts } from '../../../texts/lesson-controls.ts'
@@ -43,7 +44,11 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
           <CopyableLink label={t.co} url={`${origin}/instructor#${code}.${keys.coInstructor}`} />
           {isOwnLinkVisible ? (
             <div class="share-row">
-              <CopyableLink label={t.own} url={`${origin}/instructor#${code}.${session.secret}`} />
+              <CopyableLink
+                label={t.own}
+                url={`${origin}/instructor#${code}.${session.secret}`}
+                onCopied={() => markLinkSaved(code, session.secret)}
+              />
               <QrCode text={`${origin}/instructor#${code}.${session.secret}`} sizePx={92} label={t.own} />
             </div>
           ) : (

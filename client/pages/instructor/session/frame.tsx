@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { SessionProps } from '../state/session.ts'
+import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { SessionDock } from './dock.tsx'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
@@ -70,6 +71,9 @@ export function SessionFrame({ session, lobby, children }: SessionProps & { chil
   return (
     <div class="session-frame">
       {presenter ?? children}
+      {lobby.phase === 'debrief' && !isPresenting && session.links.value !== null && (
+        <ClassLinkReminder session={session} when="has-work" />
+      )}
       <SessionDock session={session} lobby={lobby} hasGuide={presenter === null || projected?.slide.kind === 'card'} />
     </div>
   )

@@ -3,6 +3,7 @@
 import type { SavedClass } from '../../../link/storage/saved-classes.ts'
 import { findSavedClass, saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
+import { fetchClassRetention } from '../../../link/api/retention.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
 
 /** Stores a class's secret and, only if that succeeds, removes it from the URL, which may be visible on a projector. */
@@ -24,4 +25,18 @@ export function takeClassFromUrl(): { code: string; secret: string | null } | nu
   if (secret !== null && secret === (stored?.secret ?? secret))
     storeSecret({ code, secret, title: stored?.title ?? code })
   return { code, secret }
+}
+
+/** Stores `secret` if the server accepts it as the primary instructor's. Resolves to whether it does. Never rejects. */
+export async function storeSecretIfValid(code: string, secret: string): Promise<boolean> {
+  const { ok } = await fetchClassRetention(code, secret)
+  if (ok) storeSecret({ code, secret, title: findSavedClass(code)?.title ?? code })
+  return ok
+}
+
+/** Goes back to a key that the stored one replaced, if the server accepts one. Resolves to whether it did. */
+export async function restoreEarlierSecret(code: string): Promise<boolean> {
+  for (const secret of findSavedClass(code)?.earlierSecrets ?? [])
+    if (await storeSecretIfValid(code, secret)) return true
+  return false
 }

@@ -1,0 +1,119 @@
+// The key of a class is in the instructor's browser, which may lose it. These controls get a copy out of the browser.
+// They never show the key, because the page may be projected.
+
+import { useEffect, useState } from 'preact/hooks'
+import { getPublicUrl } from '../../link/api/origins.ts'
+import { saveFile } from '../../link/storage/save-file.ts'
+import { findSavedClass, removeSavedClass, saveClass } from '../../link/storage/saved-classes.ts'
+import type { SavedClass } from '../../link/storage/saved-classes.ts'
+import { texts } from '../../texts/instructor-link.ts'
+import { Button } from '../controls.tsx'
+import { Dialog } from '../dialog.tsx'
+import './instructor-link.css'
+
+/** Copies text that is in no field. The Clipboard API needs HTTPS, and the `copy` event does not. */
+async function copyText(text: string): Promise<boolean> {
+  const controller = new AbortController()
+  const onCopy = (event: ClipboardEvent): void => {
+    event.clipboardData?.setData('text/plain', text)
+    event.preventDefault()
+  }
+  document.addEventListener('copy', onCopy, { signal: controller.signal })
+  const isCopied = document.execCommand('copy')
+  controller.abort()
+  if (isCopied || navigator.clipboard === undefined) return isCopied
+  return navigator.clipboard.writeText(text).then(
+    () => true,
+    () => false,
+  )
+}
+
+/** Returns whether the instructor has copied or downloaded the link with this key, in any tab of this browser. */
+export function useIsLinkSaved(code: string, secret: string): boolean {
+  const [, forceRender] = useState({})
+  useEffect(() => {
+    const onStorage = (): void => forceRender({})
+    addEventListener('storage', onStorage)
+    return () => removeEventListener('storage', onStorage)
+  }, [])
+  const saved = findSavedClass(code)
+  return saved?.secret === secret && saved.isLinkSaved === true
+}
+
+/** Records that the instructor has a copy of the link with this key. */
+export function markLinkSaved(code: string, secret: string): void {
+  const saved = findSavedClass(code)
+  if (saved?.secret === secret) saveClass({ ...saved, isLinkSaved: true })
+}
+
+/** Buttons that copy and download the instructor link. `onResult` receives a sentence, and whether it was saved. */
+function SaveLinkButtons({
+  code,
+  secret,
+  title,
+  onResult,
+}: SavedClass & { onResult: (text: string, isSaved: boolean) => void }) {
+  const url = `${getPublicUrl()}/instructor#${code}.${secret}`
+  const finish = (text: string): void => {
+    markLinkSaved(code, secret)
+    onResult(text, true)
+  }
+  const download = (): void => {
+    saveFile(`netsplit-instructor-link-${code}.txt`, [texts.file(title, url)], 'text/plain')
+    finish(texts.downloaded)
+  }
+  const copy = async (): Promise<void> =>
+    (await copyText(url)) ? finish(texts.copied) : onResult(texts.notCopied, false)
+  return (
+    <>
+      <Button icon="save" onClick={download}>
+        {texts.download}
+      </Button>
+      <Button onClick={() => void copy()}>{texts.copy}</Button>
+    </>
+  )
+}
+
+/** Asks the instructor to save their link, until they have. `hasWork`: students have handed something in. */
+export function SaveLinkReminder({ hasWork, ...savedClass }: SavedClass & { hasWork: boolean }) {
+  const [result, setResult] = useState<{ text: string; isSaved: boolean } | null>(null)
+  if (useIsLinkSaved(savedClass.code, savedClass.secret) && result === null) return null
+  return (
+    <div class="save-link">
+      <p role="status">{result?.text ?? (hasWork ? texts.saveForWork : texts.save)}</p>
+      {result?.isSaved !== true && (
+        <SaveLinkButtons {...savedClass} onResult={(text, isSaved) => setResult({ text, isSaved })} />
+      )}
+    </div>
+  )
+}
+
+/** Removes a class's key from this browser, after saying what that means and offering to save the link. */
+export function ForgetClassButton({ onForgotten, ...savedClass }: SavedClass & { onForgotten: () => void }) {
+  const [isOpen, setOpen] = useState(false)
+  const [statusText, setStatusText] = useState('')
+  const label = texts.forgetOne(savedClass.title)
+  const forget = (): void => {
+    removeSavedClass(savedClass.code)
+    onForgotten()
+  }
+  return (
+    <>
+      <button type="button" class="link" aria-label={label} onClick={() => setOpen(true)}>
+        {texts.forget}
+      </button>
+      {isOpen && (
+        <Dialog title={label} closeLabel={texts.cancel} onClose={() => setOpen(false)}>
+          <p>{texts.forgetDescription}</p>
+          <div class="save-link-buttons">
+            <SaveLinkButtons {...savedClass} onResult={setStatusText} />
+            <Button kind="halt" onClick={forget}>
+              {texts.forgetConfirm}
+            </Button>
+          </div>
+          <p role="status">{statusText}</p>
+        </Dialog>
+      )}
+    </>
+  )
+}
