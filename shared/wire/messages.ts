@@ -375,8 +375,9 @@ export const MESSAGE_BYTES_MAX = 8_192
 export const CLOSE_CODES = {
   /** Another tab has taken over the same seat or instructor connection. */
   replaced: 4100,
+  /** An instructor removed the student. The browser deletes their seat and drafts. */
   removed: 4101,
-  /** The roster was full, and this student was removed to make room for another. */
+  /** The token is no longer valid: it was replaced, or its student was removed to make room in a full roster. */
   evicted: 4104,
   /** The student was merged into another. This is Colyseus's code that tells the browser to reconnect. */
   merged: 4010,

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
+import { SaveLinkReminder } from '../../components/class/instructor-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
 import { formatClassCode, Notice, SegmentedControl, TopBar } from '../../components/index.ts'
@@ -48,7 +49,7 @@ export function App() {
       <main class="grades-plain">
         <h1>{texts.noKey.title}</h1>
         <p>{texts.noKey.description}</p>
-        <SavedClassList page={pathTo('/instructor')} ExtraLink={GradesLink} />
+        <SavedClassList page={pathTo('/instructor')} renderExtra={saved => <GradesLink {...saved} />} />
       </main>
     </div>
   )
@@ -100,6 +101,9 @@ function ClassGrades({ access }: { access: ClassAccess }) {
         <div class="grades-trouble" role="alert">
           <Notice kind="error">{errorText}</Notice>
         </div>
+      )}
+      {work !== null && work.pieces.length > 0 && (
+        <SaveLinkReminder code={access.code} secret={access.key} title={work.title} hasWork />
       )}
       <main class="grades-tab" aria-busy={work === null && errorText === null}>
         {work !== null && <LazyTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}

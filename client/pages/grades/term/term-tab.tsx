@@ -17,8 +17,8 @@ import { GradebookDialog } from './gradebook-dialog.tsx'
 import { NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { SortOrder } from './grid.tsx'
 import { loadStoredTerm, storeTerm } from './term-storage.ts'
-import type { GradingScale } from './term-storage.ts'
 import { useListImport } from '../students/column-picker.tsx'
+import { useGradingScale } from './use-grading-scale.ts'
 import { render } from 'preact'
 import { PointsDialog } from './points-dialog.tsx'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
@@ -225,9 +225,10 @@ function sortRows(
   return key === NAME_COLUMN_KEY && descending ? byName.toReversed() : byName
 }
 
-function TermTable({ access, work, refresh, rounds }: GradesTabProps & { rounds: readonly SeatedRound[] }) {
+function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly SeatedRound[] }) {
+  const { access, work, refresh } = props
   const { code } = access
-  const [scale, setScale] = useState<GradingScale>(() => loadStoredTerm(code))
+  const { scale, errorText: scaleError, setScale } = useGradingScale(props)
   const { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
   const results = useTermResults(code, ids)
@@ -242,10 +243,6 @@ function TermTable({ access, work, refresh, rounds }: GradesTabProps & { rounds:
   const [openDialog, setOpenDialog] = useState<'points' | 'csv' | 'gradebook' | null>(null)
   const list = useListImport()
   const close = (): void => setOpenDialog(null)
-  const chooseScale = (chosen: GradingScale): void => {
-    setScale(chosen)
-    storeTerm(code, chosen)
-  }
   useFileDrop(file => {
     setOpenDialog('gradebook')
     void list.readFile(file)
@@ -312,7 +309,9 @@ function TermTable({ access, work, refresh, rounds }: GradesTabProps & { rounds:
             </label>
           )}
         </footer>
-        {openDialog === 'points' && <PointsDialog scale={scale} onChange={chooseScale} onClose={close} />}
+        {openDialog === 'points' && (
+          <PointsDialog scale={scale} errorText={scaleError} onChange={setScale} onClose={close} />
+        )}
         {openDialog === 'csv' && (
           <SaveTablesDialog
             onClose={close}
