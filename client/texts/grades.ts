@@ -6,6 +6,12 @@ export const english = {
   pageTitle: 'Grades, Netsplit',
   title: 'Grades',
   toClass: 'To the class',
+  recount: {
+    pending: (count: number): string =>
+      `Recounting homework from an earlier version: ${count} left. Grades may change.`,
+    failed: (names: string): string =>
+      `Homework from an earlier version could not be recounted, and its grade may be too high: ${names}.`,
+  },
   noKey: {
     title: 'Which class?',
     description:

@@ -46,6 +46,7 @@ import { stolenToken } from './cases/class/stolen-token.ts'
 import { expansionBomb } from './cases/socket/expansion-bomb.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
 import { othersWork } from './cases/work/others-work.ts'
+import { unpromptedActions } from './cases/work/unprompted-actions.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
@@ -92,6 +93,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   ranks: coInstructor,
   'others-work': othersWork,
   'own-mark': selfGrading,
+  'unprompted-actions': unpromptedActions,
   'much-work': draftQuota,
   'many-cockpits': manyInstructorViews,
   'coming-back': reconnectQuota,

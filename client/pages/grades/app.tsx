@@ -13,6 +13,7 @@ import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '../../texts/grades.ts'
 import { clearPieceFromUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
+import { useRecountedWork } from './use-recounted-work.ts'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
 const tabs = {
@@ -55,7 +56,8 @@ export function App() {
 }
 
 function ClassGrades({ access }: { access: ClassAccess }) {
-  const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
+  const { value: storedWork, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
+  const { work, pendingCount, failedNames } = useRecountedWork(access, storedWork)
   const [tabId, setTabId] = useState(() => {
     const requested = new URLSearchParams(location.search).get('tab')
     return tabIds.find(id => id === requested) ?? tabIds[0] ?? ''
@@ -99,6 +101,13 @@ function ClassGrades({ access }: { access: ClassAccess }) {
       {errorText !== null && (
         <div class="grades-trouble" role="alert">
           <Notice kind="error">{errorText}</Notice>
+        </div>
+      )}
+      {(pendingCount > 0 || failedNames.length > 0) && (
+        <div class="grades-trouble">
+          <Notice kind="info">
+            {pendingCount > 0 ? texts.recount.pending(pendingCount) : texts.recount.failed(failedNames.join(', '))}
+          </Notice>
         </div>
       )}
       <main class="grades-tab" aria-busy={work === null && errorText === null}>

@@ -5,6 +5,11 @@ export const texts: Translation<typeof english> = {
   pageTitle: 'Calificaciones, Netsplit',
   title: 'Calificaciones',
   toClass: 'A la clase',
+  recount: {
+    pending: count => `Recontando tareas de una versión anterior: faltan ${count}. Las notas pueden cambiar.`,
+    failed: names =>
+      `No se pudieron recontar tareas de una versión anterior, y su nota puede ser demasiado alta: ${names}.`,
+  },
   noKey: {
     title: '¿Qué clase?',
     description:

@@ -1,11 +1,16 @@
-// Measures decision quality: the share of a student's decisions, including doing nothing, that a correct node with the
-// same knowledge could have made, regardless of the outcome. The mission's `allows` defines which those are, and they
-// are called sound. An event is an offer (a chance to decide) if a rule that is not automated at this help level would
-// act on it, and some response would be wrong. The decision is the student's first action on it. After ten seconds of
-// the node's running time, if a rule would still act, the decision is to do nothing. An unprompted action is also a
-// decision, about the latest event of the kind that triggers its rule. Changes to one parameter within ten seconds
-// count once, as the last. Actions taken while a pause or a slow machine hid messages never count against the student.
-// `offers.ts` finds the offers, `evaluate-decision.ts` evaluates one decision, and this module aggregates them.
+// Measures decision quality: the share of a student's decisions that a correct node with the same knowledge could have
+// made, regardless of the outcome. The mission's `allows` defines which those are, and they are called sound. An event
+// is an offer (a chance to decide) if a rule that is not automated at this help level would act on it, and some
+// response would be wrong. The decision is the student's first action on it. After ten seconds of the node's running
+// time, if a rule would still act, the decision is to do nothing.
+//
+// Every unsound decision counts. A sound one counts only if it is an action that answers an offer in time, and the
+// student did not provoke that offer. So an unprompted action can lower the result, but adds nothing to it. Changes to
+// one parameter within ten seconds are evaluated once, as the last. Actions taken while a pause or a slow machine hid
+// messages never count against the student.
+//
+// `offers.ts` finds the offers, `provocation.ts` the provoked ones, `evaluate-decision.ts` evaluates one decision, and
+// this module selects those that count. Anything that grades passes the result through `graded-decisions.ts`.
 
 import { faults } from '../../faults/index.ts'
 import { recordingEndMs } from '../../recording/format.ts'
@@ -18,19 +23,31 @@ import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { ClockMs, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
-import { evaluateAction, evaluateInaction } from './evaluate-decision.ts'
+import { evaluateAction, evaluateInaction, stateBefore } from './evaluate-decision.ts'
 import type { Decision } from './evaluate-decision.ts'
 import { findAnsweredOffer, DECISION_TIMEOUT_MS, nodeEventOf, offerOf, answersOffer } from './offers.ts'
 import type { ObservedEvent, DecisionOffer } from './offers.ts'
+import { pendingActions } from './pending-rules.ts'
+import { pendingTasks } from './pending-tasks.ts'
+import { Provocation } from './provocation.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
+
+/** An action of a student. It is prompted if it answers, in time or late, an offer that the student did not provoke. */
+export interface StudentAction {
+  atMs: SimMs
+  kind: string
+  isPrompted: boolean
+}
 
 export interface SeatDecisionQuality {
   seat: number
   node: NodeId
   offered: number
   agreed: number
+  /** The decisions that count. */
   decisions: readonly Decision[]
+  actions: readonly StudentAction[]
 }
 
 export interface DecisionQualityWatcher {
@@ -47,8 +64,14 @@ interface SeatState {
   open: DecisionOffer[]
   /** Events of the current millisecond, which automated rules may still handle. */
   newEvents: ObservedEvent[]
-  /** The offer answered last. One answer may take several actions. */
-  lastAnswered: DecisionOffer | null
+  /** The latest offers that timed out. An answer to one is late, but not unprompted. */
+  overdue: DecisionOffer[]
+  /** The offer answered last, and how many more actions its answer may take. */
+  lastAnswered: { offer: DecisionOffer; actionsLeft: number } | null
+  provocation: Provocation
+  /** The unprompted actions, by kind and target, that have not cancelled a right answer yet. */
+  unprompted: Set<string>
+  actions: StudentAction[]
   /** The node's total running time up to `lastMs`. */
   runningMs: number
   lastMs: SimMs
@@ -58,11 +81,18 @@ interface SeatState {
   hadStudent: boolean
 }
 
-const newSeat = (): SeatState => ({
+/** How many offers that timed out are remembered. */
+const OVERDUE_MAX = 32
+
+const newSeat = (mission: Mission, node: NodeId): SeatState => ({
   decisions: [],
   open: [],
   newEvents: [],
+  overdue: [],
   lastAnswered: null,
+  provocation: new Provocation(mission, node),
+  unprompted: new Set(),
+  actions: [],
   runningMs: 0,
   lastMs: 0,
   isRunning: true,
@@ -78,7 +108,10 @@ function openOffers(mission: Mission, seat: SeatState, node: NodeWorld): void {
     const offer = offerOf(mission, node, nodeEvent, seat.runningMs)
     if (offer === null) continue
     const before = seat.open.find(({ key }) => key === offer.key)
-    if (before !== undefined) offer.openedAtRunningMs = before.openedAtRunningMs
+    if (before !== undefined) {
+      offer.openedAtRunningMs = before.openedAtRunningMs
+      offer.isProvoked &&= before.isProvoked
+    }
     seat.open = [...seat.open.filter(other => other !== before), offer]
   }
 }
@@ -99,8 +132,9 @@ function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: 
   for (const offer of due) {
     const self = { ...node.self, clockMs: clockMs() - overdueMs(offer) }
     const decision = evaluateInaction(mission, node, self, offer, nowMs - overdueMs(offer))
-    if (decision !== null) seat.decisions.push(decision)
+    if (decision?.isSound === false) seat.decisions.push(decision)
   }
+  seat.overdue = [...seat.overdue, ...due].slice(-OVERDUE_MAX)
 }
 
 function updateMachineState(seat: SeatState, node: NodeWorld, nowMs: SimMs): void {
@@ -109,31 +143,78 @@ function updateMachineState(seat: SeatState, node: NodeWorld, nowMs: SimMs): voi
   else seat.responsiveSinceMs ??= nowMs
 }
 
-/** Records a student's action as a decision. */
+/** Returns whether a rule would take this kind of action now. It may have become due without a new event. */
+function isAskedNow(mission: Mission, { level, self }: NodeWorld, { action }: FactOf<'acted'>): boolean {
+  const before = stateBefore(self, action)
+  return [
+    ...pendingTasks(mission, level, before).map(task => task.action),
+    ...pendingActions(mission, level, before, { on: 'start', restarted: false }),
+  ].some(asked => asked?.kind === action.kind && asked.request === action.request && asked.message === action.message)
+}
+
+/** Returns whether an action sets a number that no button offers, such as the timeout that a rule draws. */
+function isSetting({ protocol }: Mission, kind: string): boolean {
+  const spec = protocol.actions[kind]
+  return spec?.shortcut === undefined && Object.values(spec?.fields ?? {}).some(({ type }) => type === 'integer')
+}
+
+/** Updates the offers after a student's action. Returns the open offer that it answers, if any. */
+function matchAction(
+  mission: Mission,
+  seat: SeatState,
+  node: NodeWorld,
+  fact: FactOf<'acted'>,
+): DecisionOffer | undefined {
+  const { action, atMs } = fact
+  const { request, kind } = action
+  if (isSetting(mission, kind)) {
+    seat.provocation.onAction(node.self, atMs, true)
+    seat.actions.push({ atMs, kind, isPrompted: false })
+    return undefined
+  }
+  const inTime = findAnsweredOffer(mission, node.self, seat.open, action)
+  const answered = inTime ?? findAnsweredOffer(mission, node.self, seat.overdue, action)
+  // A late reply may have changed what a request needs, so one action closes all offers about that request.
+  const remains = ({ key, ruleActions }: DecisionOffer): boolean =>
+    key !== answered?.key &&
+    (request === undefined || ruleActions.length === 0 || ruleActions.some(other => other.request !== request))
+  seat.open = seat.open.filter(remains)
+  seat.overdue = seat.overdue.filter(remains)
+  const last = seat.lastAnswered !== null && answersOffer(action, seat.lastAnswered.offer) ? seat.lastAnswered : null
+  const prompt = answered ?? (last !== null && last.actionsLeft-- > 0 ? last.offer : undefined)
+  if (answered !== undefined) seat.lastAnswered = { offer: answered, actionsLeft: answered.ruleActions.length - 1 }
+  const isAsked = prompt !== undefined || isAskedNow(mission, node, fact)
+  if (!isAsked && last === null)
+    seat.unprompted.add(JSON.stringify([kind, action.message, 'peer' in action ? action.peer : null]))
+  const isPrompted = isAsked && !(prompt?.isProvoked ?? seat.provocation.isResponse(fact))
+  seat.provocation.onAction(node.self, atMs, !isPrompted)
+  seat.actions.push({ atMs, kind, isPrompted })
+  return inTime
+}
+
+/** Records a student's action as a decision, if it counts. */
 function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(mission, seat, node)
-  const answeredOffer = findAnsweredOffer(mission, node.self, seat.open, fact.action)
-  if (answeredOffer !== undefined) seat.open = seat.open.filter(({ key }) => key !== answeredOffer.key)
-  // A late reply may have changed what a request needs, so one action closes all offers about that request.
-  const { request } = fact.action
-  if (request !== undefined)
-    seat.open = seat.open.filter(
-      ({ ruleActions }) => ruleActions.length === 0 || ruleActions.some(other => other.request !== request),
-    )
-  const isPartOfLast =
-    answeredOffer === undefined && seat.lastAnswered !== null && answersOffer(fact.action, seat.lastAnswered)
-  const decision = evaluateAction(mission, node, fact, answeredOffer)
-  seat.lastAnswered = answeredOffer ?? seat.lastAnswered
-  if (decision === null || (isPartOfLast && decision.isSound)) return
+  const offer = matchAction(mission, seat, node, fact)
+  const decision = evaluateAction(mission, node, fact, offer)
+  if (decision === null) return
   const { about, choice, isSound, atMs } = decision
-  // Quick successive changes to a parameter count as one decision, the last.
+  // A slider passes through wrong values on its way, so only the last of quick successive changes is evaluated.
   if (about === 'start')
     seat.decisions = seat.decisions.filter(
       other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECISION_TIMEOUT_MS,
     )
-  // A delayed action was queued behind messages that the student could not see, so it is not held against them.
-  const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
-  if (isSound || !wasDelayed) seat.decisions.push(decision)
+  if (!isSound) {
+    // A delayed action was queued behind messages that the student could not see, so it is not held against them.
+    const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
+    if (!wasDelayed) seat.decisions.push(decision)
+  } else if (offer?.isProvoked === false) {
+    // An unprompted action also provokes through the node's state: suspecting a live peer leads to an offer to trust it
+    // again. Each therefore cancels one right answer.
+    const [cause] = seat.unprompted
+    if (cause === undefined) seat.decisions.push(decision)
+    else seat.unprompted.delete(cause)
+  }
 }
 
 /**
@@ -145,9 +226,10 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
     onFact(fact) {
       const sim = getSim()
       // A latecomer is not accountable for the seat's previous student.
-      if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') seats[sim.ids.indexOf(fact.node)] = newSeat()
+      if (fact.kind === 'seat-changed' && fact.reason === 'latecomer')
+        seats[sim.ids.indexOf(fact.node)] = newSeat(mission, fact.node)
       for (const [index, node] of sim.world.nodes.entries()) {
-        const seat = (seats[index] ??= newSeat())
+        const seat = (seats[index] ??= newSeat(mission, node.self.id))
         if (isStudentPlaying(node)) seat.hadStudent = true
         else {
           seat.open = []
@@ -155,17 +237,27 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
         }
         advanceTime(mission, seat, node, fact.atMs, () => sim.self(index).clockMs)
         updateMachineState(seat, node, fact.atMs)
+        seat.provocation.onFact(fact, node.self, sim.world.settings.syncMs)
         if (fact.node !== node.self.id || !isStudentPlaying(node)) continue
         if (fact.kind === 'acted' && fact.rule === null) recordAction(mission, seat, node, fact)
         const event = nodeEventOf(node.self, fact)
-        if (event !== null) seat.newEvents.push({ event, fact: fact.n })
+        if (event !== null) seat.newEvents.push({ event, fact: fact.n, isProvoked: seat.provocation.isProvoked })
       }
     },
     result: () =>
-      seats.flatMap(({ hadStudent, decisions }, seat) => {
+      seats.flatMap(({ hadStudent, decisions, actions }, seat) => {
         const soundCount = decisions.filter(other => other.isSound).length
         return hadStudent
-          ? [{ seat, node: getSim().ids[seat] ?? '', offered: decisions.length, agreed: soundCount, decisions }]
+          ? [
+              {
+                seat,
+                node: getSim().ids[seat] ?? '',
+                offered: decisions.length,
+                agreed: soundCount,
+                decisions,
+                actions,
+              },
+            ]
           : []
       }),
   }

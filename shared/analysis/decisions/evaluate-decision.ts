@@ -44,6 +44,15 @@ export function evaluateInaction(
   return { atMs, fact, about: trigger, choice: 'nothing', isSound, applicableRules }
 }
 
+const unanswered = (message: InboxMessage, action: FactOf<'acted'>['action']): InboxMessage =>
+  message.n === action.message ? { ...message, handled: false } : message
+
+/** Returns the node's state before an action. When its fact is emitted, its message is already marked as handled. */
+export const stateBefore = (self: Self, action: FactOf<'acted'>['action']): Self => ({
+  ...self,
+  inbox: self.inbox.map(message => unanswered(message, action)),
+})
+
 /**
  * Evaluates a student's action. `offer` is the offer that it answers. An unprompted action is evaluated against the
  * event most favourable to it. Returns null if the action was not a decision.
@@ -54,10 +63,7 @@ export function evaluateAction(
   { atMs, n, action }: FactOf<'acted'>,
   offer: DecisionOffer | undefined,
 ): Decision | null {
-  // The action has already marked the message as handled. Evaluate it against the state before that.
-  const unanswered = (message: InboxMessage): InboxMessage =>
-    message.n === action.message ? { ...message, handled: false } : message
-  const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
+  const self = stateBefore(node.self, action)
   const isAllowed = (event: NodeEvent): boolean => mission.protocol.allows(self, event, action)
   const toDecision = (about: Trigger, isSound: boolean, applicableRules: readonly string[]): Decision => ({
     atMs,
@@ -69,7 +75,7 @@ export function evaluateAction(
   })
   if (offer !== undefined) {
     const { event, trigger, applicableRules, isDecision } = offer
-    const isSound = isAllowed(event.on === 'message' ? { ...event, message: unanswered(event.message) } : event)
+    const isSound = isAllowed(event.on === 'message' ? { ...event, message: unanswered(event.message, action) } : event)
     return isDecision || !isSound ? toDecision(trigger, isSound, applicableRules) : null
   }
   const events = candidateEventsFor(mission, self, action)

@@ -26,6 +26,8 @@ type Action = MissionTypes['action']
 export interface ObservedEvent {
   event: NodeEvent
   fact: FactNo
+  /** Whether the event is an effect of one of the student's unprompted actions. */
+  isProvoked: boolean
 }
 
 /** An event that is left to the student: a rule would act on it, but that rule is not automated at this help level. */
@@ -38,6 +40,8 @@ export interface DecisionOffer extends ObservedEvent {
   /** The rules that would act, and their actions. */
   applicableRules: readonly string[]
   ruleActions: readonly Action[]
+  /** The kinds of action that the buttons on its message or request offer. */
+  buttons: readonly string[]
   /** Whether some response would be wrong. If not, there is nothing to decide. */
   isDecision: boolean
 }
@@ -107,7 +111,7 @@ function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, ruleAction
 export function offerOf(
   mission: Mission,
   node: NodeWorld,
-  { event, fact }: ObservedEvent,
+  { event, fact, isProvoked }: ObservedEvent,
   runningMs: number,
 ): DecisionOffer | null {
   const { self, level } = node
@@ -118,19 +122,22 @@ export function offerOf(
   return {
     event,
     fact,
+    isProvoked,
     key: offerKeyOf(mission, event, ruleActions),
     trigger: triggerOf(event),
     openedAtRunningMs: runningMs,
     applicableRules: pending.map(([id]) => id),
     ruleActions,
+    buttons: availableActions(mission, self, event).map(({ kind }) => kind),
     isDecision: couldGoWrong(mission, self, event, ruleActions),
   }
 }
 
 /** Returns true if the action answers the offer, fully or in part. */
-export const answersOffer = (action: Action, { event, ruleActions }: DecisionOffer): boolean =>
-  (event.on === 'message' && action.message === event.message.n) ||
-  (event.on === 'request' && action.request === event.request.n) ||
+export const answersOffer = (action: Action, { event, ruleActions, buttons }: DecisionOffer): boolean =>
+  (buttons.includes(action.kind) &&
+    ((event.on === 'message' && action.message === event.message.n) ||
+      (event.on === 'request' && action.request === event.request.n))) ||
   ruleActions.some(
     item =>
       item.kind === action.kind &&
@@ -153,7 +160,10 @@ export function findAnsweredOffer(
   const message = inbox.find(({ n }) => n === action.message)
   if (message === undefined) return undefined
   const offerKey = messageOfferKey(mission, message)
-  const duplicate = open.find(({ key }) => key === offerKey)
+  const duplicate = open.find(
+    ({ key, buttons, ruleActions }) =>
+      key === offerKey && (buttons.includes(action.kind) || ruleActions.some(({ kind }) => kind === action.kind)),
+  )
   return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', message } }
 }
 

@@ -6,6 +6,7 @@ import { reportedResultOf, decodeSolution } from './code/solution.ts'
 import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
 import { replayAttemptInSteps } from './play.ts'
 import type { ImpossibleMove, AttemptOutcome } from './play.ts'
+import { COUNTING_VERSION } from './result.ts'
 import type { VerifiedResult } from './result.ts'
 
 /** Why a code is rejected. `runaway` means that its moves produce more facts than a round allows. */
@@ -54,5 +55,6 @@ export const verifiedResultOf = ({
   earned,
   offered: decisionCount,
   agreed: soundCount,
+  counting: COUNTING_VERSION,
   madeAtMs: solution.createdAtMs,
 })

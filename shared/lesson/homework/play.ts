@@ -1,6 +1,8 @@
 // Replays a homework round, which is fully determined by the exercise and the student's moves.
 
-import { qualitySummaryForSeat, watchDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
+import { watchDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
+import type { SeatDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
+import { gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
 import { watchEarned } from '../../analysis/earned.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
@@ -60,16 +62,18 @@ export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false;
 
 export const studentSeatOf = (mission: Mission): number => mission.setup.practiceSeat ?? 0
 
-/**
- * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because
- * stopping early could improve a score that is a ratio. Each `next()` plays at most one move or one second. Throws
- * `AssertionFailed` if there are more than `FACTS_MAX` facts.
- */
-export function* replayAttemptInSteps(
-  mission: Mission,
-  exercise: SoloRoundOptions,
-  moves: readonly HomeworkMove[],
-): Generator<void, AttemptResult, void> {
+/** A homework round in progress. */
+interface Attempt {
+  sim: Simulation
+  /** Advances the round and its fault plan, at most one second per `next()`. */
+  runTo: (atMs: SimMs) => Generator<void, void, void>
+  submit: (input: Input) => void
+  /** Runs to the end of the round. */
+  end(): Generator<void, { recording: Recording; earned: number; quality: SeatDecisionQuality[] }, void>
+}
+
+/** Starts the round of an exercise. Its functions throw `AssertionFailed` if there are more than `FACTS_MAX` facts. */
+export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Attempt {
   const seat = studentSeatOf(mission)
   const { seed } = exercise
   const { settings, steps } = setUpSoloRound(mission, exercise, seat)
@@ -97,6 +101,55 @@ export function* replayAttemptInSteps(
       yield
     } while (sim.world.nowMs < atMs)
   }
+  function* end(): ReturnType<Attempt['end']> {
+    yield* runTo(endMs)
+    submit({ kind: 'end', atMs: endMs })
+    const recording: Recording = {
+      header: createHeader(mission, seed, settings, 'Homework', 1),
+      entries: inputs.map(input => ({ t: 'input', input })),
+    }
+    return { recording, earned: earned.result(endMs).total, quality: quality.result() }
+  }
+  return { sim, runTo, submit, end }
+}
+
+/** Runs an attempt to its end, and counts the student's decisions for the grade. */
+export function* finishAttemptInSteps(
+  mission: Mission,
+  exercise: SoloRoundOptions,
+  attempt: Attempt,
+): Generator<void, AttemptOutcome, void> {
+  const { recording, earned, quality } = yield* attempt.end()
+  // The fault plan picks its targets as the round goes, so it is run anew.
+  function* replay(changed: Recording): Generator<void, SeatDecisionQuality[], void> {
+    const other = startAttempt(mission, exercise)
+    for (const input of inputsOf(changed)) {
+      if (input.kind !== 'act') continue
+      yield* other.runTo(input.atMs)
+      other.submit(input)
+    }
+    return (yield* other.end()).quality
+  }
+  const own = quality.find(({ seat }) => seat === studentSeatOf(mission))
+  const graded = own === undefined ? undefined : yield* gradeDecisionsInSteps(recording, mission, own, replay)
+  const digest = attempt.sim.digest()
+  return { recording, digest, earned, decisionCount: graded?.offered ?? 0, soundCount: graded?.agreed ?? 0 }
+}
+
+/**
+ * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because
+ * stopping early could improve a score that is a ratio. Each `next()` plays at most one move or one second. Throws
+ * `AssertionFailed` if there are more than `FACTS_MAX` facts.
+ */
+export function* replayAttemptInSteps(
+  mission: Mission,
+  exercise: SoloRoundOptions,
+  moves: readonly HomeworkMove[],
+): Generator<void, AttemptResult, void> {
+  const seat = studentSeatOf(mission)
+  const attempt = startAttempt(mission, exercise)
+  const { sim, runTo, submit } = attempt
+  const endMs = sim.world.settings.durationMs
   for (const [index, { atMs, action }] of moves.entries()) {
     const impossible = { code: 'impossible', move: index + 1, atMs } as const
     if (atMs >= endMs) return { ok: false, refusal: { ...impossible, reason: null } }
@@ -105,17 +158,7 @@ export function* replayAttemptInSteps(
     if (!parsed.ok) return { ok: false, refusal: { ...impossible, reason: parsed.refusal } }
     submit({ kind: 'act', atMs, seat, action: parsed.action })
   }
-  yield* runTo(endMs)
-  submit({ kind: 'end', atMs: endMs })
-  const { decisionCount = 0, soundCount = 0 } = qualitySummaryForSeat(quality, seat) ?? {}
-  const recording: Recording = {
-    header: createHeader(mission, seed, settings, 'Homework', 1),
-    entries: inputs.map(input => ({ t: 'input', input })),
-  }
-  return {
-    ok: true,
-    outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, decisionCount, soundCount },
-  }
+  return { ok: true, outcome: yield* finishAttemptInSteps(mission, exercise, attempt) }
 }
 
 /** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */

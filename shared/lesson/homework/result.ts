@@ -3,6 +3,9 @@
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
+/** The version of the rules that count decisions. Increment it when they change, so that stored counts are redone. */
+export const COUNTING_VERSION = 2
+
 /**
  * The result of replaying a submission. The server stores it with the submission, so that it survives software updates.
  */
@@ -13,6 +16,8 @@ export type VerifiedResult = {
    */
   offered: number
   agreed: number
+  /** The `COUNTING_VERSION` of these counts. Absent in the first version. */
+  counting?: number
   /** The creation time stated in the code, in Unix ms. This is the only unverified field. */
   madeAtMs: number
 }
@@ -43,3 +48,7 @@ export function homeworkResultOf(
   const verified = handed.found as VerifiedResult
   return { ...verified, par, lateness: latenessOf(dueAtMs, handed, verified.madeAtMs) }
 }
+
+/** Returns whether a submitted round was counted by this version's rules. */
+export const hasCurrentCounts = ({ found }: Pick<Submission, 'found'>): boolean =>
+  typeof found === 'object' && found !== null && 'counting' in found && found['counting'] === COUNTING_VERSION

@@ -1,4 +1,5 @@
 import { computeDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
+import { gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
 import { watchEarned } from '../../analysis/earned.ts'
 import { forkOriginOf } from '../../fork/run.ts'
 import { replayFromCache, parseCachedFacts } from '../../recording/cached-facts.ts'
@@ -82,7 +83,11 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
   const { header } = recording
   const mission = missionOf(header)
   const earned = watchEarned(mission, header)
-  const quality = round.fromCache ? [] : computeDecisionQuality(recording, mission)
+  const quality = round.fromCache
+    ? []
+    : computeDecisionQuality(recording, mission).map(own =>
+        runToCompletion(gradeDecisionsInSteps(recording, mission, own)),
+      )
   for (const fact of facts) earned.onFact(fact)
   return {
     level: header.settings.level,

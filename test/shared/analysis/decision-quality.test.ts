@@ -88,18 +88,22 @@ describe('decision quality edge cases', () => {
   })
 
   test('counts inaction after 10 s of running time: a pause extends it and a crash cancels it', () => {
-    const [item] = playFirstSeat({}).decisions
+    const store = missions['quorum-store']
+    const [item] = playFirstSeat({}, store).decisions
     if (item === undefined) throw new Error('a decision was offered')
     const beganMs = item.atMs - DECISION_TIMEOUT_MS
     const fault = (type: string, durationMs: number) =>
-      playFirstSeat({
-        extraInputs: [{ kind: 'fault', atMs: beganMs + 4_000, id: 'f', type, params: { nodes: ['A'] }, durationMs }],
-      }).decisions[0]
+      playFirstSeat(
+        {
+          extraInputs: [{ kind: 'fault', atMs: beganMs + 4_000, id: 'f', type, params: { nodes: ['A'] }, durationMs }],
+        },
+        store,
+      ).decisions[0]
     expect(fault('pause', 7_000)).toMatchObject({ fact: item.fact, atMs: item.atMs + 7_000 })
     expect(fault('crash', 7_000)?.fact).not.toBe(item.fact)
     // A bot that takes over the seat within ten seconds cancels the offer.
     const takenOverAfter = (afterMs: number) =>
-      playFirstSeat({ extraInputs: [{ kind: 'seat', atMs: beganMs + afterMs, seat: 0, playedBy: 'bot' }] })
+      playFirstSeat({ extraInputs: [{ kind: 'seat', atMs: beganMs + afterMs, seat: 0, playedBy: 'bot' }] }, store)
     expect(takenOverAfter(9_900).decisions).toEqual([])
     expect(takenOverAfter(11_000).decisions).toEqual([item])
   })
@@ -151,7 +155,7 @@ describe('decision quality edge cases', () => {
     expect([wrong('C', 'pause'), wrong('C', 'slow-node', { workMs: 4_000 })]).toEqual([1, 1])
   })
 
-  test('counts quick successive changes to a parameter as one decision', () => {
+  test('counts only the last of quick successive changes to a parameter, and only if it is wrong', () => {
     const set = (atMs: number, write: number) => ({
       kind: 'act' as const,
       atMs,
@@ -163,8 +167,8 @@ describe('decision quality edge cases', () => {
         { extraInputs: times.map(([atMs, write]) => set(atMs, write)), level: 'L3' },
         missions['quorum-store'],
       ).decisions.map(({ choice, isSound }) => `${choice} ${isSound}`)
-    expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual(['set-quorum-sizes true'])
-    expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum-sizes true', 'set-quorum-sizes false'])
+    expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual([])
+    expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum-sizes false'])
   })
 
   test('summarises the total counts and the first twelve mistakes', () => {

@@ -10,6 +10,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { tryOr } from '../../../link/storage/safe-storage.ts'
 import { termStorageKey } from '../../../link/storage/saved-classes.ts'
+import { COUNTING_VERSION } from '#shared/lesson/homework/result.ts'
 
 /** Maps grades to points. If `thresholds` is null, homework rounds are not graded automatically. */
 export interface GradingScale {
@@ -43,6 +44,7 @@ const storedTermSchema = z.object({
   metrics: z
     .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seatSchema) }))
     .catch({}),
+  counting: z.int().catch(1),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
   points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
   thresholds: z
@@ -53,15 +55,21 @@ const storedTermSchema = z.object({
 })
 
 export const loadStoredTerm = (code: string): StoredTerm =>
-  tryOr(
-    () => storedTermSchema.parse(JSON.parse(localStorage.getItem(termStorageKey(code)) ?? '{}')),
-    storedTermSchema.parse({}),
-  )
+  tryOr(() => {
+    const { counting, ...stored } = storedTermSchema.parse(
+      JSON.parse(localStorage.getItem(termStorageKey(code)) ?? '{}'),
+    )
+    return counting === COUNTING_VERSION ? stored : { ...stored, metrics: {} }
+  }, storedTermSchema.parse({}))
 
 /** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */
 export function storeTerm(code: string, change: Partial<StoredTerm>): void {
   tryOr(
-    () => localStorage.setItem(termStorageKey(code), JSON.stringify({ ...loadStoredTerm(code), ...change })),
+    () =>
+      localStorage.setItem(
+        termStorageKey(code),
+        JSON.stringify({ ...loadStoredTerm(code), ...change, counting: COUNTING_VERSION }),
+      ),
     undefined,
   )
 }

@@ -1,0 +1,128 @@
+// Extra presses change a run, so two runs are compared only where the comparison is fair. The student's prompted play
+// is the same in both: none, or the right answers of the first part of the round. In one run the student also presses
+// one kind of action again and again, but only when no rule asks for it.
+
+import { describe, expect, test } from 'vitest'
+import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
+import { finishAttemptInSteps, startAttempt, studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
+import { missions } from '#shared/missions/index.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { parseAction } from '#shared/seat/action.ts'
+import type { SentAction } from '#shared/seat/action.ts'
+import type { Field } from '#shared/sim/model/fields.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Json, Level, Self } from '#shared/sim/model/types.ts'
+import { sampleCases } from '../../sample-sizes.ts'
+
+const ROUNDS = sampleCases<[Level, seed: number]>(
+  [
+    ['L2', 2],
+    ['L1', 1],
+    ['L2', 3],
+  ],
+  1,
+)
+const STEP_MS = 500
+const PRESS_INTERVAL_MS = 1_500
+
+interface Behaviour {
+  /** Until when the student does what the rules ask. */
+  answersUntilMs: number
+  /** The kind of action pressed unprompted after that, and which value its sliders get. */
+  presses?: { kind: string; value: 'min' | 'max' | 'toggle' }
+}
+
+function valueOf(field: Field, self: Self, count: number, value: 'min' | 'max' | 'toggle'): Json | undefined {
+  const pick = <T>(items: readonly T[]): T | undefined => items[count % items.length]
+  switch (field.type) {
+    case 'message':
+      return self.inbox.findLast(({ body }) => field.kinds.length === 0 || field.kinds.includes(body.kind))?.n
+    case 'request':
+      return pick(self.requests)?.n
+    case 'peer':
+      return pick(self.peers)
+    case 'choice':
+      return pick(field.options)
+    case 'integer':
+      return value === 'toggle' ? pick([field.min, field.defaultValue, field.max]) : field[value]
+    case 'durable':
+      return true
+    default:
+      return undefined
+  }
+}
+
+/** Plays a homework round, and returns the decision quality that it is graded by, in percent. */
+function playRound(mission: Mission, level: Level, seed: number, { answersUntilMs, presses }: Behaviour): number {
+  const seat = studentSeatOf(mission)
+  const exercise = { level, seed, nodes: mission.setup.nodes.defaultCount, minutes: 2 }
+  const attempt = startAttempt(mission, exercise)
+  const { sim } = attempt
+  const act = (action: SentAction): void => {
+    const parsed = parseAction({ mission, sim }, seat, action)
+    if (parsed.ok) attempt.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
+  }
+  for (let atMs = STEP_MS; atMs < sim.world.settings.durationMs; atMs += STEP_MS) {
+    if (atMs >= answersUntilMs && (presses === undefined || atMs % PRESS_INTERVAL_MS !== 0)) continue
+    runToCompletion(attempt.runTo(atMs))
+    const node = sim.world.nodes[seat]
+    if (node?.isUp !== true || node.pausedAtMs !== null) continue
+    const self = sim.self(seat)
+    const asked = pendingTasks(mission, level, self).flatMap(({ action }) => action ?? [])
+    if (atMs < answersUntilMs) {
+      for (let count = 0; count < asked.length; count++) {
+        const next = pendingTasks(mission, level, sim.self(seat)).find(({ action }) => action !== null)?.action
+        if (next) act({ ...next })
+      }
+    } else if (presses !== undefined) {
+      const fields = Object.entries(mission.protocol.actions[presses.kind]?.fields ?? {})
+      const values = fields.map(
+        ([name, field]) => [name, valueOf(field, self, atMs / PRESS_INTERVAL_MS, presses.value)] as const,
+      )
+      const action: SentAction = {
+        ...Object.fromEntries(values.filter(([, value]) => value !== undefined)),
+        kind: presses.kind,
+      }
+      // Another button on a message or request that awaits the student would be an answer.
+      const isAnswer = asked.some(
+        ({ kind, message }) =>
+          kind === action.kind ||
+          action['request'] !== undefined ||
+          (message !== undefined && message === action['message']),
+      )
+      if (!isAnswer) act(action)
+    }
+  }
+  const { decisionCount, soundCount } = runToCompletion(finishAttemptInSteps(mission, exercise, attempt))
+  return decisionCount === 0 ? 0 : Math.round((100 * soundCount) / decisionCount)
+}
+
+describe.each(Object.entries(missions))('%s', (_id, mission) => {
+  const everyPress = Object.entries(mission.protocol.actions).flatMap(([kind, { fields }]) => {
+    const hasSlider = Object.values(fields).some(({ type }) => type === 'integer')
+    return (hasSlider ? (['min', 'max', 'toggle'] as const) : (['min'] as const)).map(value => ({ kind, value }))
+  })
+
+  test.each(ROUNDS)('no unprompted action raises the grade at %s with seed %i', (level, seed) => {
+    const raised = [40_000, 0].flatMap(answersUntilMs => {
+      const without = playRound(mission, level, seed, { answersUntilMs })
+      return everyPress
+        .map(presses => ({
+          ...presses,
+          answersUntilMs,
+          without,
+          percent: playRound(mission, level, seed, { answersUntilMs, presses }),
+        }))
+        .filter(({ percent }) => percent > without)
+    })
+    expect(raised.map(item => JSON.stringify(item))).toEqual([])
+  })
+
+  test.each<Level>(['L0', 'L1', 'L2'])('good play at %s is excellent', level => {
+    for (const seed of [1, 2, 3])
+      expect(playRound(mission, level, seed, { answersUntilMs: Infinity }), `seed ${seed}`).toBeGreaterThanOrEqual(
+        DEFAULT_THRESHOLDS.excellent,
+      )
+  })
+})
