@@ -142,7 +142,12 @@ export class SeatReplay {
         clockMinMs = Math.max(clockMinMs, clockAt(clock, stoppedAtMs ?? fact.atMs))
         adjustClock(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }
-      const visible = visibleTo(fact, { kind: 'student', node: this.#node, clock })
+      const visible = visibleTo(fact, {
+        kind: 'student',
+        node: this.#node,
+        clock,
+        hiddenFields: missionOf(header).protocol.hiddenFields,
+      })
       if (visible === null) continue
       past.push({ fact: visible, atMs: fact.atMs })
       if (visible.kind !== 'restarted') continue

@@ -10,7 +10,7 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
 import { diffJson } from './json-patch.ts'
-import { visibleTo } from './visibility.ts'
+import { visibleTo, withoutHiddenFields } from './visibility.ts'
 import type { VisibleFact } from './visibility.ts'
 import type { SeatMessages, SelfSnapshot } from './messages.ts'
 import { toLocalAction } from '../sim/node/student-action.ts'
@@ -73,7 +73,8 @@ export class SeatView {
     const node = this.#node
     if (fact.node !== node.self.id) return
     this.#stepped = true
-    const visibleFacts = visibleTo(fact, { kind: 'student', node: node.self.id, clock: node.clock })
+    const { hiddenFields } = this.#cluster.mission.protocol
+    const visibleFacts = visibleTo(fact, { kind: 'student', node: node.self.id, clock: node.clock, hiddenFields })
     if (visibleFacts === null) return
     this.#unsent.push(visibleFacts)
     this.#visibleFacts.push(visibleFacts)
@@ -174,7 +175,7 @@ export class SeatView {
         ? before
         : { ...message }
     }
-    return {
+    const snapshot = {
       ...self,
       disk: snapshotDisk(
         self.disk as Disk,
@@ -185,6 +186,7 @@ export class SeatView {
       inbox: copyListIfChanged(self.inbox.map(copyMessage), sentState?.inbox),
       requests: copyListIfChanged(self.requests, sentState?.requests),
     }
+    return withoutHiddenFields(snapshot, this.#cluster.mission.protocol.hiddenFields)
   }
 
   /**
@@ -205,7 +207,7 @@ export class SeatView {
       true,
       ALWAYS_MIN_RNG,
     )
-    return { ...self, memory: cloneJson(memory) }
+    return { ...self, memory: withoutHiddenFields(cloneJson(memory), this.#cluster.mission.protocol.hiddenFields) }
   }
 
   /** Returns the time until the last fault that keeps the node down ends, or null if one of them has no fixed end. */

@@ -27,14 +27,42 @@ export type VisibleFact = { atMs: ClockMs } & (
 )
 
 /** The reader of a fact: a student, or someone who may see everything (the instructor, or a replay). */
-export type Viewer = { kind: 'student'; node: NodeId; clock: Clock } | { kind: 'all' }
+export type Viewer =
+  | { kind: 'student'; node: NodeId; clock: Clock; hiddenFields?: readonly string[] | undefined }
+  | { kind: 'all' }
 
 /** Returns the part of `fact` that the student's node could know, or null if the node knows nothing of it. */
 export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): VisibleFact | null
 /** Returns `fact` unchanged. */
 export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'all' }>): Fact
 export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null {
-  if (viewer.kind === 'all') return fact
+  return viewer.kind === 'all' ? fact : withoutHiddenFields(localFactOf(fact, viewer), viewer.hiddenFields)
+}
+
+/** Results of `withoutHiddenFields`, so that a value that is shared between snapshots is still shared afterwards. */
+const strippedValues = new WeakMap<object, unknown>()
+
+function strip(value: unknown, names: readonly string[]): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  const known = strippedValues.get(value)
+  if (known !== undefined) return known
+  const entries: [string, unknown][] = Object.entries(value)
+  const kept = entries
+    .filter(([name]) => !names.includes(name))
+    .map(([name, item]) => [name, strip(item, names)] as const)
+  const isSame = kept.length === entries.length && kept.every(([, item], index) => item === entries[index]?.[1])
+  const stripped = isSame ? value : Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept)
+  strippedValues.set(value, stripped)
+  return stripped
+}
+
+/** Removes a mission's `hiddenFields` at any depth. `value` is not modified, and must not be modified later. */
+export function withoutHiddenFields<T>(value: T, hiddenFields: readonly string[] | undefined): T {
+  // The cast is safe because nothing that runs on a student's page reads a hidden field.
+  return hiddenFields === undefined ? value : (strip(value, hiddenFields) as T)
+}
+
+function localFactOf(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): VisibleFact | null {
   // Message losses, faults and violations belong to no node, so no student observes them.
   if (fact.node === null || fact.node !== viewer.node) return null
   const atMs = clockAt(viewer.clock, fact.atMs)

@@ -364,6 +364,11 @@ export interface Protocol<S extends MissionTypes = MissionTypes> {
    * need not copy them.
    */
   immutableLists?: readonly string[]
+  /**
+   * The names of fields that exist only for the invariants, the metrics or the debrief. They are removed, at any depth,
+   * from all messages, requests, actions and state that a student's page receives. Rules and views must not read them.
+   */
+  hiddenFields?: readonly string[]
   messages: { readonly [K in S['message']['kind']]: MessageSpec<Extract<S['message'], { kind: K }>> }
   /**
    * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no

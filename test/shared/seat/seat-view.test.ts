@@ -12,6 +12,7 @@ import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
 import { engineMissions } from '../../missions.ts'
+import { withoutHiddenFields } from '#shared/seat/visibility.ts'
 
 /**
  * Runs rounds of random actions, faults and seat changes, while pages connect, disconnect and are flushed at random.
@@ -26,7 +27,10 @@ const withoutClock = (self: Self): Self => ({ ...overTheWire(self), clockMs: 0 }
 class FakePage implements SeatUpdateSink {
   readonly view: SeatView
   isOpen = false
+  isRecording = false
   self: Self | null = null
+  /** Everything that the page received, as text. */
+  frames = ''
 
   constructor(sim: Simulation, seat: number) {
     this.view = new SeatView(
@@ -36,6 +40,7 @@ class FakePage implements SeatUpdateSink {
   }
 
   send(type: keyof MessagesToClient, body: unknown): void {
+    if (this.isRecording) this.frames += JSON.stringify(body)
     if (type === 'self') this.self = overTheWire(body as SelfSnapshot).self
     if (type === 'step')
       this.self = applyPatch(this.self, overTheWire(body as MessagesToClient['step']).patch, true, false).newDocument
@@ -84,7 +89,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
           // There are thousands of comparisons, and `expect` would take three times as long.
           deepStrictEqual(
             withoutClock(seat.self!),
-            withoutClock({ ...node.self, timings }),
+            withoutHiddenFields(withoutClock({ ...node.self, timings }), mission.protocol.hiddenFields),
             `seed ${seed}, ${node.self.id} at ${sim.world.nowMs} ms`,
           )
           compared++
@@ -102,3 +107,36 @@ for (const [id, mission] of Object.entries(engineMissions)) {
     expect(compared).toBeGreaterThan(1_000)
   })
 }
+
+test.each([
+  ['exactly-once', 'purchase', 'amount'],
+  ['lease', 'lateWrite', 'token'],
+  ['paxos', 'prematureReply', 'ballot'],
+])('%s: no frame holds the field %s', (id, hidden, visible) => {
+  const mission = missions[id]!
+  const { settings } = playFuzzed(mission, 1, {
+    nodes: 5,
+    durationMs: 60_000,
+    gapMsMax: 60_000,
+    actions: 'any',
+    faults: false,
+    level: 'L3',
+  })
+  const pages: FakePage[] = []
+  const sim = startSimulation(
+    { mission, faults, sink: fact => pages.forEach(({ view }) => view.observe(fact)) },
+    1,
+    settings,
+  )
+  pages.push(...sim.ids.map((_, seat) => Object.assign(new FakePage(sim, seat), { isRecording: true })))
+  for (let atMs = 0; atMs < 60_000; atMs += 500) {
+    sim.runUntil(atMs)
+    for (const page of pages) {
+      if (atMs % 20_000 === 0) page.view.sendSnapshot(page)
+      page.view.flush(page)
+    }
+  }
+  const frames = pages.map(page => page.frames).join('')
+  expect(frames).toContain(`"${visible}"`)
+  expect(frames.match(new RegExp(`["/]${hidden}["/]`))?.[0]).toBeUndefined()
+})
