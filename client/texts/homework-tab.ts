@@ -85,10 +85,12 @@ export const english = {
   },
   refusals: {
     cutOff: {
-      beginning: 'It is truncated: its beginning, NSPLIT, is missing. Ask for the whole code, or for the file.',
-      end: 'It is truncated: its end, TILPSN, is missing. Ask for the whole code, or for the file.',
+      beginning:
+        'It is truncated: its beginning, NSPLIT, is missing. Mail and chat programs can do that. Ask for the whole code, or for the file.',
+      end: 'It is truncated: its end, TILPSN, is missing. Mail and chat programs can do that. Ask for the whole code, or for the file.',
     },
-    changed: 'Characters were changed or are missing: its checksum does not match. Ask for it again.',
+    changed:
+      'Characters were changed or are missing: its checksum does not match. Mail and chat programs can do that. Ask for the file.',
     'too-long': 'It is longer than any code can be.',
     'other-exercise': 'It is for homework that this class does not have.',
     'other-version': 'Another version of the game made it. The student has to reload the page and play again.',

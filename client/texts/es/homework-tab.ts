@@ -84,10 +84,12 @@ export const texts: Translation<typeof english> = {
   },
   refusals: {
     cutOff: {
-      beginning: 'Está truncado: falta su principio, NSPLIT. Pide el código entero, o el archivo.',
-      end: 'Está truncado: falta su final, TILPSN. Pide el código entero, o el archivo.',
+      beginning:
+        'Está truncado: falta su principio, NSPLIT. El correo o el chat pueden causarlo. Pide el código entero, o el archivo.',
+      end: 'Está truncado: falta su final, TILPSN. El correo o el chat pueden causarlo. Pide el código entero, o el archivo.',
     },
-    changed: 'Se cambió un carácter, o faltan algunos: su suma de control no cuadra. Pídelo otra vez.',
+    changed:
+      'Se cambió un carácter, o faltan algunos: su suma de control no cuadra. El correo o el chat pueden causarlo. Pide el archivo.',
     'too-long': 'Es más largo de lo que puede ser un código.',
     'other-exercise': 'Es de otro ejercicio: de ninguno que tenga esta clase.',
     'other-version': 'Lo hizo otra versión del juego. Hay que recargar la página de la tarea y jugar otra vez.',

@@ -46,7 +46,12 @@ export function CodeImport({ queue }: { queue: ImportQueue }) {
         <small>{texts.note}</small>
       </label>
       <div class="homework-row">
-        <Button kind="primary" onClick={() => queue.addText(text) && setText('')}>
+        <Button
+          kind="primary"
+          onClick={() =>
+            void queue.addText(text).then(isAccepted => isAccepted && setText(now => (now === text ? '' : now)))
+          }
+        >
           {texts.check}
         </Button>
         <FilePicker

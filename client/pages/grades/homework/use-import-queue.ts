@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'preact/hooks'
-import { findCodes } from '#shared/lesson/homework/code/base32.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
@@ -7,6 +6,7 @@ import { texts } from '../../../texts/homework-tab.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { importVerifiedCode, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult } from './import-code.ts'
+import { decodeFile, readCodes } from './read-codes.ts'
 
 /** Limits for one text or file: enough for a few codes from each student of the largest class. */
 const CODES_MAX = 300
@@ -26,7 +26,7 @@ export interface ImportQueue {
   /** Errors about the latest text or files as a whole. */
   errors: readonly string[]
   /** Returns whether the text was accepted. */
-  addText(text: string): boolean
+  addText(text: string): Promise<boolean>
   addFiles(files: readonly File[]): Promise<void>
   /** Runs an import action for an entry, such as the instructor's decision, and records the result. */
   settle(entry: ImportEntry, action: (access: ClassAccess) => Promise<ImportResult>): Promise<void>
@@ -61,8 +61,8 @@ export function useImportQueue({ access, refresh }: GradesTabProps, tasks: reado
   }, [next?.n])
 
   /** Queues the codes in a text. Returns an error message, or null on success. */
-  function enqueue(text: string | null, fileName: string): string | null {
-    const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : findCodes(text)
+  async function enqueue(text: string | null, fileName: string): Promise<string | null> {
+    const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : await readCodes(text)
     if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch(CODES_MAX)
     if (codes.length === 0) return texts.codes.none
     setEntries(previous => [
@@ -76,15 +76,16 @@ export function useImportQueue({ access, refresh }: GradesTabProps, tasks: reado
     entries,
     errors,
     settle,
-    addText(text) {
-      const errorText = enqueue(text, '')
+    async addText(text) {
+      const errorText = await enqueue(text, '')
       setErrors(errorText === null ? [] : [errorText])
       return errorText === null
     },
     async addFiles(files) {
       const fileErrors: string[] = []
       for (const item of files) {
-        const errorText = enqueue(item.size > TEXT_LENGTH_MAX ? null : await item.text().catch(() => ''), item.name)
+        const bytes = item.size > TEXT_LENGTH_MAX ? null : await item.arrayBuffer().catch(() => new ArrayBuffer(0))
+        const errorText = await enqueue(bytes === null ? null : decodeFile(new Uint8Array(bytes)), item.name)
         if (errorText !== null) fileErrors.push(`${item.name}: ${errorText}`)
       }
       setErrors(fileErrors)

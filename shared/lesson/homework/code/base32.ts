@@ -8,10 +8,10 @@ import type { Bit } from './bits.ts'
 export const BASE32_ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const BITS_PER_CHAR = 5
 /** Both markers contain letters outside the alphabet, and are unlikely to occur in the surrounding text. */
-const START_MARKER = 'NSPLIT'
-const END_MARKER = 'TILPSN'
+export const START_MARKER = 'NSPLIT'
+export const END_MARKER = 'TILPSN'
 /** Characters between spaces, which allow line breaks. */
-const GROUP_LENGTH = 10
+export const GROUP_LENGTH = 10
 /** Maximum length of a code: enough for a long round and several full worksheets. */
 export const CODE_CHARS_MAX = 60_000
 
@@ -66,29 +66,12 @@ export function wrapCode(bits: readonly Bit[]): string {
   return [START_MARKER, ...groups, END_MARKER].join(' ')
 }
 
-const normalize = (text: string): string => text.replaceAll(/[^0-9a-z]/gi, '').toUpperCase()
+/** Keeps only the letters and digits, in upper case. */
+export const normalizeCode = (text: string): string => text.replaceAll(/[^0-9a-z]/gi, '').toUpperCase()
 
-/**
- * Extracts all codes from a text, in order. A code without its start or end marker is included, so that it is rejected
- * and not silently ignored.
- */
-export function findCodes(text: string): string[] {
-  const [before = '', ...opened] = normalize(text).split(START_MARKER)
-  const orphanedEndMarkers = (rest: string): string[] =>
-    Array.from({ length: rest.split(END_MARKER).length - 1 }, () => END_MARKER)
-  return [
-    ...orphanedEndMarkers(before),
-    ...opened.flatMap(part => {
-      const endMarkerIndex = part.indexOf(END_MARKER)
-      const end = endMarkerIndex < 0 ? part.length : endMarkerIndex + END_MARKER.length
-      return [START_MARKER + part.slice(0, end), ...orphanedEndMarkers(part.slice(end))]
-    }),
-  ]
-}
-
-/** Decodes a code from `wrapCode` or `findCodes`, or reports its damage. Never throws. */
+/** Decodes a code from `wrapCode` or `CodeFinder`, or reports its damage. Never throws. */
 export function unwrapCode(code: string): UnwrapResult {
-  const text = normalize(code)
+  const text = normalizeCode(code)
   if (!text.startsWith(START_MARKER)) return { ok: false, refusal: { code: 'cut-off', at: 'beginning' } }
   if (!text.endsWith(END_MARKER)) return { ok: false, refusal: { code: 'cut-off', at: 'end' } }
   const chars = text.slice(START_MARKER.length, -END_MARKER.length).replaceAll('O', '0').replaceAll(/[IL]/g, '1')

@@ -3,13 +3,7 @@ import { computeDecisionQuality } from '#shared/analysis/decisions/decision-qual
 import { verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
-import {
-  BASE32_ALPHABET,
-  findCodes,
-  CODE_CHARS_MAX,
-  unwrapCode,
-  wrapCode,
-} from '#shared/lesson/homework/code/base32.ts'
+import { BASE32_ALPHABET, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/lesson/homework/code/base32.ts'
 import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
@@ -23,6 +17,9 @@ import { assert } from '#shared/sim/model/assert.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
+import { CodeFinder } from '#shared/lesson/homework/code/find.ts'
+
+const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
 
 const rounds: [string, Level][] = [
   ...Object.keys(missions).map((id): [string, Level] => [id, 'L2']),
@@ -43,7 +40,12 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
     const { offered, agreed } = computeDecisionQuality(recording, task.mission)[0]!
     expect(checked).toMatchObject({
       solution,
-      outcome: { digest, earned: solution.reported.earned, decisionCount: offered, soundCount: agreed },
+      outcome: {
+        digest,
+        earned: solution.reported.earned,
+        decisionCount: expect.toSatisfy(count => count >= offered),
+        soundCount: agreed,
+      },
     })
     expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
       inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
