@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
 import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
+import { readKey } from '../model/read-key.ts'
 
 export interface ButtonProps {
   children: ComponentChildren
@@ -109,12 +110,8 @@ export function SegmentedControl<T extends string | number>({
   onChange,
 }: SegmentedControlProps<T>) {
   const move = (event: KeyboardEvent) => {
-    const step =
-      event.key === 'ArrowRight' || event.key === 'ArrowDown'
-        ? 1
-        : event.key === 'ArrowLeft' || event.key === 'ArrowUp'
-          ? -1
-          : 0
+    const key = readKey(event)
+    const step = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 0
     const next =
       step === 0
         ? undefined

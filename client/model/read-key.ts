@@ -1,18 +1,39 @@
-/**
- * Returns the digit (1 to 9) of a key, or null. Matches by position as well as by character, because a French keyboard
- * needs Shift for digits.
- */
-export function digitOf({ code, key }: Pick<KeyboardEvent, 'code' | 'key'>): number | null {
-  const digit = /^(?:Digit|Numpad)([1-9])$/.exec(code)?.[1] ?? (/^[1-9]$/.test(key) ? key : undefined)
-  return digit === undefined ? null : Number(digit)
+// The only module that reads which key was pressed, so that every shortcut works on every keyboard layout.
+
+type KeyPress = Pick<KeyboardEvent, 'code' | 'key'> &
+  Partial<Pick<KeyboardEvent, 'shiftKey' | 'isComposing' | 'keyCode' | 'getModifierState'>>
+
+/** The key code of a press that an input method handled. Safari sends it after the composition has ended. */
+const INPUT_METHOD_KEY_CODE = 229
+
+/** What an English keyboard types, without and with Shift, where other alphabets have further letters. */
+const PUNCTUATION: { readonly [code: string]: string } = {
+  Comma: ',<',
+  Period: '.>',
+  BracketLeft: '[{',
+  BracketRight: ']}',
 }
 
 /**
- * Returns `event.key`, mapping letters of non-Latin layouts such as Russian or Greek to the Latin letter at that
- * position.
+ * Returns the key as `event.key` would name it on an English keyboard, or '' if the press belongs to an input method.
+ * The digit row is read by position, because a French keyboard needs Shift for digits. So are the letters of non-Latin
+ * layouts such as Russian or Greek.
  */
-export function latinKey({ code, key, shiftKey }: Pick<KeyboardEvent, 'code' | 'key' | 'shiftKey'>): string {
-  const char = /^Key([A-Z])$/.exec(code)?.[1]
-  if (char === undefined || !/^(?!\p{sc=Latin})[\p{L}\p{M}]/u.test(key)) return key
-  return shiftKey ? char : char.toLowerCase()
+export function readKey(event: KeyPress): string {
+  const { code, key, shiftKey = false } = event
+  if (event.isComposing === true || event.keyCode === INPUT_METHOD_KEY_CODE) return ''
+  if (event.getModifierState?.('AltGraph') === true) return key
+  if (code.startsWith('Digit') && !shiftKey) return code.slice(-1)
+  // The French minus is in the digit row, so the key at the English position stands in for it.
+  if (code === 'Minus' && key === ')') return '-'
+  if (!/^(?!\p{sc=Latin})[\p{L}\p{M}]/u.test(key)) return key
+  if (code.startsWith('Key')) return shiftKey ? code.slice(-1) : code.slice(-1).toLowerCase()
+  return PUNCTUATION[code]?.[Number(shiftKey)] ?? key
+}
+
+/** Returns the digit (1 to 9) of a key, or null. Unlike `readKey`, it disregards Shift and Num Lock. */
+export function digitOf(event: KeyPress): number | null {
+  const key = readKey(event)
+  const digit = key === '' ? '' : (/^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1] ?? key)
+  return /^[1-9]$/.test(digit) ? Number(digit) : null
 }

@@ -66,3 +66,25 @@ describe('text in pages', () => {
     expect(findUntranslatedText({ path: 'client/a.tsx', text })).toEqual([])
   })
 })
+
+/** Finds code that reads a key from its event directly. A storage event's `key` is only ever compared with `key`. */
+function directKeyReads({ path, text }: SourceFile): string[] {
+  if (!path.startsWith('client/') || path === 'client/model/read-key.ts') return []
+  const patterns = [
+    /\b(?:e|\w*[eE]vent)\.(?:key(?! === key\b)|code|keyCode|which)\b/g,
+    /\{[^{}]*\b(?:key|code|keyCode)\b[^{}]*\}(?: = event\b|: KeyboardEvent)/g,
+    /(?:useShortcutKeys\(|onKey\w+=\{|'key(?:down|up)',)\s*\(\{[^{}]*\b(?:key|code|keyCode)\b/g,
+  ]
+  const handlesKeys = /KeyboardEvent|useShortcutKeys|onKey[A-Z]|'key(?:down|up)'/.test(text)
+  return handlesKeys ? patterns.flatMap(pattern => text.match(pattern) ?? []).map(read => `${path}: ${read}`) : []
+}
+
+describe('keyboard shortcuts', () => {
+  test('are read with `readKey`', () => expect(files.flatMap(directKeyReads)).toEqual([]))
+
+  test.each([
+    "<a onKeyDown={event => event.key === 'Enter'} />",
+    'useShortcutKeys(({ key }) => key)',
+    'useShortcutKeys(event => { const { code, target } = event })',
+  ])('reports %s', text => expect(directKeyReads({ path: 'client/a.tsx', text })).toHaveLength(1))
+})

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
 import type { TimeBand } from '../../model/timeline-layout.ts'
+import { readKey } from '../../model/read-key.ts'
 
 export interface TimelineBand extends TimeBand {
   edit?: BandEditControls
@@ -40,9 +41,9 @@ export function FaultBand({
     )
   const onKeyDown = (event: KeyboardEvent): void => {
     const stepMs = event.shiftKey ? 10_000 : 1_000
-    const deltaMs = event.key === 'ArrowLeft' ? -stepMs : event.key === 'ArrowRight' ? stepMs : 0
+    const deltaMs = readKey(event) === 'ArrowLeft' ? -stepMs : readKey(event) === 'ArrowRight' ? stepMs : 0
     if (deltaMs !== 0) edit.move(deltaMs)
-    else if (event.key === 'Delete' || event.key === 'Backspace') edit.remove()
+    else if (readKey(event) === 'Delete' || readKey(event) === 'Backspace') edit.remove()
     else return
     event.preventDefault()
     event.stopPropagation()

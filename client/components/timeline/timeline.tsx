@@ -7,6 +7,7 @@ import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
 import { useSize } from '../hooks/use-size.ts'
 import { FaultBand } from './timeline-band.tsx'
+import { readKey } from '../../model/read-key.ts'
 
 export interface TimelineProps {
   durationMs: number
@@ -142,7 +143,7 @@ export function Timeline({
               } as const)
             : { 'aria-hidden': true })}
           onKeyDown={event => {
-            const step = seekMsByKey[event.key]
+            const step = seekMsByKey[readKey(event)]
             if (step !== undefined && onSeek) {
               event.preventDefault()
               event.stopPropagation()

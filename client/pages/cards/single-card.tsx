@@ -10,6 +10,7 @@ import { getCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { PartReadings } from './reading.tsx'
 import { areNotesVisible, toggleNotes, navigateToCard } from './state.ts'
+import { readKey } from '../../model/read-key.ts'
 
 /** Presentation remotes send Page Up and Page Down. */
 const STEP_BY_KEY: { readonly [key: string]: number } = {
@@ -23,8 +24,8 @@ const STEP_BY_KEY: { readonly [key: string]: number } = {
 /** Shows the answer to a card's question on demand, for self-study. */
 function Answer({ id }: { id: CardId }) {
   const [isVisible, setVisible] = useState(false)
-  useShortcutKeys(({ key }) => {
-    if (key.toLowerCase() === 'a') setVisible(!isVisible)
+  useShortcutKeys(event => {
+    if (readKey(event).toLowerCase() === 'a') setVisible(!isVisible)
   })
   return (
     <div class="cards-answer">
@@ -48,7 +49,8 @@ export function SingleCard({ id }: { id: CardId }) {
     else if (document.fullscreenEnabled) void screen.current?.requestFullscreen()
   }
   useShortcutKeys(event => {
-    const { key, target } = event
+    const { target } = event
+    const key = readKey(event)
     // Leave Space to a focused button.
     if (key === ' ' && document.fullscreenElement === null && target instanceof HTMLButtonElement) return
     const step = STEP_BY_KEY[key]

@@ -20,6 +20,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import type { ClosingQuestion } from '#shared/sim/model/view/start-position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
+import { readKey } from '../../model/read-key.ts'
 
 /** Clusters closer than this percentage of the axis are stacked. */
 const STACK_DISTANCE_PERCENT = 4
@@ -149,9 +150,9 @@ export function ProjectorDebrief({
   const advance = (direction: number): void =>
     setStep(current => (current + direction + NEXT_LABEL_KEYS.length) % NEXT_LABEL_KEYS.length)
   useShortcutKeys(event => {
-    const direction = KEY_DIRECTIONS[event.key]
+    const direction = KEY_DIRECTIONS[readKey(event)]
     // A focused button handles Space itself.
-    if (direction === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
+    if (direction === undefined || (readKey(event) === ' ' && event.target instanceof HTMLButtonElement)) return
     event.preventDefault()
     advance(direction)
   })

@@ -6,6 +6,7 @@ import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { ShortcutButton } from '../../controls.tsx'
+import { readKey } from '../../../model/read-key.ts'
 
 const t = texts.handIn
 
@@ -47,7 +48,7 @@ export function SubmitButton({ store, head }: { store: SheetSync; head: OwnPiece
   }
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
+      if (readKey(event) !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
       if (document.querySelector('dialog[open]') !== null) return
       event.preventDefault()
       press()

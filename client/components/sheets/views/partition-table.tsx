@@ -22,6 +22,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { PartitionGlyph } from '../../stage/partition-glyph.tsx'
 import { ExampleBadge, ReplayLink, useOwnNode } from '../parts/origin.tsx'
+import { readKey } from '../../../model/read-key.ts'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
 function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionText }) {
@@ -172,14 +173,14 @@ function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Pre
     focusRow(index, FIELD_SELECTOR)
   }
   useShortcutKeys(event => {
-    const mark = VERDICTS[Number(event.key) - 1]
+    const mark = VERDICTS[Number(readKey(event)) - 1]
     if (mark === undefined || rows[activeRow] === undefined) return
     event.preventDefault()
     chooseInRow(activeRow, mark)
   })
   const handleEnter = (event: KeyboardEvent, index: number): void => {
-    const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey || event.isComposing)
-    if (event.key !== 'Enter' || !isPlain || !(event.target instanceof HTMLTextAreaElement)) return
+    const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey)
+    if (readKey(event) !== 'Enter' || !isPlain || !(event.target instanceof HTMLTextAreaElement)) return
     event.preventDefault()
     const unfinished = rows.flatMap((row, n) => (isDone(row) ? [] : [n]))
     focusRow(rows[index]?.verdict === null ? index : (unfinished.find(n => n > index) ?? unfinished[0] ?? -1), '')

@@ -4,6 +4,7 @@ import type { GradeLevel } from '#shared/wire/work.ts'
 import { ShortcutButton } from '../../../components/index.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
 import { texts as all } from '../../../texts/grades.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 const texts = all.sheets
 export const FEEDBACK_INPUT_ID = 'marking-line'
@@ -64,7 +65,7 @@ export function GradeButtons({
           onInput={event => onFeedbackInput(event.currentTarget.value)}
           onBlur={onFeedbackBlur}
           onKeyDown={event => {
-            if (!event.isComposing && (event.key === 'Enter' || event.key === 'Escape')) event.currentTarget.blur()
+            if (['Enter', 'Escape'].includes(readKey(event))) event.currentTarget.blur()
           }}
         />
       </label>

@@ -19,6 +19,7 @@ import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 /** A worksheet's content and its submission number, which may be later than the one requested. */
 interface FetchedSheet {
@@ -118,7 +119,8 @@ export function GradingView({ access, pile: { submissions, sheet: sheetId }, stu
     open(next)
   }
   useShortcutKeys(event => {
-    const { key, target } = event
+    const { target } = event
+    const key = readKey(event)
     const level = GRADE_LEVELS[Number(key) - 1]
     if (level !== undefined) gradeAndAdvance(level)
     else if (key.toLowerCase() === 'l') document.getElementById(FEEDBACK_INPUT_ID)?.focus()

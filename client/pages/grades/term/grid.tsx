@@ -1,6 +1,7 @@
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts } from '../../../texts/term.ts'
 import type { TermColumn } from './columns.tsx'
+import { readKey } from '../../../model/read-key.ts'
 
 /** `key` is the key of the column to sort by, or `NAME_COLUMN_KEY` to sort by student name. */
 export interface SortOrder {
@@ -20,7 +21,7 @@ const ARROW_DELTAS: { readonly [key: string]: readonly [rows: number, columns: n
  * Moves the focus with the arrow keys to the next cell that has a link or button. The whole table is a single tab stop.
  */
 function moveFocus(event: KeyboardEvent): void {
-  const step = event.altKey || event.metaKey ? undefined : ARROW_DELTAS[event.key]
+  const step = event.altKey || event.metaKey ? undefined : ARROW_DELTAS[readKey(event)]
   const currentCell = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null
   const rows = currentCell?.closest('table')?.rows
   if (step === undefined || !currentCell || rows === undefined) return

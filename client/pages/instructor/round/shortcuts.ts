@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { latinKey } from '../../../model/student/digit-key.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 export interface ShortcutHandlers {
   pause(): void
@@ -26,8 +26,9 @@ export function isHandledElsewhere(event: KeyboardEvent): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
   const { target } = event
   if (!(target instanceof HTMLElement)) return false
-  if (target.closest('input, select, textarea, [role="slider"], [role="radiogroup"]')) return event.key !== 'Escape'
-  return event.key === ' ' && target.closest('button, a') !== null
+  if (target.closest('input, select, textarea, [role="slider"], [role="radiogroup"]'))
+    return readKey(event) !== 'Escape'
+  return readKey(event) === ' ' && target.closest('button, a') !== null
 }
 
 /**
@@ -41,11 +42,12 @@ export function useRoundShortcuts(handlers: ShortcutHandlers): void {
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       if (isHandledElsewhere(event)) return
-      const char = latinKey(event).toLowerCase()
-      if (event.key === ' ' && !event.repeat) latest.current.pause()
-      else if (event.key === 'ArrowRight') latest.current.step()
-      else if (event.key === '+' && !event.repeat) latest.current.extend()
-      else if (/^[0-9]$/.test(event.key)) latest.current.select((Number(event.key) + 9) % 10)
+      const key = readKey(event)
+      const char = key.toLowerCase()
+      if (key === ' ' && !event.repeat) latest.current.pause()
+      else if (key === 'ArrowRight') latest.current.step()
+      else if (key === '+' && !event.repeat) latest.current.extend()
+      else if (/^[0-9]$/.test(key)) latest.current.select((Number(key) + 9) % 10)
       else if (char === 'n') latest.current.cycleCluster(1)
       else if (char === 'p') latest.current.cycleCluster(-1)
       else if (char === 'c') latest.current.togglePartitionMode()
@@ -54,7 +56,7 @@ export function useRoundShortcuts(handlers: ShortcutHandlers): void {
       else if (char === 'e') latest.current.toggleNodeView()
       else if (char === 'r') latest.current.openRoster()
       else if (char === 'f') latest.current.openPoll()
-      else if (event.key === 'Escape') latest.current.escape()
+      else if (key === 'Escape') latest.current.escape()
       else return
       event.preventDefault()
     }

@@ -2,9 +2,9 @@ import { useLayoutEffect } from 'preact/hooks'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { cardTexts } from '../../../localized/cards.ts'
-import { latinKey } from '../../../model/student/digit-key.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 /**
  * Polls the class with a concept card's question. If the card has no options to vote on, only marks its poll as done,
@@ -35,7 +35,7 @@ export function useCardQuestion({ session, lobby }: SessionProps): (() => void) 
     if (isVoteDone && running !== null) markVoted(running)
   }, [id, isVoteDone])
   useShortcutKeys(event => {
-    if (latinKey(event).toLowerCase() === 'a') startPoll?.()
+    if (readKey(event).toLowerCase() === 'a') startPoll?.()
   })
   return startPoll
 }

@@ -4,10 +4,10 @@ import type { SessionProps } from '../state/session.ts'
 import { SessionDock } from './dock.tsx'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
-import { latinKey } from '../../../model/student/digit-key.ts'
 import { isHandledElsewhere } from '../round/shortcuts.ts'
 import { backAction, isOneScreenMode, nextAction, toggleBlank, toggleOneScreenMode } from './navigation.ts'
 import './session.css'
+import { readKey } from '../../../model/read-key.ts'
 
 /**
  * Returns the action currently bound to a key, if any. Presentation remotes send Page Up, Page Down and a full stop.
@@ -36,7 +36,7 @@ function useSessionShortcuts(props: SessionProps): void {
     const onKeyDown = (event: KeyboardEvent): void => {
       const { session, lobby } = latest.current
       const isPresenting = session.runningPlan.peek() !== null || lobby.shown !== undefined || isOneScreenMode.peek()
-      const key = (event.key.length === 1 && event.key !== ' ' ? latinKey(event) : event.key).toLowerCase()
+      const key = readKey(event).toLowerCase()
       const action = isPresenting && !isHandledElsewhere(event) ? shortcutAction(key, latest.current) : undefined
       if (action === undefined) return
       event.preventDefault()

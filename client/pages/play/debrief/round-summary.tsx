@@ -22,7 +22,6 @@ import { texts as common } from '../../../texts/common.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { SHORTCUT_GUARD_MS } from '../../../model/student/input-controller.ts'
 import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
-import { digitOf } from '../../../model/student/digit-key.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
@@ -31,6 +30,7 @@ import { findSlumps } from '#shared/debrief/slump.ts'
 import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { OwnPositionSummary } from '../../../components/position/closing.tsx'
+import { digitOf } from '../../../model/read-key.ts'
 
 /** How long before a moment the replay starts. */
 const LEAD_IN_MS = 3_000

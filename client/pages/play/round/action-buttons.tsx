@@ -7,7 +7,7 @@ import type { StudentFilledField, ActionButton } from '../../../model/student/ac
 import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { latinKey } from '../../../model/student/digit-key.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 /** Returns a slider's initial value: the current value, rounded to a step and clamped, or else the default. */
 function initialSliderValue(
@@ -136,7 +136,7 @@ function ArgumentForm({
       aria-label={choice.label}
       onKeyDown={event => {
         // Typing a peer's letter selects it.
-        const peer = peers.find(id => id === latinKey(event).toUpperCase())
+        const peer = peers.find(id => id === readKey(event).toUpperCase())
         const argument = choice.openFields.find(({ field }) => field.type === 'peer')
         if (peer !== undefined && argument !== undefined) setArgument(argument.name, peer)
       }}

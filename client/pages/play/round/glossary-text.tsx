@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { Fragment } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { readKey } from '../../../model/read-key.ts'
 
 export type Glossary = { readonly [term: string]: string }
 interface TextSegment {
@@ -138,8 +139,8 @@ export function GlossaryTooltip() {
     document.addEventListener('scroll', () => setTooltip(unlessFocused), listenerOptions)
     document.addEventListener(
       'keydown',
-      ({ key }) => {
-        if (key === 'Escape') setTooltip(null)
+      event => {
+        if (readKey(event) === 'Escape') setTooltip(null)
       },
       listenerOptions,
     )

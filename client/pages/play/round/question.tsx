@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks'
 import { SegmentedControl } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { digitOf } from '../../../model/student/digit-key.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
+import { digitOf } from '../../../model/read-key.ts'
 
 /** The three selectable confidence levels, in percent. */
 const confidences = [50, 75, 95] as const

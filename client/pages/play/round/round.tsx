@@ -8,7 +8,6 @@ import { Stage } from '../../../components/stage/stage.tsx'
 import { buildActionPanel, emptyActionPanel } from '../../../model/student/actions.ts'
 import type { ActionPanel } from '../../../model/student/action-panel.ts'
 import { createTimerTracker } from '../../../model/student/timers.ts'
-import { digitOf, latinKey } from '../../../model/student/digit-key.ts'
 import { buildStudentScene } from '../../../model/student/scene.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import type { StageScene } from '../../../stage/scene.ts'
@@ -35,6 +34,7 @@ import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, pressGuessShortcut } from '../paused-overlay.tsx'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { BetCard } from '../bet.tsx'
+import { digitOf, readKey } from '../../../model/read-key.ts'
 
 /** A request plays one warning sound when it has less time left than this. */
 const DEADLINE_WARNING_MS = 5_000
@@ -153,10 +153,10 @@ function handleShortcut(
   controls: ActionPanel,
   openRules: () => void,
 ): void {
-  if (event.key === 'Escape') return game.controller.cancel()
-  if (event.key === '?') return openRules()
+  if (readKey(event) === 'Escape') return game.controller.cancel()
+  if (readKey(event) === '?') return openRules()
   const digit = digitOf(event)
-  if (digit === null) return pressGuessShortcut(latinKey(event))
+  if (digit === null) return pressGuessShortcut(readKey(event))
   // While a question is open, the simulation is paused and the digits answer the question.
   if (game.student.question.value?.open === true) {
     event.preventDefault()

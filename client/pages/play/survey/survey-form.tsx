@@ -7,11 +7,11 @@ import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/s
 import { Button } from '../../../components/controls.tsx'
 import { describeRequestFailure } from '../../../localized/refusals.ts'
 import { surveyText } from '../../../localized/survey.ts'
-import { digitOf } from '../../../model/student/digit-key.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { OptionButtons } from '../round/question.tsx'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
+import { digitOf, readKey } from '../../../model/read-key.ts'
 
 /** Fallback for when browser storage is unavailable. */
 let draftInMemory: string | null = null
@@ -84,7 +84,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     if (digit !== null) {
       choose(digit - 1)
       heading.current?.focus()
-    } else if (event.key === 'Enter' && event.target === heading.current) void advance()
+    } else if (readKey(event) === 'Enter' && event.target === heading.current) void advance()
   }
   return (
     <div class="survey" onKeyDown={handleKeyDown}>

@@ -32,7 +32,7 @@ import { cursorPosition, useChart, useIsStudentBySeat, useStableHorizon, useVisi
 import { describeDiagram } from './summary.ts'
 import { useFactSearch } from './use-search.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { latinKey } from '../../../model/student/digit-key.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 const texts = all.spaceTime
 /** Zoom factor for the plus and minus keys. `PAN_STEP` is the share of the view that Shift with an arrow key moves. */
@@ -212,7 +212,7 @@ export function Diagram({
   })
   const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey) return
-    switch (latinKey(event)) {
+    switch (readKey(event)) {
       case '+':
       case '=':
         zoomAround(1 / ZOOM_STEP, zoomAnchor())
@@ -230,7 +230,7 @@ export function Diagram({
       case 'ArrowLeft':
       case 'ArrowRight':
         if (!event.shiftKey) return
-        setView(panRange(chart.axis, view, event.key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP))
+        setView(panRange(chart.axis, view, readKey(event) === 'ArrowLeft' ? -PAN_STEP : PAN_STEP))
         break
       case 'l':
       case 'L':

@@ -8,6 +8,7 @@ import type { MessageSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import type { FactSearchState } from './use-search.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 const texts = all.spaceTime
 
@@ -80,10 +81,10 @@ function ToolbarControls({
   const [searchCount, setSearchCount] = useState(0)
   const kinds = Object.entries(mission.protocol.messages as { readonly [kind: string]: MessageSpec<never> })
   const handleKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter') {
+    if (readKey(event) === 'Enter') {
       setSearchCount(searchCount + 1)
       onMatch(event.shiftKey ? -1 : 1)
-    } else if (event.key === 'Escape') {
+    } else if (readKey(event) === 'Escape') {
       search.setQuery('')
       onLeave()
     } else return

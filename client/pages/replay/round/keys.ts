@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { latinKey } from '../../../model/student/digit-key.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 export interface ReplayKeyHandlers {
   toggle(): void
@@ -34,9 +34,14 @@ function isHandledElsewhere(event: KeyboardEvent, wasClicked: boolean): boolean 
   const field = target.closest('input:not([type="file"]), select, textarea')
   // A radio group uses only Space, Up and Down.
   if (field !== null)
-    return !field.matches('[type="radio"]') || event.key === ' ' || event.key === 'ArrowUp' || event.key === 'ArrowDown'
+    return (
+      !field.matches('[type="radio"]') ||
+      readKey(event) === ' ' ||
+      readKey(event) === 'ArrowUp' ||
+      readKey(event) === 'ArrowDown'
+    )
   // In the diagram, Shift with an arrow key pans.
-  if (event.shiftKey && event.key.startsWith('Arrow') && target.closest('.diagram') !== null) return true
+  if (event.shiftKey && readKey(event).startsWith('Arrow') && target.closest('.diagram') !== null) return true
   const control = target.closest('button, a, label, input, [role="slider"]')
   if (control === null) return false
   if (wasClicked) {
@@ -46,23 +51,23 @@ function isHandledElsewhere(event: KeyboardEvent, wasClicked: boolean): boolean 
     else target.blur()
     return false
   }
-  if (event.key === ' ' || event.key === 'Enter') return true
-  return event.key.startsWith('Arrow') && target.closest('[role="radiogroup"], [role="slider"]') !== null
+  if (readKey(event) === ' ' || readKey(event) === 'Enter') return true
+  return readKey(event).startsWith('Arrow') && target.closest('[role="radiogroup"], [role="slider"]') !== null
 }
 
 /**
  * Forwards the diagram's shortcuts to it when the focus is elsewhere. Returns true if the page should ignore the key.
  */
 function forwardToDiagram(event: KeyboardEvent): boolean {
-  const isDiagramKey = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow'))
+  const isDiagramKey = /^[+=\-_lLtT/]$/.test(readKey(event)) || (event.shiftKey && readKey(event).startsWith('Arrow'))
   const plot = document.querySelector('.diagram-plot')
   const isInside = event.target instanceof Element && event.target.closest('.diagram') !== null
-  if (isInside) return isDiagramKey || event.key === '0' || event.key === '9'
+  if (isInside) return isDiagramKey || readKey(event) === '0' || readKey(event) === '9'
   if (!isDiagramKey || plot === null) return false
   event.preventDefault()
   event.stopPropagation()
   plot.dispatchEvent(
-    new KeyboardEvent('keydown', { key: latinKey(event), shiftKey: event.shiftKey, bubbles: true, cancelable: true }),
+    new KeyboardEvent('keydown', { key: readKey(event), shiftKey: event.shiftKey, bubbles: true, cancelable: true }),
   )
   return true
 }
@@ -88,7 +93,7 @@ export function useReplayKeys(keys: ReplayKeyHandlers): void {
     const onKeyDown = (event: KeyboardEvent): void => {
       if (isHandledElsewhere(event, wasClicked)) return
       if (forwardToDiagram(event)) return
-      switch (latinKey(event)) {
+      switch (readKey(event)) {
         case ' ':
           if (!event.repeat) latest.current.toggle()
           break
@@ -158,8 +163,8 @@ export function useReplayKeys(keys: ReplayKeyHandlers): void {
           latest.current.escape()
           break
         default:
-          if (!/^[0-9]$/.test(event.key)) return
-          latest.current.selectNode(Number(event.key) - 1)
+          if (!/^[0-9]$/.test(readKey(event))) return
+          latest.current.selectNode(Number(readKey(event)) - 1)
       }
       event.preventDefault()
       event.stopPropagation()

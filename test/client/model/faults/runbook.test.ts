@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { digitOf } from '#client/model/student/digit-key.ts'
+import { digitOf } from '#client/model/read-key.ts'
 import {
   runbookEntryStatus,
   scheduleRunbook,

@@ -12,7 +12,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { latinKey } from '#client/model/student/digit-key.ts'
+import { readKey } from '#client/model/read-key.ts'
 import { engineMissions } from '../../../missions.ts'
 
 const SHORTCUTS = [1, 2, 3, 4, 5, 6, 7, 8, 9]
@@ -156,5 +156,5 @@ test.each([
   ['KeyZ', 'y', 'y'],
   ['KeyM', '?', '?'],
 ])('maps the key at %s that types %s to %s', (code, button, latin) =>
-  expect(latinKey({ code, key: button, shiftKey: false })).toBe(latin),
+  expect(readKey({ code, key: button, shiftKey: false })).toBe(latin),
 )
