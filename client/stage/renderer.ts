@@ -11,19 +11,25 @@ const pollMs = 100
 /** WebGL is benchmarked for this long and must reach `framesPerSecondMin`. */
 const BENCHMARK_MS = 3000
 const framesPerSecondMin = 24
+/** How long the browser gets to restore a lost WebGL context, as after sleep or a driver reset. */
+const RESTORE_WAIT_MS = 1500
+
+/** Why a renderer should be replaced. */
+export type RendererFailure = 'slow' | 'context-lost'
 
 /** A stage that uses one Phaser renderer. */
 export type Renderer = Omit<StageHandle, 'rendererName'>
 
 /**
  * Renders scenes with Phaser. The game loop runs while packets move and sleeps otherwise, when polling ten times a
- * second is enough. Calls `onSlow` once if the frame rate in the first seconds is too low.
+ * second is enough. Calls `onFailure` if the frame rate in the first seconds is too low, or if the WebGL context is
+ * lost and not restored.
  */
 export function startRenderer(
   container: HTMLElement,
   options: StageOptions,
   renderer: 'webgl' | 'canvas',
-  onSlow: () => void,
+  onFailure: (reason: RendererFailure) => void,
 ): Renderer {
   const palette = readPalette(container)
   const pixelScale = Math.min(2, devicePixelRatio || 1)
@@ -70,10 +76,20 @@ export function startRenderer(
         dragLine?.lineStyle(3, colourNumber(palette.fault), 1).lineBetween(line[0].x, line[0].y, line[1].x, line[1].y)
     },
   )
+  // Phaser would reuse its own canvas as a texture of the next stage. That canvas is opaque, so a node would get a
+  // black box.
+  const canvas = document.createElement('canvas')
+  let restoreTimer: ReturnType<typeof setTimeout> | undefined
+  const onContextLost = (): void => {
+    restoreTimer = setTimeout(() => onFailure('context-lost'), RESTORE_WAIT_MS)
+  }
+  canvas.addEventListener('webglcontextlost', onContextLost)
+  canvas.addEventListener('webglcontextrestored', () => {
+    clearTimeout(restoreTimer)
+    requestAnimationFrame(forceRedraw)
+  })
   const game = new Phaser.Game({
-    // Phaser would reuse its own canvas as a texture of the next stage. That canvas is opaque, so a node would get a
-    // black box.
-    canvas: document.createElement('canvas'),
+    canvas,
     type: renderer === 'webgl' ? Phaser.WEBGL : Phaser.CANVAS,
     parent: container,
     banner: false,
@@ -98,7 +114,7 @@ export function startRenderer(
   const pollTimer = setInterval(poll, pollMs)
   // The frame rate is meaningful only in a visible tab.
   const benchmarkTimer = setTimeout(() => {
-    if (!document.hidden && benchmark.frames / (BENCHMARK_MS / 1000) < framesPerSecondMin) onSlow()
+    if (!document.hidden && benchmark.frames / (BENCHMARK_MS / 1000) < framesPerSecondMin) onFailure('slow')
   }, BENCHMARK_MS + 500)
   const resizeObserver = new ResizeObserver(() => {
     const { clientWidth: width, clientHeight: height } = container
@@ -131,11 +147,14 @@ export function startRenderer(
       document.removeEventListener('visibilitychange', onVisibilityChange)
       clearInterval(pollTimer)
       clearTimeout(benchmarkTimer)
+      clearTimeout(restoreTimer)
+      canvas.removeEventListener('webglcontextlost', onContextLost)
       resizeObserver.disconnect()
       pointer.stop()
       // Phaser destroys itself in the next frame, which a sleeping loop would never reach.
       game.destroy(true)
       game.loop.wake()
+      canvas.remove()
     },
   }
 }
