@@ -3,6 +3,7 @@ import type { Translation } from './language.ts'
 
 /** Text of the report page. The labels of its metrics are in `shared/report`. */
 export const english = {
+  printedOn: (date: string): string => `printed ${date}`,
   pageTitle: 'Report, Netsplit',
   title: 'Report',
   heading: (cluster: string, round: number): string => `${cluster}, round ${round}`,

@@ -29,6 +29,15 @@ interface RecordingContext {
 // The cast is safe because only this program writes the store.
 const headerOf = ({ header }: NewRecording): RecordingHeader => header as RecordingHeader
 
+/** Returns the class's title and the round's date, which would help to identify the players of an anonymous round. */
+const originOf = (
+  { startedAtMs }: NewRecording,
+  record: ClassRecord | null,
+): Pick<RecordingInfo, 'classTitle' | 'startedAtMs'> => ({
+  ...(record === null ? {} : { classTitle: record.title }),
+  ...(startedAtMs === undefined ? {} : { startedAtMs }),
+})
+
 /**
  * Returns the metadata of a recording that the requester may see. An instructor sees all names, and a student only
  * their own. As in the debrief, only an instructor learns the ids of the other clusters' recordings.
@@ -40,6 +49,7 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
   return {
     viewer: requester.role,
     ...(requester.role === 'instructor' ? { classCode: stored.classId } : {}),
+    ...(requester.role === 'anyone' ? {} : originOf(stored, record)),
     clusters: visible.map(recording => ({
       id: recording.recordingId,
       name: headerOf(recording).cluster,
@@ -59,6 +69,7 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
 function metadataForShare(share: ShareLink, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
+    ...(share.names ? originOf(stored, record) : {}),
     clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],
     seats: seatsOf(stored, record).map(({ node, name }) => ({ node, name: share.names ? name : null, isOwn: false })),
   }

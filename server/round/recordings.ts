@@ -56,7 +56,10 @@ export async function createRecordings(
     for (const [cluster, header] of recordingHeadersOf(playing).entries()) {
       const { recordingId } = playing.clusters[cluster] as RoundRecord['clusters'][number]
       if (existingIds.has(recordingId)) continue
-      await store.createRecording({ recordingId, classId: id, round: playing.round, cluster, header }, ownerEpoch)
+      await store.createRecording(
+        { recordingId, classId: id, round: playing.round, cluster, header, startedAtMs: Date.now() },
+        ownerEpoch,
+      )
     }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error

@@ -19,7 +19,9 @@ type ClassText = WithText<NewClass, 'body'>
 export type ClassRowText = ClassText & { readonly closedAtMs: number | null }
 export type RecordText = WithText<NewRecord, 'body'>
 export type StoredRecordText = RecordText & { readonly seq: number }
-export type RecordingText = WithText<NewRecording, 'header'>
+export type RecordingText = WithText<Omit<NewRecording, 'startedAtMs'>, 'header'> & {
+  readonly startedAtMs: number | null
+}
 
 /** A share link as a table row. SQLite has no boolean type, so `names` is 0 or 1. */
 export type ShareRow = Omit<ShareLink, 'names'> & { readonly names: 0 | 1 }

@@ -14,7 +14,11 @@ import type { ClassRow, JsonValue, NewRecord, NewRecording, ShareLink, Store, St
 const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
 const toRow = (row: ClassRowText): ClassRow => ({ ...row, body: parse(row.body), open: row.closedAtMs === null })
 const toRecord = (record: StoredRecordText): StoredRecord => ({ ...record, body: parse(record.body) })
-const toRecording = (recording: RecordingText): NewRecording => ({ ...recording, header: parse(recording.header) })
+const toRecording = ({ startedAtMs, header, ...recording }: RecordingText): NewRecording => ({
+  ...recording,
+  header: parse(header),
+  ...(startedAtMs === null ? {} : { startedAtMs }),
+})
 const toShare = (row: ShareRow): ShareLink => ({ ...row, names: row.names === 1 })
 const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordText => ({
   round,
@@ -89,10 +93,13 @@ export function createStore(
     read: async (classId, filter = {}) =>
       (await groups.submit({ name: 'read', args: [classId, filter] })).map(toRecord),
     lastSeq: async (classId, ownerEpoch) => groups.submit({ name: 'lastSeq', args: [classId, ownerEpoch ?? null] }),
-    async createRecording({ recordingId, classId, round, cluster, header }, ownerEpoch) {
+    async createRecording({ recordingId, classId, round, cluster, header, startedAtMs = null }, ownerEpoch) {
       const text = JSON.stringify(header)
       await groups.submit(
-        { name: 'createRecording', args: [{ recordingId, classId, round, cluster, header: text }, ownerEpoch] },
+        {
+          name: 'createRecording',
+          args: [{ recordingId, classId, round, cluster, header: text, startedAtMs }, ownerEpoch],
+        },
         text.length,
       )
     },

@@ -55,6 +55,7 @@ const migrations: readonly Migration[] = [
      draft TEXT, content TEXT, PRIMARY KEY (class_id, student, item)
    ) STRICT;`,
   renameStoredFields,
+  'ALTER TABLE recordings ADD COLUMN started_at_ms INTEGER;',
 ]
 
 /**

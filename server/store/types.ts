@@ -53,6 +53,8 @@ export interface NewRecording {
   readonly round: number
   readonly cluster: number
   readonly header: JsonValue
+  /** When the round began, in Unix ms. Absent if an earlier version recorded it. */
+  readonly startedAtMs?: number
 }
 
 /** A record whose body is still JSON text, for callers that parse it in another thread. */

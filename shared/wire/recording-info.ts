@@ -8,6 +8,9 @@ export interface RecordingInfo {
   viewer: RecordingViewer
   /** The class that the recording belongs to. For instructors only. */
   classCode?: string
+  /** The class's title, and when the round began in Unix ms. Only for those who may see a name. */
+  classTitle?: string
+  startedAtMs?: number
   /**
    * The recordings of all clusters in the same round, including this one. `sameSeed` is true if the cluster used this
    * recording's seed.

@@ -15,6 +15,7 @@ import { texts } from '../../texts/homework.ts'
 import type { Homework } from './homework.ts'
 import { submitHomework } from './submissions.ts'
 import type { OwnSubmissions } from './submissions.ts'
+import { fileStem } from '../../link/storage/document-name.ts'
 
 /** Maximum message length of many chat apps, in characters. */
 const CHAT_LENGTH_MAX = 2_000
@@ -106,7 +107,12 @@ export function SubmitBar({
         {submitted === null ? texts.handIn : texts.handInAgain}
       </Button>
       {submissionCode !== null && (
-        <CodeDialog submissionCode={submissionCode} mission={task.mission.id} onClose={() => setSubmissionCode(null)} />
+        <CodeDialog
+          submissionCode={submissionCode}
+          classTitle={homework.title}
+          mission={task.mission.id}
+          onClose={() => setSubmissionCode(null)}
+        />
       )}
     </footer>
   )
@@ -114,16 +120,19 @@ export function SubmitBar({
 
 function CodeDialog({
   submissionCode,
+  classTitle,
   mission,
   onClose,
 }: {
   submissionCode: SubmissionCode
+  classTitle: string
   mission: string
   onClose: () => void
 }) {
   const { code, name, hasSheets, submitError } = submissionCode
   const t = texts.code
-  const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
+  const save = (): void =>
+    saveFile(`${fileStem(classTitle, ['homework', mission, name])}.txt`, [`${code}\n`], 'text/plain')
   return (
     <Dialog title={t.title} closeLabel={t.close} onClose={onClose}>
       {submitError !== null && (

@@ -12,6 +12,7 @@ import type { LoadedReport } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './latency-strip.tsx'
 import { pathTo } from '../../link/page/paths.ts'
+import { reportOrigin } from './load-report.ts'
 
 const texts = all.wholeClass
 const columns = [
@@ -88,7 +89,7 @@ export function ClassReportView({
   return (
     <>
       <ReportHeading
-        title={first.mission.title}
+        title={reportOrigin(first)}
         heading={texts.heading(first.report.round)}
         details={texts.facts(loaded.length)}
       />

@@ -17,6 +17,7 @@ import { LatencyStrip } from './latency-strip.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 import { texts as common } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { reportOrigin } from './load-report.ts'
 
 /** Most violations listed. The CSV export has all of them. */
 const VIOLATIONS_MAX = 60
@@ -29,7 +30,7 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
   return (
     <>
       <ReportHeading
-        title={mission.title}
+        title={reportOrigin(loaded)}
         heading={texts.heading(report.cluster, report.round)}
         details={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
       >

@@ -15,6 +15,8 @@ import { ClassReportView } from './class.tsx'
 import { SeatReportView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { SaveTablesDialog } from '../../components/tables/save-tables.tsx'
+import { fileStem } from '../../link/storage/document-name.ts'
+import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 
 /**
  * The reports of a class loaded so far. `progress` is a status text, or null when done. `failed` has the error texts.
@@ -89,7 +91,11 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
   const isInstructor = recordingInfo?.viewer === 'instructor'
   const classReports = useClassReports(loaded, isInstructor && view === 'class')
   const visibleReports = view === 'class' ? classReports.loaded : [loaded]
-  const stem = view === 'class' ? `${loaded.stem}-class` : loaded.stem
+  const stem =
+    view === 'class'
+      ? fileStem(recordingInfo?.classTitle ?? '', [`round ${loaded.report.round}`, 'class'], recordingInfo?.startedAtMs)
+      : loaded.stem
+  usePrintTitle(typeof view === 'object' ? `${stem}-${view.node}-report` : `${stem}-report`)
   const students = visibleReports.flatMap(item =>
     visibleSeats(item)
       .filter(({ seat }) => seat.playedBy !== 'bot')

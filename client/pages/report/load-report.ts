@@ -14,6 +14,7 @@ import { texts } from '../../texts/report.ts'
 import { LISTED_MISTAKES_MAX } from '../play/decisions.tsx'
 import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
 import type { LoadState } from '../replay/load.ts'
+import { formatLocalDate, recordingStem } from '../../link/storage/document-name.ts'
 
 /**
  * A report ready to be shown. It keeps no reference to the replayed round, to save memory when the reports of a whole
@@ -80,16 +81,20 @@ export async function loadReport(
         (quality?.mistakes ?? []).slice(0, LISTED_MISTAKES_MAX).map(({ atMs }) => ({ seat, node, atMs })),
       ),
     )
+    const recordingInfo = await about
     onState({
       state: 'ready',
       loaded: {
         report,
-        recordingInfo: await about,
+        recordingInfo,
         id,
         mission,
         par,
         selfAt,
-        stem: name.replace(/\.(jsonl|json|txt)$/, ''),
+        stem:
+          recordingInfo === null
+            ? name.replace(/\.(jsonl|json|txt)$/, '')
+            : recordingStem(recordingInfo, replayed.recording.header),
       },
     })
   } catch (error) {
@@ -114,4 +119,11 @@ function snapshotNodeStates(
     if (self === undefined) throw new Error(`what ${node} knew at ${atMs} ms was not kept`)
     return self
   }
+}
+
+/** Returns the line above a report's heading: the mission, and the class and the date of the round if they are known. */
+export function reportOrigin({ mission, recordingInfo }: LoadedReport): string {
+  const { classTitle, startedAtMs } = recordingInfo ?? {}
+  const date = startedAtMs === undefined ? texts.printedOn(formatLocalDate(Date.now())) : formatLocalDate(startedAtMs)
+  return [mission.title, classTitle, date].filter(Boolean).join(' · ')
 }

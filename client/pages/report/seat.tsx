@@ -8,6 +8,7 @@ import { ViolationList, RecordingWarnings } from './cluster.tsx'
 import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import { reportOrigin } from './load-report.ts'
 
 /** Most violations listed: as many as fit on a printed page. */
 const VIOLATIONS_MAX = 8
@@ -23,7 +24,7 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
   return (
     <article class="report-seat">
       <header class="report-head">
-        <p>{mission.title}</p>
+        <p>{reportOrigin(loaded)}</p>
         <h1>
           <NodeGlyph glyph={node} state="ok" sizePx={56} /> {name ?? texts.seatHead(node, report.cluster)}
         </h1>

@@ -69,7 +69,12 @@ export function App({ address }: { address: ParsedSheetAddress }) {
       {notice}
     </SheetList>
   ) : (
-    <SheetPage sheet={sheet} address={address} name={user.kind === 'student' ? user.own.student.name : ''}>
+    <SheetPage
+      classTitle={user.kind === 'student' ? user.own.title : ''}
+      sheet={sheet}
+      address={address}
+      name={user.kind === 'student' ? user.own.student.name : ''}
+    >
       {notice}
       {sheet.isRoundUnavailable && sheet.store.work.value.from === null && (
         <Notice kind="error" action={retryButton}>

@@ -21,6 +21,8 @@ import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open-sheet.ts'
+import { fileStem } from '../../link/storage/document-name.ts'
+import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 
 const t = texts.list
 
@@ -75,6 +77,8 @@ export function SheetList({
   children: ComponentChildren
 }) {
   const [printing, setPrinting] = useState<{ sheets: readonly SheetId[] } | null>(null)
+  const classTitle = user.kind === 'student' ? user.own.title : ''
+  usePrintTitle(fileStem(classTitle, [texts.sheets]))
   useEffect(() => {
     if (printing !== null) print()
   }, [printing])
@@ -118,7 +122,7 @@ export function SheetList({
         </div>
       </SheetPageFrame>
       {(printing?.sheets ?? SHEET_IDS).map(sheet => (
-        <PrintedSheet key={sheet} work={createSheetWork(sheet)} />
+        <PrintedSheet key={sheet} work={createSheetWork(sheet)} classTitle={classTitle} />
       ))}
     </>
   )

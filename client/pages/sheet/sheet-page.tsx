@@ -15,6 +15,8 @@ import type { ClassStatus } from '../../link/page/class-tab.ts'
 import type { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import { SheetPageFrame } from './frame.tsx'
 import type { OpenedSheet } from './open-sheet.ts'
+import { fileStem } from '../../link/storage/document-name.ts'
+import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 
 /** Longest wait for the server to store the draft before returning to the class. */
 const SAVE_WAIT_MS_MAX = 1_500
@@ -111,15 +113,18 @@ export interface SheetPageProps {
   address: SheetAddress
   /** The student's name, or empty without a class. */
   name: string
+  /** Empty without a class. */
+  classTitle: string
   children: ComponentChildren
 }
 
 /** One worksheet, in an editable and a printable version. */
-export function SheetPage({ sheet: { store, blankWork }, address, name, children }: SheetPageProps) {
+export function SheetPage({ sheet: { store, blankWork }, address, name, classTitle, children }: SheetPageProps) {
   const work = store.work.value
   const { from } = work
   const { code, isHandedOver = false } = address
   const classState = useClassState(address)
+  usePrintTitle(fileStem(classTitle, [work.sheet, name]))
   return (
     <>
       <SheetPageFrame
@@ -146,7 +151,7 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, children
           {children}
         </SheetEditor>
       </SheetPageFrame>
-      <PrintedSheet work={work} name={name} />
+      <PrintedSheet work={work} name={name} classTitle={classTitle} />
     </>
   )
 }

@@ -25,6 +25,7 @@ import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { fileStem } from '../../link/storage/document-name.ts'
 
 export interface SoloDebriefProps {
   solo: SoloGame
@@ -55,7 +56,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
     if (errorCode !== null) setErrorText(texts[errorCode])
   }
   const save = (): void =>
-    saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [recordingText()], 'application/jsonl')
+    saveFile(`${fileStem('', [mission.id, String(solo.choice.seed)])}.jsonl`, [recordingText()], 'application/jsonl')
   const violations = sortWorstFirst(solo.violations)
   const violatedInvariants = [...new Set(violations.map(({ invariant }) => invariant))]
   return (

@@ -2,6 +2,7 @@ import type { english } from '../report.ts'
 import type { Translation } from '../language.ts'
 
 export const texts: Translation<typeof english> = {
+  printedOn: date => `impreso el ${date}`,
   pageTitle: 'Informe, Netsplit',
   title: 'Informe',
   heading: (cluster, round) => `${cluster}, ronda ${round}`,

@@ -10,7 +10,7 @@ import { deleteOneStudentsWork, workCalls } from './work.ts'
 
 const SELECT_RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
 const SELECT_RECORDING =
-  'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header FROM recordings'
+  'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header, started_at_ms AS "startedAtMs" FROM recordings'
 const SELECT_SHARE =
   'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
 
@@ -193,16 +193,17 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       throw storeErrors.unknownClass(classId)
     return yield* lastSeqOf(classId)
   },
-  *createRecording({ recordingId, classId, round, cluster, header }, ownerEpoch) {
+  *createRecording({ recordingId, classId, round, cluster, header, startedAtMs }, ownerEpoch) {
     yield* requireOpenClass(classId, ownerEpoch)
     const created = yield* executeWrite(
-      `INSERT INTO recordings (recording_id, class_id, round, cluster, header) VALUES (?, ?, ?, ?, ?)
+      `INSERT INTO recordings (recording_id, class_id, round, cluster, header, started_at_ms) VALUES (?, ?, ?, ?, ?, ?)
       ON CONFLICT DO NOTHING RETURNING 1`,
       recordingId,
       classId,
       round,
       cluster,
       header,
+      startedAtMs,
     )
     if (!created) throw storeErrors.recordingTaken(recordingId)
   },

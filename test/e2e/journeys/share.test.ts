@@ -108,7 +108,7 @@ describe('a shared round', () => {
     const download = await saved
     const path = join(app.folder, 'saved.gz')
     await download.saveAs(path)
-    expect(download.suggestedFilename()).toBe(`${id}.jsonl.gz`)
+    expect(download.suggestedFilename()).toMatch(/^[a-z-]+-\d{4}-\d\d-\d\d-round-1-heron\.jsonl\.gz$/)
     expect(gunzipSync(readFileSync(path)).toString('utf8')).toBe(
       (await httpRequest(app.served.url, `/api/recordings/${id}`)).text,
     )

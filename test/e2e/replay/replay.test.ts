@@ -19,6 +19,7 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import { memoryStore } from '../../server/store/memory.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { fileStem } from '#client/link/storage/document-name.ts'
 
 /** Tests the replay page in a real browser, with recordings from a real server and from local files. */
 
@@ -398,11 +399,12 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
       const file = await download
       return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')]
     }
-    expect(await downloadExport('The recording')).toEqual(['recording-0.jsonl', encodeRecording(eager)])
+    const stem = fileStem('', ['round 1', eager.header.cluster])
+    expect(await downloadExport('The recording')).toEqual([`${stem}.jsonl`, encodeRecording(eager)])
     for (const [name, format, file] of [
-      ['Table', 'csv', 'recording-0.csv'],
-      ['ShiViz', 'shiviz', 'recording-0-shiviz.log'],
-      ['Facts', 'facts', 'recording-0-facts.json'],
+      ['Table', 'csv', `${stem}.csv`],
+      ['ShiViz', 'shiviz', `${stem}-shiviz.log`],
+      ['Facts', 'facts', `${stem}-facts.json`],
     ] as const) {
       const written = exportFormats[format].write(
         { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },

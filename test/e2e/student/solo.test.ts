@@ -8,6 +8,21 @@ import { CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')
 
+  test('continues on Canvas when the WebGL context is lost for good', async () => {
+    const page = await app.visit('/solo?renderer=webgl#tutorial')
+    const canvases = page.locator('.stage-container canvas')
+    await canvases.evaluate((canvas: HTMLCanvasElement) =>
+      canvas.getContext('webgl')!.getExtension('WEBGL_lose_context')!.loseContext(),
+    )
+    // A canvas with a WebGL context has no 2D context, and an empty stage has one colour.
+    const isDrawn = (all: HTMLCanvasElement[]): boolean[] =>
+      all.map(canvas => {
+        const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data
+        return pixels !== undefined && new Set(new Uint32Array(pixels.buffer)).size > 2
+      })
+    await expect.poll(() => canvases.evaluateAll(isDrawn), { timeout: 10_000 }).toEqual([true])
+  })
+
   test('completes the tutorial by mouse within ninety seconds', async () => {
     const page = await app.visit('/solo#tutorial')
     const coach = page.locator('.coach')
@@ -75,7 +90,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.getByText('You are offline, so the replay page cannot load. Save the recording').waitFor()
     const saved = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Save the recording' }).click()
-    expect((await saved).suggestedFilename()).toBe('netsplit-heartbeat-4711.jsonl')
+    expect((await saved).suggestedFilename()).toMatch(/^netsplit-\d{4}-\d\d-\d\d-heartbeat-4711\.jsonl$/)
     await page.context().setOffline(false)
     const opened = page.context().waitForEvent('page', { predicate: tab => !tab.isClosed() })
     await page.getByRole('button', { name: 'See it from above' }).click()

@@ -61,6 +61,8 @@ describe('recording metadata', () => {
         const info = await fetchRecordingInfo(server.url, mainClass.recordings[cluster]!, key)
         expect(info.body).toEqual({
           viewer: 'instructor',
+          classTitle: expect.any(String),
+          startedAtMs: expect.closeTo(Date.now(), -6),
           classCode: mainClass.opened.code,
           seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, isOwn: false })),
           clusters: mainClass.recordings.map((id, index) => ({
@@ -77,6 +79,8 @@ describe('recording metadata', () => {
     const info = await fetchRecordingInfo(server.url, mainClass.recordings[0]!, mainClass.tokens[2]!)
     expect(info.body).toEqual({
       viewer: 'student',
+      classTitle: expect.any(String),
+      startedAtMs: expect.any(Number),
       clusters: [{ id: mainClass.recordings[0], name: 'Heron', sameSeed: true }],
       seats: [
         { node: 'A', name: null, isOwn: false },

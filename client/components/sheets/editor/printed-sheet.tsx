@@ -9,6 +9,7 @@ import { Wordmark } from '../../stage/brand.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 import { RuledLines } from '../parts/fields.tsx'
 import { Rubric } from '../rubric.tsx'
+import { classAndDate } from '../../../link/storage/document-name.ts'
 
 /** Returns a mission's topic name, or its id if this version does not know the mission. */
 export function missionName(id: string): string {
@@ -17,12 +18,13 @@ export function missionName(id: string): string {
 }
 
 /** A worksheet on an A4 page, visible only in print. Elements with the class `ws-screen` are not printed. */
-export function PrintedSheet({ work, name = '' }: { work: SheetWork; name?: string }) {
+export function PrintedSheet({ work, name = '', classTitle }: { work: SheetWork; name?: string; classTitle: string }) {
   const { sheet, from } = work
   return (
     <article class="ws-printed" data-theme="light">
       <header>
         <Wordmark sizePx={22} />
+        {classTitle !== '' && <small>{classAndDate(classTitle)}</small>}
         {from !== null && <small>{texts.paper.round(`${missionName(from.mission)}.`, from.round, from.node)}</small>}
       </header>
       <h2>{sheetTitle(sheet, language)}</h2>

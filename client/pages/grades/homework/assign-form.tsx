@@ -18,7 +18,8 @@ import { texts as playTexts } from '../../../texts/play.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
 import { RolePicker, selectedRole } from '../../solo/setup.tsx'
 import type { GradesTabProps } from '../tab.ts'
-import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
+import { endOfDay, DueDateField } from './due-date.tsx'
+import { formatLocalDate } from '../../../link/storage/document-name.ts'
 
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000

@@ -1,13 +1,5 @@
 import { texts } from '../../../texts/homework-tab.ts'
 
-const twoDigits = (number: number): string => String(number).padStart(2, '0')
-
-/** Formats an epoch time as a local date for a date input, such as `2030-01-31`. */
-export function formatLocalDate(atMs: number): string {
-  const date = new Date(atMs)
-  return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`
-}
-
 /** Returns the last millisecond of a local date, or NaN if the date is invalid. */
 export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`).getTime()
 

@@ -14,9 +14,10 @@ import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
 import type { GradesTabProps } from '../tab.ts'
-import { formatLocalDate, endOfDay, DueDateField } from './due-date.tsx'
+import { endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
+import { formatLocalDate } from '../../../link/storage/document-name.ts'
 
 /** Shows one exercise: its settings, its link, and the students' submissions. */
 export function ExerciseView({ task, ...props }: GradesTabProps & { task: HomeworkTask }) {

@@ -14,6 +14,7 @@ import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
 import { loadStoredTerm, storeTerm } from './term-storage.ts'
 import type { RosterImport } from './roster-import.ts'
+import { fileStem } from '../../../link/storage/document-name.ts'
 
 const t = all.gradebook
 /** Matches that need the instructor's attention come first. */
@@ -189,7 +190,7 @@ function MatchAndExport({
       titleOf: item => `${title} - ${fullTitle(item, naming)}`,
       roundsTitle: withRounds ? `${title} - ${all.text.summary.rounds}` : null,
     })
-    saveFile(`netsplit-${code}-${roster.platform}.csv`, [text], 'text/csv')
+    saveFile(`${fileStem(title, [code, roster.platform])}.csv`, [text], 'text/csv')
   }
   return (
     <>

@@ -31,6 +31,8 @@ import { fetchRecordingText } from '../../../link/api/recording-text.ts'
 import { reloadOnWorkerLoadFailure } from '../../../link/page/auto-reload.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 import './term.css'
+import { classAndDate, fileStem } from '../../../link/storage/document-name.ts'
+import { usePrintTitle } from '../../../components/hooks/use-print-title.ts'
 
 /** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
 const COLUMN_WIDTH: { readonly [K in TermColumn['kind']]: number } = { summary: 3, work: 4, round: 3 }
@@ -232,6 +234,7 @@ function TermTable({
 }: Pick<GradesTabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
   const [scale, setScale] = useState<GradingScale>(() => loadStoredTerm(code))
   const { points, thresholds } = scale
+  usePrintTitle(fileStem(work.title, [code, texts.title]))
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
   const results = useTermResults(code, ids)
   const term = useMemo(
@@ -323,7 +326,7 @@ function TermTable({
             tables={TERM_TABLES.map(table => ({
               ...texts.tables[table],
               ...(table === 'rounds' && progress !== null ? { note: texts.tables.withoutPar } : {}),
-              file: `netsplit-${code}-${table}`,
+              file: fileStem(work.title, [code, table]),
               disabledReason: table === 'work' ? null : roundsPendingText,
               csv: dialect => termCsv(table, sorted, points, naming, dialect),
             }))}
@@ -337,7 +340,7 @@ function TermTable({
           />
         )}
       </div>
-      <PrintView title={`${texts.title}: ${work.title}`} note={note} columns={columns} rows={rows} />
+      <PrintView title={`${texts.title}: ${classAndDate(work.title)}`} note={note} columns={columns} rows={rows} />
     </>
   )
 }

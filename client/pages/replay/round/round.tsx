@@ -17,13 +17,14 @@ import { RoundTopBar } from './top-bar.tsx'
 import { useReplayPageState } from './use-page.ts'
 import { useScenes } from './use-scenes.ts'
 import { ProjectorCaption } from './projector.tsx'
+import { recordingStem } from '../../../link/storage/document-name.ts'
 
 /** The page of a replayed round. Everything on it derives from the round and one cursor. */
 export function RoundPage({
   round,
   id,
   text,
-  name,
+  name: fileName,
   onFile,
 }: {
   round: ReplayRound
@@ -36,6 +37,7 @@ export function RoundPage({
   const page = useReplayPageState(round)
   const scenes = useScenes(page)
   const info = useRecordingInfo(id)
+  const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const [dialog, setDialog] = useState<ReplayDialogName | null>(null)
   // The panels get their own replay cursor. The stage's cursor runs ahead of the panels' time, so sharing it would
   // force constant rewinds.
