@@ -121,7 +121,7 @@ function snapshotNodeStates(
   }
 }
 
-/** Returns the line above a report's heading: the mission, and the class and the date of the round if they are known. */
+/** Returns the line above a report's heading: the mission, and the class and date of the round if they are known. */
 export function reportOrigin({ mission, recordingInfo }: LoadedReport): string {
   const { classTitle, startedAtMs } = recordingInfo ?? {}
   const date = startedAtMs === undefined ? texts.printedOn(formatLocalDate(Date.now())) : formatLocalDate(startedAtMs)

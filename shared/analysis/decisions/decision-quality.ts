@@ -195,6 +195,7 @@ function matchAction(
 /** Records a student's action as a decision, if it counts. */
 function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(mission, seat, node)
+  const causeCount = seat.unprompted.size
   const offer = matchAction(mission, seat, node, fact)
   const decision = evaluateAction(mission, node, fact, offer)
   if (decision === null) return
@@ -208,6 +209,8 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
     // A delayed action was queued behind messages that the student could not see, so it is not held against them.
     const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
     if (!wasDelayed) seat.decisions.push(decision)
+    // Repeating a sound action is taken for a double click. Each repetition of a wrong one can do more harm.
+    if (seat.actions.at(-1)?.isPrompted === false && seat.unprompted.size === causeCount) seat.unprompted.add(String(fact.n))
   } else if (offer?.isProvoked === false) {
     // An unprompted action also provokes through the node's state: suspecting a live peer leads to an offer to trust it
     // again. Each therefore cancels one right answer.

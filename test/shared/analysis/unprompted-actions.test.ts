@@ -56,7 +56,8 @@ function valueOf(field: Field, self: Self, count: number, value: 'min' | 'max' |
 /** Plays a homework round, and returns the decision quality that it is graded by, in percent. */
 function playRound(mission: Mission, level: Level, seed: number, { answersUntilMs, presses }: Behaviour): number {
   const seat = studentSeatOf(mission)
-  const exercise = { level, seed, nodes: mission.setup.nodes.defaultCount, minutes: 2 }
+  // Time runs slower at L0, where two minutes may ask for nothing.
+  const exercise = { level, seed, nodes: mission.setup.nodes.defaultCount, minutes: level === 'L0' ? 5 : 2 }
   const attempt = startAttempt(mission, exercise)
   const { sim } = attempt
   const act = (action: SentAction): void => {

@@ -7,8 +7,8 @@ import type { FoundCode } from '#shared/lesson/homework/code/find.ts'
 const DEPTH_MAX = 6
 /** The cost of parsing one mail besides its length, in the finder's unit of characters. */
 const WORK_PER_MAIL = 10_000
-/** Copies of a code agree in this many characters, which reach beyond the author's name. */
-const IDENTITY_CHARS = 66
+/** Copies of a code agree in this many characters at each end. The end holds the checksum. */
+const IDENTITY_CHARS = 24
 
 /** Decodes a file as UTF-8 or UTF-16. Without a byte order mark, dropping zero bytes recovers the ASCII of UTF-16. */
 export function decodeFile(bytes: Uint8Array): string {
@@ -71,7 +71,7 @@ export async function readCodes(text: string): Promise<string[] | null> {
   const finder = new CodeFinder()
   const found = await findInText(text, finder, 0)
   if (finder.isExhausted) return null
-  const identityOf = (code: string): string => code.slice(0, IDENTITY_CHARS)
+  const identityOf = (code: string): string => code.slice(0, IDENTITY_CHARS) + code.slice(-IDENTITY_CHARS)
   const seen = new Set(found.filter(({ isIntact }) => isIntact).map(({ code }) => identityOf(code)))
   const kept = found.filter(({ code, isIntact }) => {
     const isCopy = !isIntact && seen.has(identityOf(code))
