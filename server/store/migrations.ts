@@ -61,6 +61,7 @@ const migrations: readonly Migration[] = [
      bytes INTEGER NOT NULL, head TEXT NOT NULL, content TEXT NOT NULL, PRIMARY KEY (class_id, student, item, ordinal),
      FOREIGN KEY (class_id, student, item) REFERENCES work ON DELETE CASCADE
    ) STRICT;`,
+  'ALTER TABLE recordings ADD COLUMN started_at_ms INTEGER;',
 ]
 
 /**

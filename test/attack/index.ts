@@ -50,6 +50,7 @@ import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
+import { unpromptedActions } from './cases/work/unprompted-actions.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -108,6 +109,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'own-mark': selfGrading,
   'replaced-token': replacedToken,
   'shared-quota': sharedQuota,
+  'unprompted-actions': unpromptedActions,
   'much-work': draftQuota,
   'many-cockpits': manyInstructorViews,
   'coming-back': reconnectQuota,

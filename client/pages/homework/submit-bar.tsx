@@ -14,6 +14,7 @@ import { texts } from '../../texts/homework.ts'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
 import { isRoundChanged, isSheetChanged, submitHomework } from './submissions.ts'
+import { fileStem } from '../../link/storage/document-name.ts'
 
 /** Maximum message length of many chat apps, in characters. */
 const CHAT_LENGTH_MAX = 2_000
@@ -105,7 +106,12 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
         {submitted === null ? texts.handIn : texts.handInAgain}
       </Button>
       {submissionCode !== null && (
-        <CodeDialog submissionCode={submissionCode} mission={task.mission.id} onClose={() => setSubmissionCode(null)} />
+        <CodeDialog
+          submissionCode={submissionCode}
+          classTitle={homework.title}
+          mission={task.mission.id}
+          onClose={() => setSubmissionCode(null)}
+        />
       )}
     </footer>
   )
@@ -113,16 +119,19 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
 
 function CodeDialog({
   submissionCode,
+  classTitle,
   mission,
   onClose,
 }: {
   submissionCode: SubmissionCode
+  classTitle: string
   mission: string
   onClose: () => void
 }) {
   const { code, name, hasSheets, submitError } = submissionCode
   const t = texts.code
-  const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
+  const save = (): void =>
+    saveFile(`${fileStem(classTitle, ['homework', mission, name])}.txt`, [`${code}\n`], 'text/plain')
   return (
     <Dialog title={t.title} closeLabel={t.close} onClose={onClose}>
       {submitError !== null && (

@@ -22,6 +22,8 @@ import { texts } from '../../texts/sheet.ts'
 import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open-sheet.ts'
 import { StudentHome } from './student-home.tsx'
+import { fileStem } from '../../link/storage/document-name.ts'
+import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 
 const t = texts.list
 
@@ -76,6 +78,8 @@ export function SheetList({
   children: ComponentChildren
 }) {
   const [printing, setPrinting] = useState<{ sheets: readonly SheetId[] } | null>(null)
+  const classTitle = user.kind === 'student' ? user.own.title : ''
+  usePrintTitle(fileStem(classTitle, [texts.sheets]))
   useEffect(() => {
     if (printing !== null) print()
   }, [printing])
@@ -115,7 +119,7 @@ export function SheetList({
         </div>
       </SheetPageFrame>
       {(printing?.sheets ?? SHEET_IDS).map(sheet => (
-        <PrintedSheet key={sheet} work={createSheetWork(sheet)} />
+        <PrintedSheet key={sheet} work={createSheetWork(sheet)} classTitle={classTitle} />
       ))}
     </>
   )

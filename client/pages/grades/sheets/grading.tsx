@@ -24,6 +24,7 @@ import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
 import type { GradeOutbox } from '../../../model/grading/outbox.ts'
+import { readKey } from '../../../model/read-key.ts'
 
 /** A worksheet's content and its submission number, which may be later than the one requested. */
 interface FetchedSheet {
@@ -131,7 +132,8 @@ export function GradingView({
     open(next)
   }
   useShortcutKeys(event => {
-    const { key, target } = event
+    const { target } = event
+    const key = readKey(event)
     const level = GRADE_LEVELS[Number(key) - 1]
     if (level !== undefined) gradeAndAdvance(level)
     else if (key.toLowerCase() === 'l') document.getElementById(FEEDBACK_INPUT_ID)?.focus()

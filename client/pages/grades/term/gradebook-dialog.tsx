@@ -20,6 +20,7 @@ import { SuggestionTable } from '../students/suggestion-table.tsx'
 import type { Pairing } from '../students/suggestion-table.tsx'
 import type { GradesTabProps } from '../tab.ts'
 import { confirmPeople, findKeyHolder } from './confirm-people.ts'
+import { fileStem } from '../../../link/storage/document-name.ts'
 
 const texts = all.gradebook
 /** Maximum number of people without a match who are listed by name. The list may cover a whole year group. */
@@ -125,7 +126,7 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
       titleOf: item => `${work.title} - ${fullTitle(item, naming)}`,
       roundsTitle: withRounds ? `${work.title} - ${all.text.summary.rounds}` : null,
     })
-    saveFile(`netsplit-${access.code}-${roster.platform}.csv`, [text], 'text/csv')
+    saveFile(`${fileStem(work.title, [access.code, roster.platform])}.csv`, [text], 'text/csv')
   }
   return (
     <>
