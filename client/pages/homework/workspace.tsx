@@ -6,6 +6,7 @@ import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { SegmentedControl } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-text.ts'
 import { TopBar } from '../../components/panels.tsx'
+import { EarlierVersionsButton } from '../../components/sheets/earlier-versions.tsx'
 import { ExampleSheetButton } from '../../components/sheets/editor/example.tsx'
 import { ConflictNotice, OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
 import '../../components/sheets/editor/sheet-editor.css'
@@ -107,6 +108,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
 
 function Worksheet({ title, sheet, homework }: { title: string; sheet: HomeworkSheet; homework: Homework }) {
   const { work, remote, relation } = sheet
+  const seat = homework.seat.value
   const submission = homework.piece(sheetItemOf(homework.task.exercise, work.sheet))
   return (
     <div class="homework-sheet">
@@ -117,6 +119,13 @@ function Worksheet({ title, sheet, homework }: { title: string; sheet: HomeworkS
       <p>{getSheetText(work.sheet).task}</p>
       {work.from === null && <ExampleBadge />}
       {submission !== undefined && <OwnGrade head={submission} />}
+      {seat !== null && submission?.hasHistory === true && (
+        <EarlierVersionsButton
+          access={{ code: homework.code, key: seat.token }}
+          piece={{ item: submission.item }}
+          dueAtMs={homework.task.exercise.dueAtMs}
+        />
+      )}
       {remote !== null && relation === 'conflict' && (
         <ConflictNotice
           work={remote}

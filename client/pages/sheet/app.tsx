@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
 import { Dialog } from '../../components/dialog.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { EarlierVersionsButton } from '../../components/sheets/earlier-versions.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -91,6 +92,7 @@ export function App({ address }: { address: ParsedSheetAddress }) {
       </SheetPageFrame>
     )
   const { user, sheet } = loaded
+  const summary = sheet?.store.summary.value
   const notice = <NotInClassNotice user={user} code={address.code} />
   return sheet === null ? (
     <SheetList user={user} address={address}>
@@ -105,6 +107,9 @@ export function App({ address }: { address: ParsedSheetAddress }) {
       name={user.kind === 'student' ? user.own.student.name : ''}
     >
       {notice}
+      {user.kind === 'student' && summary?.hasHistory === true && (
+        <EarlierVersionsButton access={user.access} piece={{ item: summary.item }} />
+      )}
       {sheet.isRoundUnavailable && sheet.store.work.value.from === null && (
         <Notice kind="error" action={retryButton}>
           {texts.roundLost}

@@ -108,10 +108,8 @@ export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Atte
   function* end(): ReturnType<Attempt['end']> {
     yield* runTo(endMs)
     submit({ kind: 'end', atMs: endMs })
-    const recording: Recording = {
-      header: createHeader(mission, seed, settings, 'Homework', 1),
-      entries: inputs.map(input => ({ t: 'input', input })),
-    }
+    entries.push({ t: 'closed', atMs: endMs, facts: sim.world.factCount, digest: sim.digest() })
+    const recording: Recording = { header: createHeader(mission, seed, settings, 'Homework', 1), entries }
     return { recording, earned: earned.result(endMs).total, quality: quality.result() }
   }
   return { sim, runTo, submit, end }

@@ -126,6 +126,6 @@ test('a valid token or exercise id opens homework even if its network has exceed
   for (let n = 0; n < 60; n++) await fetchOwnWork({ ...ada, key: 'guess' })
   expect(await fetchExercise({ ...ada, key: '' }, 'guess')).toMatchObject({ ok: false, isTransient: true })
   await unwrap(fetchExercise({ ...ada, key: '' }, exercise.id))
-  await unwrap(api.enrol(ada.code, 'Ben', exercise.id))
+  await unwrap(api.enrol(ada.code, 'Ben', undefined, exercise.id))
   await unwrap(fetchExercise(ada, exercise.id))
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
-import { hashSecret, newSeatToken } from '#server/infra/secrets.ts'
+import { hashSecret, newSecret } from '#server/infra/secrets.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { createTestSession, FakePage } from '../../harness/session.ts'
@@ -37,7 +37,7 @@ test('gives a student with a new token no second survey answer, except after a d
   const page = students[0]!
   await instructor.command({ kind: 'survey', time: 'before', open: true })
   await answerSurvey(session, page, 0)
-  const { token } = newSeatToken(page.id)
+  const token = `${page.id}.${newSecret()}`
   await session.recordStore.change(record =>
     acceptChange({ ...record, students: record.students.map(entry => ({ ...entry, tokenHash: hashSecret(token) })) }),
   )

@@ -7,7 +7,7 @@ import { BASE32_ALPHABET, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/l
 import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
-import { MOVES_MAX, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
 import { MOVES_MAX } from '#shared/lesson/homework/limits.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
