@@ -126,7 +126,8 @@ describe.skipIf(isMissing('postgres'))('the lease of a server', () => {
     const { relay, readEpoch } = await startTwoServers(await database.emptyUrl())
     let stalled: number | null = null
     relay.stallAt = (chunk, connection) => {
-      if (chunk.includes('INSERT INTO servers')) stalled ??= connection
+      // Between transactions, where the database's idle timeout does not close the connection.
+      if (connection === 1 && chunk.includes('BEGIN')) stalled = connection
       return connection === stalled ? 0 : null
     }
     await until('a renewal', () => stalled !== null)
