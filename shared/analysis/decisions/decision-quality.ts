@@ -210,7 +210,8 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
     const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
     if (!wasDelayed) seat.decisions.push(decision)
     // Repeating a sound action is taken for a double click. Each repetition of a wrong one can do more harm.
-    if (seat.actions.at(-1)?.isPrompted === false && seat.unprompted.size === causeCount) seat.unprompted.add(String(fact.n))
+    if (seat.actions.at(-1)?.isPrompted === false && seat.unprompted.size === causeCount)
+      seat.unprompted.add(String(fact.n))
   } else if (offer?.isProvoked === false) {
     // An unprompted action also provokes through the node's state: suspecting a live peer leads to an offer to trust it
     // again. Each therefore cancels one right answer.

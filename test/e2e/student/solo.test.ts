@@ -1,15 +1,20 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
+import { launchBrowser } from '../../bench/page/browser.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')
 
   test('continues on Canvas when the WebGL context is lost for good', async () => {
-    const page = await app.visit('/solo?renderer=webgl#tutorial')
+    // The shared browser has no WebGL.
+    const browser = await launchBrowser()
+    onTestFinished(() => browser.close())
+    const page = await browser.newPage()
+    await page.goto(`${app.served.url}/solo?renderer=webgl#tutorial`)
     const canvases = page.locator('.stage-container canvas')
     await canvases.evaluate((canvas: HTMLCanvasElement) =>
       canvas.getContext('webgl')!.getExtension('WEBGL_lose_context')!.loseContext(),

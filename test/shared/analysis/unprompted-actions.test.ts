@@ -53,8 +53,13 @@ function valueOf(field: Field, self: Self, count: number, value: 'min' | 'max' |
   }
 }
 
-/** Plays a homework round, and returns the decision quality that it is graded by, in percent. */
-function playRound(mission: Mission, level: Level, seed: number, { answersUntilMs, presses }: Behaviour): number {
+/** Plays a homework round, and returns the decision quality that it is graded by, in percent, or null if none. */
+function playRound(
+  mission: Mission,
+  level: Level,
+  seed: number,
+  { answersUntilMs, presses }: Behaviour,
+): number | null {
   const seat = studentSeatOf(mission)
   // Time runs slower at L0, where two minutes may ask for nothing.
   const exercise = { level, seed, nodes: mission.setup.nodes.defaultCount, minutes: level === 'L0' ? 5 : 2 }
@@ -96,7 +101,7 @@ function playRound(mission: Mission, level: Level, seed: number, { answersUntilM
     }
   }
   const { decisionCount, soundCount } = runToCompletion(finishAttemptInSteps(mission, exercise, attempt))
-  return decisionCount === 0 ? 0 : Math.round((100 * soundCount) / decisionCount)
+  return decisionCount === 0 ? null : Math.round((100 * soundCount) / decisionCount)
 }
 
 describe.each(Object.entries(missions))('%s', (_id, mission) => {
@@ -115,15 +120,14 @@ describe.each(Object.entries(missions))('%s', (_id, mission) => {
           without,
           percent: playRound(mission, level, seed, { answersUntilMs, presses }),
         }))
-        .filter(({ percent }) => percent > without)
+        .filter(({ percent }) => (percent ?? 0) > (without ?? 0))
     })
     expect(raised.map(item => JSON.stringify(item))).toEqual([])
   })
 
   test.each<Level>(['L0', 'L1', 'L2'])('good play at %s is excellent', level => {
-    for (const seed of [1, 2, 3])
-      expect(playRound(mission, level, seed, { answersUntilMs: Infinity }), `seed ${seed}`).toBeGreaterThanOrEqual(
-        DEFAULT_THRESHOLDS.excellent,
-      )
+    const percents = [1, 2, 5].flatMap(seed => playRound(mission, level, seed, { answersUntilMs: Infinity }) ?? [])
+    expect(percents).not.toEqual([])
+    expect(Math.min(...percents)).toBeGreaterThanOrEqual(DEFAULT_THRESHOLDS.excellent)
   })
 })

@@ -33,10 +33,10 @@ function JoinPanel({ session }: { session: InstructorSession }) {
   return (
     <section class="join-panel" aria-label={texts.join.label}>
       <StorageWarning />
+      <AddressNotice use="class" />
       <p class="join-at">
         {prefix} <b class="mono">{address}</b> {suffix}
       </p>
-      <AddressNotice use="class" />
       <p class="join-code mono" aria-label={texts.join.code([...code].join(' '))}>
         {formatClassCode(code)}
       </p>
