@@ -73,7 +73,7 @@ export const english = {
     holds: (mission: string, earned: number, sheets: number) =>
       `${mission}: earned ${earned}${sheets === 0 ? '' : sheets === 1 ? ', 1 worksheet' : `, ${sheets} worksheets`}.`,
     filed: 'Imported.',
-    filedNew: 'Imported under a new, unverified name.',
+    filedNew: 'Imported. The name is new and unverified.',
     known: 'You have this already.',
     failed: 'Not imported.',
     again: 'Try again',

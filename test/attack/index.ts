@@ -44,6 +44,7 @@ import { slowReaders } from './cases/socket/slow-readers.ts'
 import { controlCharacters } from './cases/http/control-characters.ts'
 import { stolenToken } from './cases/class/stolen-token.ts'
 import { expansionBomb } from './cases/socket/expansion-bomb.ts'
+import { borrowedName } from './cases/work/borrowed-name.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
 import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
@@ -94,6 +95,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'second-window': secondWindow,
   ranks: coInstructor,
   'locked-out': lockedOut,
+  'borrowed-name': borrowedName,
   'others-work': othersWork,
   'own-mark': selfGrading,
   'replaced-token': replacedToken,

@@ -75,7 +75,7 @@ export const texts: Translation<typeof english> = {
     holds: (mission, earned, sheets) =>
       `${mission}: ganó ${earned}${sheets === 0 ? '' : sheets === 1 ? ', 1 hoja' : `, ${sheets} hojas`}.`,
     filed: 'Añadido.',
-    filedNew: 'Importado con un nombre nuevo, sin verificar.',
+    filedNew: 'Importado. El nombre es nuevo y está sin verificar.',
     known: 'Ya lo tienes.',
     failed: 'No se añadió.',
     again: 'Intentarlo de nuevo',
