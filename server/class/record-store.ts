@@ -78,7 +78,8 @@ export class RecordStore {
 
   /**
    * Calls `start` with the record, after the queued changes and before later ones, but does not make those wait for its
-   * result. The store runs calls in order, so a call that `start` makes takes effect while this record is the stored one.
+   * result. The store runs calls in order, so a call that `start` makes takes effect while this record is the stored
+   * one.
    */
   async withRecord<T>(start: (record: ClassRecord) => Promise<T>): Promise<T> {
     const { pending } = await this.#changes.run(async () => ({ pending: start(this.#record) }))

@@ -50,8 +50,8 @@ export function newSeatToken(): { id: string; token: string } {
 export const newStudentId = (): string => randomBytes(STUDENT_ID_BYTES).toString('hex')
 
 /**
- * Derives the token of a student's personal link from the co-instructor's key, which every instructor has or can derive.
- * Instructors can therefore get the links again at any time, although the database holds only their hashes.
+ * Derives the token of a student's personal link from the co-instructor's key, which every instructor has or can
+ * derive. Instructors can therefore get the links again at any time, although the database holds only their hashes.
  */
 export function derivePersonalToken(
   coInstructorKey: string,

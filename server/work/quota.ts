@@ -20,8 +20,8 @@ export class GrowthQuota {
   }
 
   /**
-   * Counts `addedBytes`, which is negative if the work shrinks, and runs `write`. The count is undone if the write fails.
-   * Throws `WorkRefused` if the growth fits in neither allowance.
+   * Counts `addedBytes`, which is negative if the work shrinks, and runs `write`. The count is undone if the write
+   * fails. Throws `WorkRefused` if the growth fits in neither allowance.
    */
   async charge(
     { code, network }: { code: string; network: string },

@@ -66,8 +66,8 @@ function requireStudent({ students }: ClassRecord, id: string): StudentCredentia
 
 /**
  * Returns the student who has exactly this typed name after cleaning, if any. Throws `WorkRefused` if the name is
- * invalid, is on the class list or only resembles one on the roster: enrolling it would append a number, and every retry
- * would add another student.
+ * invalid, is on the class list or only resembles one on the roster: enrolling it would append a number, and every
+ * retry would add another student.
  */
 export function findStudentByName({ students }: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
@@ -123,8 +123,8 @@ export class Roster {
   }
 
   /**
-   * Runs `write` if the request is still authorised and the student is on the roster, and otherwise throws. `write` must
-   * pass the fence to the store at once. The store then rejects the write if either fact has changed.
+   * Runs `write` if the request is still authorised and the student is on the roster, and otherwise throws. `write`
+   * must pass the fence to the store at once. The store then rejects the write if either fact has changed.
    */
   async writeIfAuthorized(context: WorkContext, id: string, write: (fence: WorkFence) => Promise<void>): Promise<void> {
     const session = await this.owner(context)
@@ -148,8 +148,8 @@ export class Roster {
   }
 
   /**
-   * Enrols somebody who typed their name to submit work. That is possible until the list is closed or the period for late
-   * homework is over. In a class without homework, it is possible until the class ends.
+   * Enrols somebody who typed their name to submit work. That is possible until the list is closed or the period for
+   * late homework is over. In a class without homework, it is possible until the class ends.
    */
   async enrolSelf(context: WorkContext, name: string, namesake?: NamesakeChoice): Promise<EnrolmentResult> {
     const { code, open, record } = context

@@ -76,8 +76,8 @@ export interface RosterEntry {
   id: string
   name: string
   /**
-   * The key of the student's row in the class list: their id, user name or e-mail address, or else their name. A student
-   * with a key is verified, and any other name is unverified. Only instructors may see it.
+   * The key of the student's row in the class list: their id, user name or e-mail address, or else their name. A
+   * student with a key is verified, and any other name is unverified. Only instructors may see it.
    */
   listKey?: string
   joinedBy?: JoinedBy

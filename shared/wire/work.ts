@@ -228,7 +228,9 @@ export interface StudentCredentials {
 /** The response to an enrolment. Nobody was enrolled if it is `hasNamesake`, which only the choice `ask` can cause. */
 export type EnrolmentResult = StudentCredentials | { hasNamesake: true }
 
-/** A row of the class list. `key` identifies it across uploads: an id, user name or e-mail address, or else the name. */
+/**
+ * A row of the class list. `key` identifies it across uploads: an id, user name or e-mail address, or else the name.
+ */
 export interface ListedPerson {
   key: string
   name: string

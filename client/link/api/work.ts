@@ -202,7 +202,9 @@ export const addToClassList = (access: ClassAccess, people: readonly ListedPerso
 export const setListClosed = (access: ClassAccess, isClosed: boolean): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/list', { method: 'PUT', body: { isClosed } })
 
-/** Fetches the tokens of all listed students. `personalUrl` turns one into a link, and `renewSeatToken` replaces one. */
+/**
+ * Fetches the tokens of all listed students. `personalUrl` turns one into a link, and `renewSeatToken` replaces one.
+ */
 export const fetchPersonalLinks = (access: ClassAccess): Promise<ApiResult<PersonalLinks>> =>
   fetchWorkJson(access, '/links')
 

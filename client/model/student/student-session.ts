@@ -187,7 +187,8 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
 
 /**
  * Stores a seat that the server has accepted, and puts its token in the URL, which then restores the seat on another
- * device or without storage. A listed student has a personal link for that, so their token stays out of the address bar.
+ * device or without storage. A listed student has a personal link for that, so their token stays out of the address
+ * bar.
  */
 async function rememberSeat(code: string, seat: { name: string; token: string }, isListed: boolean): Promise<void> {
   const heldToken = loadSeat(code)?.token ?? null

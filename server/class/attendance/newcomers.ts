@@ -104,7 +104,9 @@ export class Newcomers {
       .map(({ id }) => id)
   }
 
-  /** Returns a student's attendance, unless they have acted or saved work, or an instructor has confirmed who they are. */
+  /**
+   * Returns a student's attendance, unless they have acted or saved work, or an instructor has confirmed who they are.
+   */
   #attendanceIfUnproven(student: Student): Attendance | undefined {
     const attendance = this.#attendances.get(student.id)
     const isConfirmed = isListed(student) || student.otherTokens !== undefined
