@@ -4,6 +4,33 @@ import type { SimMs } from '../sim/model/types.ts'
 import type { Decision } from './decisions/evaluate-decision.ts'
 
 /**
+ * A count of decisions. A move is `right` if a correct node with the same knowledge could have made it, and `wrong`
+ * otherwise. `late` counts the times that a necessary move was not made within ten seconds.
+ */
+export interface MoveCounts {
+  right: number
+  wrong: number
+  late: number
+}
+
+/** The result of a cluster's round. See docs/decisions/24-three-stars.md. */
+export interface RoundResult {
+  /** One for serving clients, a second for violating no invariant, a third for making no wrong move. */
+  stars: 0 | 1 | 2 | 3
+  /** Why the next star was not earned. Null with three stars. */
+  shortfall: 'few-served' | 'many-late' | 'violation' | 'wrong-move' | 'objective' | null
+  /** `ended` counts all requests that were served, refused, timed out or reached no node. */
+  availability: { served: number; ended: number }
+  /**
+   * The violations that cost a star, and their number of root causes. `isExercised` is false until something has
+   * happened that could have violated a safety invariant.
+   */
+  safety: { causes: number; violations: number; isExercised: boolean }
+  /** The moves of all students. Bots' moves never count. */
+  moves: MoveCounts
+}
+
+/**
  * A cluster's public score: its points, safety out of 100, the percentage of requests served on time, and p99 latency.
  * A value is null without data, as is safety if no invariant was exercised. `hasFewSamples` means that the p99 is
  * simply the slowest reply.
@@ -25,6 +52,7 @@ export interface Score {
 export interface QualitySummary {
   decisionCount: number
   soundCount: number
+  moves: MoveCounts
   mistakes: readonly Decision[]
 }
 

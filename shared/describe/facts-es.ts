@@ -62,7 +62,17 @@ const spanish: FactText = {
   broke: invariant => `Se violó el invariante ${invariant}.`,
   ends: 'La ronda acaba.',
   secondCopy: 'Es un duplicado.',
+  chain: {
+    late: (node, trigger) => `${node} no actuó a tiempo ante esto: ${trigger}`,
+    unknown: 'No se encontró ninguna jugada incorrecta.',
+    assumption: 'Nadie se equivocó: no se cumplió un supuesto del algoritmo.',
+    noFault: 'No intervino ningún fallo.',
+  },
 }
 
 /** Describes facts in Spanish. */
-export const { describeFact, describeViolation, faultTitle } = createFactDescriber(spanish, spanishFaults, refusals)
+export const { describeChain, describeFact, describeViolation, faultTitle } = createFactDescriber(
+  spanish,
+  spanishFaults,
+  refusals,
+)

@@ -9,7 +9,8 @@ import type { Fact, FactOf, LossReason } from '../sim/model/facts.ts'
 import type { InterceptMode } from '../sim/model/inputs.ts'
 import type { FaultParams, FaultRegistry } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { Json } from '../sim/model/types.ts'
+import type { RootCause } from '../analysis/root-cause.ts'
+import type { FactNo, Json, SimMs } from '../sim/model/types.ts'
 import { capitalize, formatSecondsWithUnit } from '../i18n/format.ts'
 import * as refusals from './refusals.ts'
 import type { RefusalDescriber } from './refusals.ts'
@@ -92,8 +93,24 @@ const english = {
   broke: (invariant: string): string => `The invariant ${invariant} was violated.`,
   ends: 'The round ends.',
   secondCopy: 'It is a duplicate.',
+  chain: {
+    late: (node: string, trigger: string): string => `${node} did not act in time on this: ${trigger}`,
+    unknown: 'No wrong move was found.',
+    assumption: 'Nobody made a mistake: an assumption of the algorithm did not hold.',
+    noFault: 'No fault was involved.',
+  },
 }
 export type FactText = Translation<typeof english>
+
+/** One step of the chain that explains a root cause. `atMs` and `fact` are null if the step did not occur. */
+export interface ChainStep {
+  atMs: SimMs | null
+  fact: FactNo | null
+  sentence: string
+}
+
+/** The decision, the fault that exposed it, and what a client saw. The fault may have begun before the decision. */
+export type Chain = readonly [decision: ChainStep, fault: ChainStep, effect: ChainStep]
 
 /** Formatters for facts in one language. */
 export interface FactDescriber {
@@ -101,6 +118,8 @@ export interface FactDescriber {
   describeFact(fact: Fact, mission: Mission, violation?: FactOf<'violated'>): string
   /** Explains a violation, using the values recorded in the fact. */
   describeViolation(fact: Pick<FactOf<'violated'>, 'invariant' | 'values'>, mission: Mission): string
+  /** Explains a root cause in three sentences that can be read aloud. */
+  describeChain(cause: Omit<RootCause, 'violations'>, mission: Mission): Chain
   /** Returns the title of a fault type, as shown in the fault palette. */
   faultTitle(type: string): string
 }
@@ -217,14 +236,29 @@ export function createFactDescriber(
     }
   }
 
-  return {
-    faultTitle,
-    describeViolation,
-    describeFact(fact, mission, violation) {
-      const sentence = mission.view.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
-      return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
-    },
+  const describeFact: FactDescriber['describeFact'] = (fact, mission, violation) => {
+    const sentence = mission.view.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
+    return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
   }
+
+  const describeChain: FactDescriber['describeChain'] = ({ decision, fault, effect }, mission) => {
+    const stepAt = ({ atMs, n }: Fact, sentence: string): ChainStep => ({ atMs, fact: n, sentence })
+    const missingStep = (sentence: string): ChainStep => ({ atMs: null, fact: null, sentence })
+    const describeDecision = (): ChainStep => {
+      if (decision.kind === 'late')
+        return stepAt(decision.trigger, t.chain.late(decision.node, describeFact(decision.trigger, mission)))
+      if (decision.kind !== 'wrong-move') return missingStep(t.chain[decision.kind])
+      const { move } = decision
+      return stepAt(move, mission.view.describeWrongMove?.(move) ?? describeFact(move, mission, effect))
+    }
+    return [
+      describeDecision(),
+      fault === null ? missingStep(t.chain.noFault) : stepAt(fault, describeFact(fault, mission)),
+      stepAt(effect, describeViolation(effect, mission)),
+    ]
+  }
+
+  return { faultTitle, describeViolation, describeFact, describeChain }
 }
 
 /**
@@ -232,4 +266,8 @@ export function createFactDescriber(
  *
  * @public The client loads this module as a whole, which knip cannot follow.
  */
-export const { describeFact, describeViolation, faultTitle } = createFactDescriber(english, faults, refusals)
+export const { describeChain, describeFact, describeViolation, faultTitle } = createFactDescriber(
+  english,
+  faults,
+  refusals,
+)

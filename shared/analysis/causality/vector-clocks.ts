@@ -8,18 +8,24 @@ import type { NodeId } from '../../sim/model/types.ts'
  */
 export class VectorClocks {
   private readonly width: number
-  private readonly counts: Int32Array
+  private counts: Int32Array
   private readonly seats: ReadonlyMap<NodeId, number>
 
-  /** `facts` must be a complete history, in order from fact 0. */
+  /** `facts` must be a complete history, in order from fact 0. `add` continues it. */
   constructor(facts: readonly Fact[], nodes: readonly NodeId[]) {
     this.width = nodes.length
     this.seats = new Map(nodes.map((node, seat) => [node, seat]))
     this.counts = new Int32Array(facts.length * nodes.length)
-    for (const fact of facts) this.computeClock(fact)
+    for (const fact of facts) this.add(fact)
   }
 
-  private computeClock({ n, node, before }: Fact): void {
+  /** Computes the clock of the next fact. */
+  add({ n, node, before }: Fact): void {
+    if ((n + 1) * this.width > this.counts.length) {
+      const grown = new Int32Array(2 * (n + 1) * this.width)
+      grown.set(this.counts)
+      this.counts = grown
+    }
     const { width, counts } = this
     const offset = n * width
     for (const earlier of before) {

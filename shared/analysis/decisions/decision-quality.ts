@@ -7,19 +7,17 @@
 // Every unsound decision counts. A sound one counts only if it is an action that answers an offer in time, and the
 // student did not provoke that offer. So an unprompted action can lower the result, but adds nothing to it. Changes to
 // one parameter within ten seconds are evaluated once, as the last. Actions taken while a pause or a slow machine hid
-// messages never count against the student.
+// messages never count against the student, and neither do actions that were sound just before (`recent-states.ts`).
 //
 // `offers.ts` finds the offers, `provocation.ts` the provoked ones, `evaluate-decision.ts` evaluates one decision, and
 // this module selects those that count. Anything that grades passes the result through `graded-decisions.ts`.
 
-import { faults } from '../../faults/index.ts'
+import { watchReplayInSteps } from '../watch-replay.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
-import { AssertionFailed } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { ClockMs, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
@@ -29,9 +27,10 @@ import { findAnsweredOffer, DECISION_TIMEOUT_MS, nodeEventOf, offerOf, answersOf
 import type { ObservedEvent, DecisionOffer } from './offers.ts'
 import { pendingActions } from './pending-rules.ts'
 import { pendingTasks } from './pending-tasks.ts'
+import { RecentStates } from './recent-states.ts'
 import { Provocation } from './provocation.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
-import type { QualitySummary } from '../public-results.ts'
+import type { MoveCounts, QualitySummary } from '../public-results.ts'
 
 /** An action of a student. It is prompted if it answers, in time or late, an offer that the student did not provoke. */
 export interface StudentAction {
@@ -55,6 +54,14 @@ export interface DecisionQualityWatcher {
   onFact(fact: Fact): void
   /** Returns the results so far for each seat that a student has played. Open offers are not counted. */
   result(): SeatDecisionQuality[]
+  /** Returns the decisions of all students so far, including those who have since lost their seat to a latecomer. */
+  decisions(): NodeDecision[]
+  /** Returns the wrong moves of bots that were given a misconception. They explain violations, but cost no star. */
+  botMistakes(): readonly NodeDecision[]
+}
+
+export interface NodeDecision extends Decision {
+  node: NodeId
 }
 
 /** Per-seat state, which the functions below mutate. */
@@ -69,6 +76,7 @@ interface SeatState {
   /** The offer answered last, and how many more actions its answer may take. */
   lastAnswered: { offer: DecisionOffer; actionsLeft: number } | null
   provocation: Provocation
+  recentStates: RecentStates
   /** The unprompted actions, by kind and target, that have not cancelled a right answer yet. */
   unprompted: Set<string>
   actions: StudentAction[]
@@ -91,6 +99,7 @@ const newSeat = (mission: Mission, node: NodeId): SeatState => ({
   overdue: [],
   lastAnswered: null,
   provocation: new Provocation(mission, node),
+  recentStates: new RecentStates(mission),
   unprompted: new Set(),
   actions: [],
   runningMs: 0,
@@ -192,12 +201,31 @@ function matchAction(
   return inTime
 }
 
+/** Evaluates a student's action. One that was sound at any time of the grace period counts as sound. */
+function evaluateWithGrace(
+  mission: Mission,
+  seat: SeatState,
+  node: NodeWorld,
+  fact: FactOf<'acted'>,
+  offer: DecisionOffer | undefined,
+): Decision | null {
+  const decision = evaluateAction(mission, node, fact, offer)
+  if (decision === null || decision.isSound) return decision
+  const { message, request } = fact.action
+  const wasSound = seat.recentStates
+    .before(fact.atMs, node.self)
+    .filter(({ inbox }) => message === undefined || inbox.some(({ n }) => n === message))
+    .filter(({ requests }) => request === undefined || requests.some(({ n }) => n === request))
+    .some(self => evaluateAction(mission, { ...node, self }, fact, offer && { ...offer, isDecision: true })?.isSound)
+  return { ...decision, isSound: wasSound }
+}
+
 /** Records a student's action as a decision, if it counts. */
 function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(mission, seat, node)
   const causeCount = seat.unprompted.size
   const offer = matchAction(mission, seat, node, fact)
-  const decision = evaluateAction(mission, node, fact, offer)
+  const decision = evaluateWithGrace(mission, seat, node, fact, offer)
   if (decision === null) return
   const { about, choice, isSound, atMs } = decision
   // A slider passes through wrong values on its way, so only the last of quick successive changes is evaluated.
@@ -221,17 +249,32 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
   }
 }
 
+/** Returns the decision behind an action of a misconception's rule, if it is wrong. */
+function findBotMistake(mission: Mission, node: NodeWorld, fact: FactOf<'acted'>): NodeDecision[] {
+  const replacedRules = mission.protocol.misconceptions[node.misconception ?? '']?.replaces ?? {}
+  const decision = (fact.rule ?? '') in replacedRules ? evaluateAction(mission, node, fact, undefined) : null
+  return decision?.isSound === false ? [{ ...decision, node: fact.node }] : []
+}
+
 /**
  * Measures decision quality in a live simulation, without modifying it. `getSim` is first called when a fact arrives.
  */
 export function watchDecisionQuality(mission: Mission, getSim: () => Simulation): DecisionQualityWatcher {
   const seats: SeatState[] = []
+  const formerDecisions: NodeDecision[] = []
+  const botMistakes: NodeDecision[] = []
+  const decisionsAt = (seat: number): NodeDecision[] =>
+    seats[seat]?.decisions.map(decision => ({ ...decision, node: getSim().ids[seat] ?? '' })) ?? []
   return {
+    decisions: () => [...formerDecisions, ...seats.flatMap((_, seat) => decisionsAt(seat))],
+    botMistakes: () => botMistakes,
     onFact(fact) {
       const sim = getSim()
       // A latecomer is not accountable for the seat's previous student.
-      if (fact.kind === 'seat-changed' && fact.reason === 'latecomer')
+      if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') {
+        formerDecisions.push(...decisionsAt(sim.ids.indexOf(fact.node)))
         seats[sim.ids.indexOf(fact.node)] = newSeat(mission, fact.node)
+      }
       for (const [index, node] of sim.world.nodes.entries()) {
         const seat = (seats[index] ??= newSeat(mission, node.self.id))
         if (isStudentPlaying(node)) seat.hadStudent = true
@@ -242,8 +285,12 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
         advanceTime(mission, seat, node, fact.atMs, () => sim.self(index).clockMs)
         updateMachineState(seat, node, fact.atMs)
         seat.provocation.onFact(fact, node.self, sim.world.settings.syncMs)
-        if (fact.node !== node.self.id || !isStudentPlaying(node)) continue
+        if (fact.node !== node.self.id) continue
+        if (fact.kind === 'acted' && node.misconception !== null)
+          botMistakes.push(...findBotMistake(mission, node, fact))
+        if (!isStudentPlaying(node)) continue
         if (fact.kind === 'acted' && fact.rule === null) recordAction(mission, seat, node, fact)
+        seat.recentStates.onFact(fact, node.self)
         const event = nodeEventOf(node.self, fact)
         if (event !== null) seat.newEvents.push({ event, fact: fact.n, isProvoked: seat.provocation.isProvoked })
       }
@@ -267,47 +314,31 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
   }
 }
 
-/** Simulated time between yields. */
-const SLICE_MS = 1_000
-
-/**
- * Computes decision quality up to `endMs` by replaying a recording, at most one simulated second per `next()`. For a
- * damaged recording, it covers the part before the damage.
- */
+/** Computes decision quality up to `endMs` by replaying a recording. See `watchReplayInSteps`. */
 export function* computeDecisionQualityInSteps(
   recording: Recording,
   mission: Mission,
   endMs: SimMs,
 ): Generator<void, SeatDecisionQuality[], void> {
-  const { header, entries } = recording
-  const watch = watchDecisionQuality(mission, () => sim)
-  const sim: Simulation = startSimulation(
-    { mission, faults, sink: fact => watch.onFact(fact) },
-    header.seed,
-    header.settings,
-  )
-  function* runTo(atMs: SimMs): Generator<void, void, void> {
-    while (sim.world.nowMs < atMs && !sim.world.ended) {
-      sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
-      yield
-    }
-  }
-  try {
-    for (const entry of entries)
-      if (entry.t === 'input') {
-        yield* runTo(entry.input.atMs)
-        sim.submit(entry.input)
-      }
-    yield* runTo(endMs)
-  } catch (error) {
-    if (!(error instanceof AssertionFailed)) throw error
-  }
-  return watch.result()
+  const watcher = yield* watchReplayInSteps(recording, mission, endMs, getSim => watchDecisionQuality(mission, getSim))
+  return watcher.result()
 }
 
 /** Computes decision quality for a whole recording synchronously. */
 export const computeDecisionQuality = (recording: Recording, mission: Mission): SeatDecisionQuality[] =>
   runToCompletion(computeDecisionQualityInSteps(recording, mission, recordingEndMs(recording)))
+
+/** Returns whether a decision is to do nothing when something had to be done. */
+export const isLate = ({ choice, isSound }: Decision): boolean => !isSound && choice === 'nothing'
+
+/** Returns whether a decision is an action that a correct node could not have taken. */
+export const isWrongMove = ({ choice, isSound }: Decision): boolean => !isSound && choice !== 'nothing'
+
+export const countMoves = (decisions: readonly Decision[]): MoveCounts => ({
+  right: decisions.filter(({ isSound }) => isSound).length,
+  wrong: decisions.filter(isWrongMove).length,
+  late: decisions.filter(isLate).length,
+})
 
 /** Returns a seat's counts and its first few unsound decisions. */
 export const summarizeQuality = ({
@@ -317,6 +348,7 @@ export const summarizeQuality = ({
 }: SeatDecisionQuality): QualitySummary => ({
   decisionCount,
   soundCount,
+  moves: countMoves(decisions),
   mistakes: decisions.filter(other => !other.isSound).slice(0, MISTAKES_LISTED_MAX),
 })
 

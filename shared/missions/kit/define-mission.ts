@@ -53,7 +53,11 @@ export interface ProtocolDefinition<S extends MissionTypes> extends Omit<
 }
 
 /** A mission's views, with typed facts. */
-export interface ViewDefinition<S extends MissionTypes> extends Omit<MissionView<S>, 'describeFact'> {
+export interface ViewDefinition<S extends MissionTypes> extends Omit<
+  MissionView<S>,
+  'describeFact' | 'describeWrongMove'
+> {
+  describeWrongMove?(move: FactOf<'acted', S>): string | null
   describeFact?(fact: Fact<S>, violation?: FactOf<'violated'>): string | null
 }
 

@@ -31,6 +31,7 @@ const workload: Workload<QuorumStoreTypes> = {
       : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...sizes }
   },
   history: historySpec,
+  guarantee: 'linearizable',
   outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.hadNoEffect ? 'refused' : 'unknown'),
 }
 

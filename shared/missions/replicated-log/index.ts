@@ -33,6 +33,7 @@ const workload: Workload<ReplicatedLogTypes> = {
       : { kind: 'write', ...common, value: draw('value', 1, 99) }
   },
   history: historySpec,
+  guarantee: 'linearizable',
 }
 
 const faultPlan: readonly MissionStep[] = [

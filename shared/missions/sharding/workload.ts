@@ -39,6 +39,7 @@ export const workload: Workload<ShardingTypes> = {
       : { kind: 'read', key }
   },
   history: historySpec,
+  guarantee: 'linearizable',
   // A request that fails because its shard's owner is down still counts against the cluster: that is the cost of having
   // no replicas.
   dependencies: () => 'itself',

@@ -79,6 +79,11 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
   shortcut?: number
   /** The only role that has this action. Default: all roles. */
   role?: string
+  /**
+   * Marks an action that declines to serve a client or a peer. A wrong refusal costs availability but never safety, so
+   * it is never named as the cause of a violation.
+   */
+  refuses?: true
   fields: Fields
   /** Returns the button's label: a verb and its object. */
   label(self: Self<S>): string
@@ -236,6 +241,12 @@ export interface Workload<S extends MissionTypes> {
   outcome?(reply: S['reply']): Outcome
   /** Absent if no consistency checker models the clients' operations. */
   history?: HistorySpec<S>
+  /**
+   * What clients can rely on, which the mission's contract tests check. `linearizable` is checked on the `history`.
+   * Anything weaker gives its standard name, such as `causal consistency`, and the invariants that check it on the
+   * replies that clients receive.
+   */
+  guarantee?: 'linearizable' | { name: string; invariants: readonly string[] }
 }
 
 /**
@@ -408,6 +419,8 @@ interface MissionFaults {
 export interface Scoring<S extends MissionTypes = MissionTypes> {
   invariants: { readonly [id: string]: Invariant }
   metrics: { readonly [id: string]: Metric }
+  /** The id of a metric whose objective the third star also requires at help level L3, where no move is manual. */
+  objective?: string
   /**
    * The scoring. Each correctly served request earns one point.
    * - `wrongCosts`: the penalty for each wrong answer, calibrated with `npm run bench -- par`.
@@ -459,6 +472,12 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    * witness, `violation` is the violation that it belongs to.
    */
   describeFact?(fact: Fact, violation?: FactOf<'violated'>): string | null
+  /**
+   * Says what a wrong move was and why it was wrong, in one sentence in the past tense that begins with the node's
+   * name, such as "B replied with 2 of the 3 acknowledgements that it needed." The action has its `extraFactFields`.
+   * Return null to use `describeFact`.
+   */
+  describeWrongMove?(move: FactOf<'acted'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
 }
 

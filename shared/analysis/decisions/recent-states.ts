@@ -1,0 +1,58 @@
+// A person needs time to press a button, and a message may arrive meanwhile. A move is therefore wrong only if it was
+// wrong throughout the grace period before the press. This module retains the node's states of that period.
+
+import { snapshotDisk } from '../../sim/engine/disk.ts'
+import type { Disk } from '../../sim/engine/disk.ts'
+import type { Fact } from '../../sim/model/facts.ts'
+import { cloneJson } from '../../sim/model/json.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import type { Self, SimMs } from '../../sim/model/types.ts'
+
+export const GRACE_MS = 2_000
+
+/** The facts that precede a change of a node's state, other than a change by the student. */
+const CHANGE_KINDS: ReadonlySet<Fact['kind']> = new Set(['delivered', 'requested', 'timer', 'chosen'])
+
+/** The states of one student's node during the last `GRACE_MS`. */
+export class RecentStates {
+  readonly #immutableLists: readonly string[] | undefined
+  /** Each state with the time at which it ended, oldest first. */
+  #states: { self: Self; untilMs: SimMs }[] = []
+  /** When the student last acted. Their own action changes what is right, and they know that it does. */
+  #actedAtMs: SimMs = -Infinity
+
+  constructor({ protocol }: Mission) {
+    this.#immutableLists = protocol.immutableLists
+  }
+
+  /** Call with each fact of the node, after any evaluation of it. `self` is the state when the fact is emitted. */
+  onFact(fact: Fact, self: Self): void {
+    if (fact.kind === 'restarted' || (fact.kind === 'acted' && fact.rule === null)) {
+      this.#states = []
+      this.#actedAtMs = fact.atMs
+    }
+    const last = this.#states.at(-1)
+    if (!CHANGE_KINDS.has(fact.kind) || last?.untilMs === fact.atMs) return
+    const inbox = fact.kind === 'delivered' ? self.inbox.slice(0, -1) : self.inbox
+    const copy = {
+      ...self,
+      disk: snapshotDisk(self.disk as Disk, (last?.self.disk ?? {}) as Disk, this.#immutableLists),
+      memory: cloneJson(self.memory),
+      inbox: inbox.map(message => ({ ...message })),
+      requests: [...self.requests],
+    }
+    this.#states = this.#states.filter(({ untilMs }) => untilMs >= fact.atMs - GRACE_MS)
+    this.#states.push({ self: copy, untilMs: fact.atMs })
+  }
+
+  /** Returns each state of the grace period before `nowMs`, with the clock at its beginning and at its end. */
+  before(nowMs: SimMs, current: Self): Self[] {
+    let fromMs = Math.max(nowMs - GRACE_MS, this.#actedAtMs)
+    return [...this.#states, { self: current, untilMs: nowMs }].flatMap(({ self, untilMs }) => {
+      if (untilMs < fromMs) return []
+      const atBeginning = { ...self, clockMs: self.clockMs - (untilMs - fromMs) }
+      fromMs = untilMs
+      return [atBeginning, self]
+    })
+  }
+}

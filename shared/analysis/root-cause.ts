@@ -1,0 +1,193 @@
+// Traces each violation to the decision that caused it. The node that shows a symptom is often not the one that erred,
+// and one wrong move can lead to dozens of violations.
+//
+// The candidates are the wrong moves in the causal past of the violation's witness (Lamport, 1978), except refusals,
+// which cannot make anything unsafe. The cause is the first of these that exists:
+//   1. the first candidate in the witness, or else the first about a request in the witness;
+//   2. the latest candidate at a node of the witness;
+//   3. the latest candidate;
+//   4. the latest late decision of the node that the violation names.
+// Violations that one node caused with one kind of action have the same root cause.
+
+import { blocksLink, linkEffectOf } from '../faults/effects.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { FactNo, NodeId, SimMs } from '../sim/model/types.ts'
+import { VectorClocks } from './causality/vector-clocks.ts'
+import { isLate, isWrongMove } from './decisions/decision-quality.ts'
+import type { NodeDecision } from './decisions/decision-quality.ts'
+
+type Violation = FactOf<'violated'>
+
+/**
+ * What a violation is attributed to. `late`: the node did not respond to `trigger` by `atMs`. `assumption`: a fault
+ * broke an assumption of the algorithm, so nobody is at fault. `unknown`: no wrong move was found.
+ */
+export type Blame =
+  | { kind: 'wrong-move'; node: NodeId; atMs: SimMs; move: FactOf<'acted'> }
+  | { kind: 'late'; node: NodeId; atMs: SimMs; trigger: Fact }
+  | { kind: 'assumption' | 'unknown' }
+
+/**
+ * A root cause and its consequences, as plain JSON. `decision`, `fault` and `effect` form the chain that explains it,
+ * which `describeChain` in `shared/describe/facts.ts` turns into three sentences.
+ */
+export interface RootCause {
+  /** The time of the decision, or of the first violation if no decision is to blame. */
+  atMs: SimMs
+  decision: Blame
+  /** The fault that exposed the decision. Null if none was active. */
+  fault: FactOf<'fault-started'> | null
+  /** The first violation by that decision that a client saw, or else the first. */
+  effect: Violation
+  /** All violations with this cause, in order. */
+  violations: readonly Violation[]
+}
+
+/**
+ * Returns whether a violation follows from a broken assumption of the algorithm, such as a clock that leaves its bound.
+ * An invariant says so by naming the assumption in `values.assumption`.
+ */
+export const isExcused = ({ values }: Pick<Violation, 'values'>): boolean => typeof values['assumption'] === 'string'
+
+/** Returns whether a violation costs a star. Violations of liveness are listed, but do not. */
+export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boolean =>
+  violation.severity !== 'liveness' && !isExcused(violation)
+
+/** Orders causes for every list: those that cost a star first, and the earliest of them first. */
+export const compareCauses = (a: RootCause, b: RootCause): number =>
+  Number(b.violations.some(isUnsafe)) - Number(a.violations.some(isUnsafe)) || a.atMs - b.atMs
+
+const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
+
+interface Traced {
+  violation: Violation
+  blame: Blame
+}
+
+/** Finds the root causes of one cluster's violations. It retains all facts. */
+export class RootCauseFinder {
+  readonly #mission: Mission
+  readonly #nodes: readonly NodeId[]
+  readonly #facts: Fact[] = []
+  readonly #clocks: VectorClocks
+  readonly #faults: { start: FactOf<'fault-started'>; endMs: SimMs }[] = []
+  readonly #untraced: Violation[] = []
+  readonly #groups = new Map<string, Traced[]>()
+  #causes: readonly RootCause[] = []
+
+  constructor(mission: Mission, nodes: readonly NodeId[]) {
+    this.#mission = mission
+    this.#nodes = nodes
+    this.#clocks = new VectorClocks([], nodes)
+  }
+
+  /** Call with every fact, in order from fact 0. */
+  onFact(fact: Fact): void {
+    this.#facts.push(fact)
+    this.#clocks.add(fact)
+    if (fact.kind === 'violated') this.#untraced.push(fact)
+    if (fact.kind === 'fault-started') this.#faults.push({ start: fact, endMs: Infinity })
+    if (fact.kind !== 'fault-ended') return
+    const ended = this.#faults.findLast(({ start }) => start.fault === fact.fault)
+    if (ended !== undefined) ended.endMs = fact.atMs
+  }
+
+  /**
+   * Returns the causes so far, in the order of `compareCauses`. The array is replaced only after a new violation, and
+   * only then is `getDecisions` called.
+   */
+  causes(getDecisions: () => readonly NodeDecision[]): readonly RootCause[] {
+    if (this.#untraced.length === 0) return this.#causes
+    const decisions = getDecisions().toSorted((a, b) => a.atMs - b.atMs || a.fact - b.fact)
+    const { actions } = this.#mission.protocol
+    const wrongMoves = decisions
+      .filter(decision => isWrongMove(decision) && actions[decision.choice]?.refuses !== true)
+      .map(({ fact }) => this.#facts[fact])
+      .filter(fact => fact?.kind === 'acted')
+    const lateDecisions = decisions.filter(isLate)
+    for (const violation of this.#untraced.splice(0)) {
+      const blame = this.#trace(violation, wrongMoves, lateDecisions)
+      const key = groupKeyOf(violation, blame)
+      const group = this.#groups.get(key) ?? []
+      group.push({ violation, blame })
+      this.#groups.set(key, group)
+    }
+    this.#causes = [...this.#groups.values()].flatMap(group => this.#toCause(group)).toSorted(compareCauses)
+    return this.#causes
+  }
+
+  #witnessOf({ before, because }: Violation): Fact[] {
+    return [...new Set([...because, ...before])].flatMap(n => this.#facts[n] ?? [])
+  }
+
+  /** Returns whether `move` is `fact` or happened before it. */
+  #precedes(move: FactOf<'acted'>, fact: FactNo): boolean {
+    const seat = this.#nodes.indexOf(move.node)
+    return move.n <= fact && (this.#clocks.clockOf(fact)[seat] ?? 0) >= (this.#clocks.clockOf(move.n)[seat] ?? Infinity)
+  }
+
+  #trace(violation: Violation, wrongMoves: readonly FactOf<'acted'>[], lateDecisions: readonly NodeDecision[]): Blame {
+    if (isExcused(violation)) return { kind: 'assumption' }
+    const witness = this.#witnessOf(violation)
+    const candidates = wrongMoves.filter(move => witness.some(({ n }) => this.#precedes(move, n)))
+    const move =
+      candidates.find(candidate => witness.includes(candidate)) ??
+      candidates.find(({ request }) => request !== null && witness.some(fact => requestOf(fact) === request)) ??
+      candidates.findLast(({ node }) => witness.some(fact => fact.node === node)) ??
+      candidates.at(-1)
+    if (move !== undefined) return { kind: 'wrong-move', node: move.node, atMs: move.atMs, move }
+    const late = lateDecisions.findLast(({ node, atMs }) => node === violation.values['node'] && atMs <= violation.atMs)
+    const trigger = this.#facts[late?.fact ?? -1]
+    return late === undefined || trigger === undefined
+      ? { kind: 'unknown' }
+      : { kind: 'late', node: late.node, atMs: late.atMs, trigger }
+  }
+
+  #toCause(group: readonly Traced[]): RootCause[] {
+    const timeOf = ({ blame, violation }: Traced): SimMs => ('atMs' in blame ? blame.atMs : violation.atMs)
+    // The chain explains the first decision that cost a star, if there is one.
+    const unsafe = group.filter(({ violation }) => isUnsafe(violation))
+    const ranked = (unsafe.length > 0 ? unsafe : group).toSorted((a, b) => timeOf(a) - timeOf(b))
+    const [first] = ranked
+    if (first === undefined) return []
+    const atMs = timeOf(first)
+    const { violation: effect } =
+      ranked.find(
+        traced => timeOf(traced) === atMs && this.#witnessOf(traced.violation).some(({ kind }) => kind === 'replied'),
+      ) ?? first
+    const violations = group.map(({ violation }) => violation)
+    return [{ atMs, decision: first.blame, fault: this.#findFault(first.blame, effect), effect, violations }]
+  }
+
+  /**
+   * Returns the fault that did most to expose a decision: one that the witness cites, or else one that was active
+   * between the decision and its effect and hit a node that is involved.
+   */
+  #findFault(blame: Blame, effect: Violation): FactOf<'fault-started'> | null {
+    const witness = this.#witnessOf(effect)
+    const cited = new Set(witness.flatMap(({ n, because }) => [n, ...because]))
+    const fromMs = 'atMs' in blame ? blame.atMs : Math.min(effect.atMs, ...witness.map(({ atMs }) => atMs))
+    const involved = new Set([...witness.map(({ node }) => node), 'node' in blame ? blame.node : null])
+    const isInvolved = ({ nodes, links }: FactOf<'fault-started'>): boolean =>
+      [...nodes, ...links.flat()].some(node => involved.has(node))
+    const begun = this.#faults.filter(({ start }) => start.n < effect.n)
+    const active = begun.filter(({ start, endMs }) => endMs >= fromMs && isInvolved(start))
+    // A plan may add a little latency or loss throughout. A crash, a pause or a partition explains more.
+    const severe = active.find(({ start }) => this.#isSevere(start))
+    return (begun.findLast(({ start }) => cited.has(start.n)) ?? severe ?? active.at(-1))?.start ?? null
+  }
+
+  /** Returns whether a fault affects a node itself, or blocks a link completely. */
+  #isSevere(fault: FactOf<'fault-started'>): boolean {
+    const context = { ids: this.#nodes, phase: 0 }
+    return (
+      fault.links.length === 0 || fault.links.some(([from, to]) => blocksLink(linkEffectOf(fault, from, to, context)))
+    )
+  }
+}
+
+function groupKeyOf({ invariant }: Violation, blame: Blame): string {
+  if (blame.kind === 'wrong-move') return `${blame.node} ${blame.move.action.kind}`
+  return blame.kind === 'late' ? `${blame.node} late` : `${blame.kind} ${invariant}`
+}

@@ -1,0 +1,120 @@
+// Computes the result of a round: up to three stars, with availability, safety and root causes beside them. Each star
+// requires the one before. Speed earns nothing, and no amount of throughput makes up for a violation. Every screen,
+// report and grade takes its result from here. See docs/decisions/24-three-stars.md.
+
+import { recordingEndMs } from '../recording/format.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import { NODE_IDS } from '../sim/model/types.ts'
+import type { RoundStart, SimMs } from '../sim/model/types.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import { countMoves, isLate, isWrongMove, watchDecisionQuality } from './decisions/decision-quality.ts'
+import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
+import type { Decision } from './decisions/evaluate-decision.ts'
+import { watchCoverage } from './invariant-coverage.ts'
+import { createMetricFold, meetsObjective } from './mission-metrics.ts'
+import type { RoundResult } from './public-results.ts'
+import { isUnsafe, RootCauseFinder } from './root-cause.ts'
+import type { RootCause } from './root-cause.ts'
+import { isServed } from './score.ts'
+import { watchReplayInSteps } from './watch-replay.ts'
+
+/** The share of requests that a cluster must serve for the first star. Faults make many impossible to serve. */
+export const AVAILABILITY_MIN = 0.25
+
+/** What a result is computed from. */
+interface ResultInputs {
+  availability: RoundResult['availability']
+  decisions: readonly Decision[]
+  causes: readonly RootCause[]
+  isExercised: boolean
+  isObjectiveMissed: boolean
+}
+
+const STARS_AT_SHORTFALL = { 'few-served': 0, 'many-late': 0, violation: 1, 'wrong-move': 2, objective: 2 } as const
+
+/** Applies the rule for stars. */
+export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResult {
+  const { availability, decisions, causes, isExercised } = inputs
+  const moves = countMoves(decisions)
+  const unsafeCounts = causes.map(({ violations }) => violations.filter(isUnsafe).length).filter(count => count > 0)
+  // Bots and automated rules serve clients too, so availability alone would reward a class that does nothing.
+  const unhelpful = decisions.filter(
+    decision => isLate(decision) || (isWrongMove(decision) && protocol.actions[decision.choice]?.refuses === true),
+  )
+  const checks = [
+    ['few-served', availability.served < AVAILABILITY_MIN * availability.ended],
+    ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= decisions.length],
+    ['violation', unsafeCounts.length > 0],
+    ['wrong-move', moves.wrong > 0],
+    ['objective', inputs.isObjectiveMissed],
+  ] as const
+  const shortfall = checks.find(([, hasFailed]) => hasFailed)?.[0] ?? null
+  return {
+    stars: shortfall === null ? 3 : STARS_AT_SHORTFALL[shortfall],
+    shortfall,
+    availability: { ...availability },
+    safety: {
+      causes: unsafeCounts.length,
+      violations: unsafeCounts.reduce((sum, count) => sum + count, 0),
+      isExercised,
+    },
+    moves,
+  }
+}
+
+export interface ResultWatcher {
+  /** Call from the simulation's sink with every fact, in order from fact 0. */
+  onFact(fact: Fact): void
+  /** Returns the result if the round were to end now. */
+  result(): RoundResult
+  /** Returns the root causes of all violations so far. The array is replaced only after a new violation. */
+  causes(): readonly RootCause[]
+  /** The decisions of each seat. */
+  readonly quality: DecisionQualityWatcher
+}
+
+/** Computes the result of a running simulation, without modifying it. `getSim` is first called when a fact arrives. */
+export function watchResult(mission: Mission, round: RoundStart, getSim: () => Simulation): ResultWatcher {
+  const quality = watchDecisionQuality(mission, getSim)
+  const coverage = watchCoverage(mission, round)
+  const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
+  const objectiveId = round.settings.level === 'L3' ? (mission.scoring.objective ?? '') : ''
+  const metric = mission.scoring.metrics[objectiveId]
+  const objective = metric === undefined ? null : createMetricFold(mission, objectiveId, metric, round)
+  const availability = { served: 0, ended: 0 }
+  let nowMs: SimMs = 0
+  const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.botMistakes()])
+  return {
+    quality,
+    causes,
+    onFact(fact) {
+      nowMs = fact.atMs
+      quality.onFact(fact)
+      coverage.onFact(fact)
+      finder.onFact(fact)
+      objective?.metric.fold(objective.state, fact)
+      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
+      if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
+    },
+    result: () =>
+      resultOf(mission, {
+        availability,
+        decisions: quality.decisions(),
+        causes: causes(),
+        isExercised: coverage.isSafetyExercised(),
+        isObjectiveMissed:
+          objective !== null &&
+          meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) === false,
+      }),
+  }
+}
+
+/** Replays a recording up to `endMs`, at most one simulated second per `next()`, and returns its finished watcher. */
+export const computeResultInSteps = (
+  recording: Recording,
+  mission: Mission,
+  endMs = recordingEndMs(recording),
+): Generator<void, ResultWatcher, void> =>
+  watchReplayInSteps(recording, mission, endMs, getSim => watchResult(mission, recording.header, getSim))

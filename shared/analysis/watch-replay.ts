@@ -1,0 +1,46 @@
+import { faults } from '../faults/index.ts'
+import type { Recording } from '../recording/format.ts'
+import { AssertionFailed } from '../sim/model/assert.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { SimMs } from '../sim/model/types.ts'
+import { startSimulation } from '../sim/simulation.ts'
+import type { Simulation } from '../sim/simulation.ts'
+
+/** Simulated time between yields. */
+const SLICE_MS = 1_000
+
+/**
+ * Replays a recording up to `endMs` for a watcher that reads the simulation's state as well as its facts, and returns
+ * the watcher. Each `next()` covers at most one simulated second. A damaged recording is replayed up to the damage.
+ */
+export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
+  { header, entries }: Recording,
+  mission: Mission,
+  endMs: SimMs,
+  createWatcher: (getSim: () => Simulation) => W,
+): Generator<void, W, void> {
+  const watcher = createWatcher(() => sim)
+  const sim: Simulation = startSimulation(
+    { mission, faults, sink: fact => watcher.onFact(fact) },
+    header.seed,
+    header.settings,
+  )
+  function* runTo(atMs: SimMs): Generator<void, void, void> {
+    while (sim.world.nowMs < atMs && !sim.world.ended) {
+      sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
+      yield
+    }
+  }
+  try {
+    for (const entry of entries)
+      if (entry.t === 'input') {
+        yield* runTo(entry.input.atMs)
+        sim.submit(entry.input)
+      }
+    yield* runTo(endMs)
+  } catch (error) {
+    if (!(error instanceof AssertionFailed)) throw error
+  }
+  return watcher
+}

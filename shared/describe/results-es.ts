@@ -1,0 +1,33 @@
+import type { ResultText } from './results.ts'
+
+const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`
+
+export const spanish: ResultText = {
+  stars: stars => `${stars} de 3 estrellas`,
+  starNames: ['Clientes atendidos', 'Sin violaciones', 'Sin jugadas incorrectas'],
+  shortfall: {
+    'few-served': 'Se atendió menos de la cuarta parte de las peticiones.',
+    'many-late': 'Al menos la mitad de las decisiones llegaron tarde o fueron rechazos sin motivo.',
+    violation: 'Se atendió a los clientes, pero se violó un invariante.',
+    'wrong-move': 'Seguro, pero por suerte: una jugada incorrecta no llegó a causar daño.',
+    objective: 'Seguro, pero no se alcanzó el objetivo.',
+    none: 'Se atendió a los clientes, con seguridad y sin jugadas incorrectas.',
+  },
+  availabilityLabel: 'Disponibilidad',
+  availability: ({ served, ended }) => `${served} de ${count(ended, 'petición', 'peticiones')}`,
+  safetyLabel: 'Seguridad',
+  safety: ({ causes, violations, isExercised }) =>
+    violations > 0
+      ? `${count(causes, 'causa', 'causas')}, ${count(violations, 'violación', 'violaciones')}`
+      : isExercised
+        ? 'sin violaciones'
+        : 'sin poner a prueba',
+  movesLabel: 'Jugadas',
+  moves: ({ right, wrong, late }) =>
+    (right + wrong === 0
+      ? 'sin jugadas'
+      : `${right} de ${count(right + wrong, 'jugada correcta', 'jugadas correctas')}`) +
+    (late === 0 ? '' : `, ${late} tarde`),
+  chainSteps: ['Decisión', 'Fallo', 'Efecto'],
+  consequences: violations => `${count(violations, 'violación', 'violaciones')} por esta causa`,
+}

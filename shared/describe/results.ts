@@ -1,0 +1,38 @@
+// The wording of a round's result, shared by all pages, reports and the command line.
+
+import type { MoveCounts, RoundResult } from '../analysis/public-results.ts'
+import type { Translation } from '../i18n/catalogue.ts'
+
+const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
+
+export const english = {
+  stars: (stars: number): string => `${stars} of 3 stars`,
+  /** What each star is for, in order. */
+  starNames: ['Served clients', 'No violation', 'No wrong move'],
+  /** Why the next star was not earned, or `none` with three stars. */
+  shortfall: {
+    'few-served': 'Fewer than a quarter of the requests were served.',
+    'many-late': 'At least half of the decisions were late or refused for no reason.',
+    violation: 'Clients were served, but an invariant was violated.',
+    'wrong-move': 'Safe, but by luck: a wrong move happened to do no harm.',
+    objective: 'Safe, but the objective was missed.',
+    none: 'Clients were served, safely and without a wrong move.',
+  },
+  availabilityLabel: 'Availability',
+  availability: ({ served, ended }: RoundResult['availability']): string => `${served} of ${count(ended, 'request')}`,
+  safetyLabel: 'Safety',
+  safety: ({ causes, violations, isExercised }: RoundResult['safety']): string =>
+    violations > 0
+      ? `${count(causes, 'cause')}, ${count(violations, 'violation')}`
+      : isExercised
+        ? 'no violation'
+        : 'not exercised',
+  movesLabel: 'Moves',
+  moves: ({ right, wrong, late }: MoveCounts): string =>
+    (right + wrong === 0 ? 'no moves' : `${right} of ${count(right + wrong, 'move')} right`) +
+    (late === 0 ? '' : `, ${late} late`),
+  /** The headings of the three steps of a chain. */
+  chainSteps: ['Decision', 'Fault', 'Effect'],
+  consequences: (violations: number): string => `${count(violations, 'violation')} from this cause`,
+}
+export type ResultText = Translation<typeof english>
