@@ -16,6 +16,8 @@ export const CARD_IDS = [
   'quorum',
   'lease',
   'fencing',
+  'paxos',
+  'raft',
   'compared',
   'idempotency',
   'backpressure',

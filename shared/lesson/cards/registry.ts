@@ -118,8 +118,11 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     part: 'time',
     minutes: 3,
     missions: ['logical-clocks', 'quorum-store'],
-    en: { title: 'Clocks disagree', terms: ['happened before', 'timestamp', 'clock skew'] },
-    es: { title: 'Los relojes discrepan', terms: ['sucedió antes', 'marca de tiempo', 'desfase de relojes'] },
+    en: { title: 'Clocks disagree', terms: ['happened before', 'timestamp', 'clock skew', 'monotonic clock'] },
+    es: {
+      title: 'Los relojes discrepan',
+      terms: ['sucedió antes', 'marca de tiempo', 'desfase de relojes', 'reloj monótono'],
+    },
   },
   lamport: {
     part: 'time',
@@ -165,6 +168,20 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
     missions: ['lease'],
     en: { title: 'Fencing tokens', terms: ['lease', 'fencing token'] },
     es: { title: 'Tokens de fencing', terms: ['concesión', 'token de fencing', 'fencing token'] },
+  },
+  paxos: {
+    part: 'coordination',
+    minutes: 4,
+    missions: ['paxos'],
+    en: { title: 'Paxos', terms: ['consensus', 'majority'] },
+    es: { title: 'Paxos', terms: ['consenso', 'mayoría'] },
+  },
+  raft: {
+    part: 'coordination',
+    minutes: 4,
+    missions: ['replicated-log', 'election'],
+    en: { title: 'Raft', terms: ['consensus', 'majority', 'RequestVote', 'AppendEntries'] },
+    es: { title: 'Raft', terms: ['consenso', 'mayoría', 'RequestVote', 'AppendEntries'] },
   },
   compared: {
     part: 'coordination',

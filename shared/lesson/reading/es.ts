@@ -39,8 +39,14 @@ export const spanish: typeof english = {
       question: '¿Por qué «sucedió antes» es solo un orden parcial?',
     },
     locks: { where: '', question: '¿Por qué un cerrojo con plazo no basta para proteger un archivo?' },
-    raft: { where: 'secciones 5.1 y 5.2', question: '¿Por qué un mandato no puede tener dos líderes?' },
-    paxos: { where: 'sección 2.1', question: '¿Qué tres reglas deben cumplirse cuando los nodos eligen un valor?' },
+    raft: {
+      where: 'secciones 5.1 a 5.4',
+      question: '¿Por qué todo líder posterior tiene todas las entradas confirmadas?',
+    },
+    paxos: {
+      where: 'secciones 2.1 y 2.2',
+      question: '¿Por qué quien propone debe adoptar el valor con el ballot más alto?',
+    },
     tail: { where: '', question: '¿Por qué con más máquinas hay más respuestas lentas?' },
     signals: { where: 'capítulo 6', question: '¿Qué cuatro métricas van primero, y por qué esas?' },
     spanner: { where: 'sección 3', question: '¿Qué devuelve TrueTime, en vez de una hora?' },
@@ -76,6 +82,10 @@ export const spanish: typeof english = {
     {
       term: 'deriva del reloj',
       meaning: 'Cuánto más rápido o más lento que el tiempo real va un reloj (clock drift).',
+    },
+    {
+      term: 'reloj monótono',
+      meaning: 'Un reloj que nunca salta. Mide duraciones, pero no la hora (monotonic clock).',
     },
     { term: 'desfase de relojes', meaning: 'La diferencia entre dos relojes en un mismo momento (clock skew).' },
     { term: 'clúster', meaning: 'Un grupo de nodos que ofrecen juntos un servicio.' },

@@ -28,8 +28,8 @@ export const readings: readonly ReadingItem[] = [
   { id: 'jepsen', part: 'consistency', source: 'jepsen', minutes: 30 },
   { id: 'order', part: 'time', source: 'lamport-1978', minutes: 40 },
   { id: 'locks', part: 'coordination', source: 'kleppmann-2016', minutes: 25 },
-  { id: 'raft', part: 'coordination', source: 'ongaro-2014', minutes: 20 },
-  { id: 'paxos', part: 'coordination', source: 'lamport-2001', minutes: 5 },
+  { id: 'raft', part: 'coordination', source: 'ongaro-2014', minutes: 45 },
+  { id: 'paxos', part: 'coordination', source: 'lamport-2001', minutes: 25 },
   { id: 'tail', part: 'observability', source: 'dean-2013', minutes: 30 },
   {
     id: 'signals',

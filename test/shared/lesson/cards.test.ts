@@ -65,6 +65,14 @@ describe.each([
     }
   })
 
+  test('no option is contained in another, so that only one can be right', () => {
+    const isBound = /^(At least|Al menos) \d|\d (at most|como mucho)$/
+    for (const { options } of all.flatMap(({ vote }) => vote ?? []))
+      expect(
+        options.filter(option => isBound.test(option) || options.some(other => other.startsWith(`${option}, `))),
+      ).toEqual([])
+  })
+
   test('each label appears in its picture', () => {
     for (const id of CARD_IDS) {
       const captions = pictureOf(id, deck).flatMap(shape =>
@@ -102,6 +110,11 @@ test('cards refer only to existing missions, and each mission has its own cards'
   const named = CARD_IDS.map(id => cardRegistry[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
   expect(new Set(named)).toEqual(new Set(Object.keys(missionRegistry)))
   expect(cardsOfMission('sharding')).toEqual(['replication-sharding', 'copy-or-split', 'illusions'])
+})
+
+test('Raft and Paxos each have a card, which their missions link to', () => {
+  expect(cardsOfMission('replicated-log')).toContain('raft')
+  expect(cardsOfMission('paxos')).toContain('paxos')
 })
 
 test('isCardId accepts only exact card ids', () =>

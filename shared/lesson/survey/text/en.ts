@@ -6,7 +6,7 @@ export const surveyText: SurveyText = {
     question: 'A has heard nothing from B for a minute. What does A know?',
     options: [
       'B has crashed.',
-      'B has crashed or is slow.',
+      'B has crashed or is slow, but not which.',
       'Only that nothing arrived.',
       'There is a partition: a crashed B would have said so.',
     ],
@@ -46,9 +46,9 @@ export const surveyText: SurveyText = {
     question: 'You pay in an online shop. The page says “request timed out”. Did you pay?',
     options: [
       'Perhaps: only the bank can tell.',
-      'No, it failed.',
+      'No, it has failed for good.',
       'Yes, the order was sent.',
-      'No, so pressing again is safe.',
+      'Not yet, so pressing again is safe.',
     ],
   },
   lock: {

@@ -5,7 +5,7 @@ export const surveyText: SurveyText = {
     question: 'A lleva un minuto sin saber nada de B. ¿Qué sabe A?',
     options: [
       'B se ha caído.',
-      'B se ha caído o va lento.',
+      'B se ha caído o va lento, pero no cuál de las dos.',
       'Solo que no ha llegado nada.',
       'Hay una partición: un B caído habría avisado.',
     ],
@@ -47,9 +47,9 @@ export const surveyText: SurveyText = {
     question: 'Pagas en una tienda en la web. La página dice «tiempo de espera agotado». ¿Has pagado?',
     options: [
       'Quizá: solo el banco lo sabe.',
-      'No, ha fallado.',
+      'No, ha fallado definitivamente.',
       'Sí, la orden se envió.',
-      'No, así que pulsar otra vez es seguro.',
+      'Aún no, así que pulsar otra vez es seguro.',
     ],
   },
   lock: {

@@ -7,7 +7,10 @@ export const english = {
       'Without a partition, CAP forces no choice. During one, you choose separately for each kind of request.',
     question: 'A cash machine is cut off from its bank. You want 20. What should it do?',
     answer: 'Each option has a cost. Many machines pay up to a limit, and the bank settles later.',
-    vote: { options: ['Pay', 'Refuse', 'Pay, up to a limit', 'Wait until the bank answers'], correctOption: null },
+    vote: {
+      options: ['Pay any amount', 'Refuse', 'Pay, up to a limit', 'Wait until the bank answers'],
+      correctOption: null,
+    },
     commonResponses: [
       { response: 'We choose two of three.', reply: 'Nobody can choose “no partitions”. Partitions happen.' },
       {

@@ -8,7 +8,7 @@ export const spanish: typeof english = {
     question: 'Un cajero queda aislado de su banco. Quieres 20. ¿Qué debe hacer?',
     answer: 'Cada opción tiene un coste. Muchos cajeros pagan hasta un límite, y el banco ajusta cuentas después.',
     vote: {
-      options: ['Pagar', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'],
+      options: ['Pagar cualquier importe', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'],
       correctOption: null,
     },
     commonResponses: [

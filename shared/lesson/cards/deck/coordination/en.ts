@@ -35,9 +35,9 @@ export const english = {
     idea: ['Read and write quorums share a replica.', 'That replica has the last completed write.'],
     speakerNotes:
       'With N replicas, a read queries R and a write waits for W. The quorums always overlap if R + W is more than N.',
-    question: 'Five replicas. A write waits for 4. How many must a read query?',
+    question: 'Five replicas. A write waits for 4. What is the smallest read quorum?',
     answer: '2. With R + W > N every read sees the last completed write, and 2 + 4 > 5.',
-    vote: { options: ['At least 1', 'At least 2', 'At least 3', 'At least 4'], correctOption: 1 },
+    vote: { options: ['1', '2', '3', '4'], correctOption: 1 },
     commonResponses: [
       {
         response: 'A quorum is a majority.',
@@ -98,13 +98,63 @@ export const english = {
       'Three timelines: A, B and the store. A gets lease 33, then pauses. B gets lease 34. A resumes, and its write with 33 is on its way to the store.',
     labels: { first: 'lease 33', second: 'lease 34', paused: 'A is paused', write: 'write, 33', store: 'store' },
   },
+  paxos: {
+    idea: ['Paxos chooses one value, in two phases.', 'A proposer adopts what may already be chosen.'],
+    speakerNotes:
+      'In phase 1 a majority of acceptors promises to reject lower ballots, and reports what it has accepted. In phase 2 the proposer proposes the reported value with the highest ballot, or its own if there is none. A value is chosen once a majority accepts it in one ballot.',
+    question: 'A wants “east”, and has these three promises. What must it propose?',
+    answer:
+      '“South”, the value with the highest ballot. D and E may have accepted it in ballot 5 too, and then it is already chosen.',
+    vote: { options: ['East', 'North', 'South', 'Nothing, until all five have promised'], correctOption: 2 },
+    commonResponses: [
+      {
+        response: 'Only one acceptor has “south”, so it is not chosen.',
+        reply: 'A has not heard from D and E. With C they are a majority.',
+      },
+      { response: 'Wait for all five.', reply: 'Then one crashed node stops every decision.' },
+    ],
+    sources: { 'lamport-2001': 'section 2.2' },
+    summary:
+      'A proposes with ballot 7 and has three promises. A has accepted nothing, B accepted north in ballot 3, and C accepted south in ballot 5. D and E have not replied.',
+    labels: {
+      promises: 'Promises for ballot 7',
+      nothing: 'nothing',
+      north: 'north, ballot 3',
+      south: 'south, ballot 5',
+      accepted: 'accepted so far',
+      silent: 'no reply',
+    },
+  },
+  raft: {
+    idea: ['In Raft, one leader per term appends to a log.', 'An entry commits once a majority stores it.'],
+    speakerNotes:
+      'A leader counts replicas only for entries of its own term, and earlier entries commit with them. A node votes only for a candidate whose log is at least as up to date as its own. So every later leader has all committed entries.',
+    question: 'A committed entry 3, then crashed. Can D become the leader?',
+    answer:
+      'No. D needs three votes. B and C have entry 3 and refuse a candidate that lacks it, which leaves only D and E.',
+    vote: { options: ['Yes, and entry 3 is lost', 'Yes, and it fetches entry 3', 'No'], correctOption: 2 },
+    commonResponses: [
+      {
+        response: 'The longest log wins.',
+        reply: 'Voters first compare the terms of the last entries. Length only breaks a tie.',
+      },
+      {
+        response: 'An entry on a majority is always committed.',
+        reply: 'Not if it is from an earlier term. Figure 8 of the paper shows such an entry being overwritten.',
+      },
+    ],
+    sources: { 'ongaro-2014': 'sections 5.3 and 5.4' },
+    summary:
+      'The logs of five nodes. The leader A has crashed. A, B and C have entries 1 to 3, and D and E only 1 and 2. D is a candidate.',
+    labels: { leader: 'the leader, crashed', majority: 'entry 3 is on 3 of 5 nodes', candidate: 'candidate' },
+  },
   idempotency: {
     idea: ['If doing it twice is like doing it once,', 'it is idempotent, and safe to retry.'],
     speakerNotes: 'No answer does not mean “not done”. So decide early which requests are safe to retry.',
     question: '“Set the price to 20” or “add 20”: which can you send twice?',
     answer:
       '“Set”, if nobody else sets it in between. “Add” needs an idempotency key, and the bank applies each key once.',
-    vote: { options: ['“Set the price to 20”', '“Add 20”', 'Both', 'Neither'], correctOption: 0 },
+    vote: { options: ['Only “set the price to 20”', 'Only “add 20”', 'Both', 'Neither'], correctOption: 0 },
     commonResponses: [
       { response: 'No answer, so it failed.', reply: 'The answer may be lost, and the money gone.' },
       {
@@ -120,10 +170,10 @@ export const english = {
   backpressure: {
     idea: ['Under overload, bound the queue: shed load,', 'or slow the senders down with backpressure.'],
     speakerNotes: 'Rejecting requests is load shedding. Making the sender slow down is backpressure. You need both.',
-    question: 'A request takes 3 s. Clients time out at 30 s. How long a queue?',
+    question: 'A request takes 3 s. Clients wait 30 s. The longest useful queue?',
     answer:
       'Ten at most, including the one being served: the eleventh would be done after 33 s. Fewer is better, since messages need time too.',
-    vote: { options: ['3 at most', '10 at most', '30 at most', 'As long as memory allows'], correctOption: 1 },
+    vote: { options: ['3', '10', '30', 'There is no limit'], correctOption: 1 },
     commonResponses: [
       {
         response: 'A longer queue loses no requests.',

@@ -36,9 +36,9 @@ export const spanish: typeof english = {
     idea: ['Lectura y escritura comparten una réplica.', 'Esa réplica tiene la última escritura completa.'],
     speakerNotes:
       'Con N réplicas, una lectura pregunta a R y una escritura espera a W. Los quórums siempre se solapan si R + W es mayor que N.',
-    question: 'Cinco réplicas. Una escritura espera a 4. ¿Cuántas hay que leer?',
+    question: 'Cinco réplicas. Una escritura espera a 4. ¿Quórum de lectura mínimo?',
     answer: '2. Con R + W > N cada lectura ve la última escritura completada, y 2 + 4 > 5.',
-    vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], correctOption: 1 },
+    vote: { options: ['1', '2', '3', '4'], correctOption: 1 },
     commonResponses: [
       {
         response: 'Un quórum es una mayoría.',
@@ -109,13 +109,63 @@ export const spanish: typeof english = {
       store: 'almacén',
     },
   },
+  paxos: {
+    idea: ['Paxos elige un valor, en dos fases.', 'Quien propone adopta lo que pudo ser elegido.'],
+    speakerNotes:
+      'En la fase 1, una mayoría de acceptors promete rechazar ballots menores e informa de lo que ha aceptado. En la fase 2, el proposer propone el valor informado con el ballot más alto, o el suyo si no hay ninguno. Un valor queda elegido cuando una mayoría lo acepta en un mismo ballot.',
+    question: 'A quiere «este» y tiene estas tres promesas. ¿Qué debe proponer?',
+    answer:
+      '«Sur», el valor con el ballot más alto. Puede que D y E también lo aceptaran en el ballot 5, y entonces ya está elegido.',
+    vote: { options: ['Este', 'Norte', 'Sur', 'Nada, hasta que prometan los cinco'], correctOption: 2 },
+    commonResponses: [
+      {
+        response: 'Solo un acceptor tiene «sur», así que no está elegido.',
+        reply: 'A no sabe nada de D ni de E. Con C forman una mayoría.',
+      },
+      { response: 'Esperar a los cinco.', reply: 'Entonces un solo nodo caído detiene todas las decisiones.' },
+    ],
+    sources: { 'lamport-2001': 'sección 2.2' },
+    summary:
+      'A propone con el ballot 7 y tiene tres promesas. A no ha aceptado nada, B aceptó norte en el ballot 3 y C aceptó sur en el ballot 5. D y E no han respondido.',
+    labels: {
+      promises: 'Promesas para el ballot 7',
+      nothing: 'nada',
+      north: 'norte, ballot 3',
+      south: 'sur, ballot 5',
+      accepted: 'aceptado hasta ahora',
+      silent: 'sin respuesta',
+    },
+  },
+  raft: {
+    idea: ['En Raft, un líder por mandato añade al registro.', 'Una entrada se confirma al tenerla la mayoría.'],
+    speakerNotes:
+      'Un líder solo cuenta réplicas de las entradas de su propio mandato, y las anteriores se confirman con ellas. Un nodo solo vota a un candidato cuyo registro esté al menos tan al día como el suyo. Así, todo líder posterior tiene todas las entradas confirmadas.',
+    question: 'A confirmó la entrada 3 y cayó. ¿Puede D llegar a ser el líder?',
+    answer:
+      'No. D necesita tres votos. B y C tienen la entrada 3 y rechazan a un candidato sin ella, así que solo quedan D y E.',
+    vote: { options: ['Sí, y la entrada 3 se pierde', 'Sí, y recupera la entrada 3', 'No'], correctOption: 2 },
+    commonResponses: [
+      {
+        response: 'Gana el registro más largo.',
+        reply: 'Los votantes comparan primero el mandato de la última entrada. La longitud solo desempata.',
+      },
+      {
+        response: 'Una entrada que tiene la mayoría siempre está confirmada.',
+        reply: 'No si es de un mandato anterior. La figura 8 del artículo muestra cómo se sobrescribe una entrada así.',
+      },
+    ],
+    sources: { 'ongaro-2014': 'secciones 5.3 y 5.4' },
+    summary:
+      'Los registros de cinco nodos. El líder A ha caído. A, B y C tienen las entradas 1 a 3, y D y E solo la 1 y la 2. D es candidato.',
+    labels: { leader: 'el líder, caído', majority: 'la entrada 3 está en 3 de 5 nodos', candidate: 'candidato' },
+  },
   idempotency: {
     idea: ['Si hacerlo dos veces es como hacerlo una,', 'es idempotente, y puedes reintentar.'],
     speakerNotes: 'Sin respuesta no quiere decir «no hecho». Así que decide pronto qué peticiones se pueden repetir.',
     question: '«Pon el precio a 20» o «suma 20»: ¿cuál puedes enviar dos veces?',
     answer:
       '«Pon», si nadie más lo cambia entre medias. «Suma» necesita una clave de idempotencia, y el banco aplica cada clave una vez.',
-    vote: { options: ['«Pon el precio a 20»', '«Suma 20»', 'Los dos', 'Ninguno'], correctOption: 0 },
+    vote: { options: ['Solo «pon el precio a 20»', 'Solo «suma 20»', 'Los dos', 'Ninguno'], correctOption: 0 },
     commonResponses: [
       {
         response: 'No hay respuesta, así que falló.',
@@ -135,11 +185,11 @@ export const spanish: typeof english = {
     idea: ['Con sobrecarga, limita la cola: descarta carga', 'o frena a los emisores con contrapresión.'],
     speakerNotes:
       'Rechazar trabajo es descarte de carga. Hacer que quien envía frene es contrapresión. Necesitas las dos cosas.',
-    question: 'Una petición tarda 3 s. El cliente espera 30 s. ¿Cuánta cola?',
+    question: 'Una petición tarda 3 s. El cliente espera 30 s. ¿Cola útil máxima?',
     answer:
       'Diez como mucho, contando al que está siendo atendido: el undécimo acabaría a los 33 s. Mejor menos, porque los mensajes también tardan.',
     vote: {
-      options: ['3 como mucho', '10 como mucho', '30 como mucho', 'Tanta como quepa en memoria'],
+      options: ['3', '10', '30', 'No hay límite'],
       correctOption: 1,
     },
     commonResponses: [

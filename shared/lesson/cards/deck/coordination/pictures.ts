@@ -141,6 +141,41 @@ export const pictures: CardPictures<typeof english> = {
     ]
   },
 
+  paxos(labels) {
+    const [firstX, spacing] = [CONTENT_LEFT_X + 86, 180]
+    const reports = [labels.nothing, labels.north, labels.south]
+    return [
+      heading([firstX + spacing, 40], labels.promises),
+      bracket(CONTENT_LEFT_X, firstX + 2 * spacing + 86, 66, 'below'),
+      ...fiveNodes(firstX, 146, spacing, 42),
+      ...reports.flatMap((report, index) =>
+        labelledBox([CONTENT_LEFT_X + index * spacing, 216], 172, 52, index === 0 ? 'quiet' : 'told', report, {
+          sizePx: 18,
+        }),
+      ),
+      note([firstX + spacing, 300], labels.accepted),
+      ...[3, 4].map(index => note([firstX + index * spacing, 242], labels.silent)),
+    ]
+  },
+
+  raft(labels) {
+    const rowY = (seat: number): number => 42 + 64 * seat
+    const logOf = (id: string, seat: number): CardShape[] => [
+      node([CONTENT_LEFT_X + 120, rowY(seat)], id, { radius: 26, ...(seat === 0 && { state: 'crashed' }) }),
+      ...(seat < 3 ? [1, 2, 3] : [1, 2]).flatMap(index =>
+        labelledBox([110 + 100 * index, rowY(seat) - 24], 92, 48, index === 3 ? 'told' : 'quiet', String(index), {
+          sizePx: 22,
+        }),
+      ),
+    ]
+    return [
+      ...['A', 'B', 'C', 'D', 'E'].flatMap(logOf),
+      label([530, rowY(0)], labels.leader, { anchor: 'start' }),
+      heading([530, rowY(1) + 32], labels.majority, { anchor: 'start' }),
+      label([530, rowY(3)], labels.candidate, { anchor: 'start' }),
+    ]
+  },
+
   idempotency(labels) {
     const [till, bank] = [56, 270]
     const order = (x: number): CardShape[] => [

@@ -10,8 +10,8 @@ export const english = {
       'When it shows more than 4 ms after 12:00. Spanner timestamps a write with the latest possible current time, so it waits about twice the error before it answers.',
     vote: {
       options: [
-        'When it shows 12:00',
-        'When it shows more than 4 ms after 12:00',
+        'As soon as it shows 12:00',
+        'As soon as it shows over 4 ms after 12:00',
         'Only when it shows 8 ms after 12:00',
         'Never',
       ],
@@ -64,7 +64,10 @@ export const english = {
     question: 'A Kafka program emails each buyer. Can a buyer get two emails?',
     answer:
       'Yes. Kafka makes the effect count once where input and output are both in Kafka, in one transaction. An email is outside Kafka, and needs its own idempotency key.',
-    vote: { options: ['Yes', 'No: Kafka says exactly once', 'Only if Kafka has a bug'], correctOption: 0 },
+    vote: {
+      options: ['Yes, even without a bug', 'No: Kafka says exactly once', 'Only if Kafka has a bug'],
+      correctOption: 0,
+    },
     commonResponses: [
       {
         response: 'Exactly once is impossible.',

@@ -10,8 +10,8 @@ export const spanish: typeof english = {
       'Cuando marca más de 4 ms después de las 12:00. Spanner da a una escritura la marca de tiempo más tardía posible en ese momento, así que espera cerca del doble del error antes de responder.',
     vote: {
       options: [
-        'Cuando marca las 12:00',
-        'Cuando marca más de 4 ms después',
+        'En cuanto marca las 12:00',
+        'En cuanto marca más de 4 ms después',
         'Solo cuando marca 8 ms después',
         'Nunca',
       ],
@@ -67,7 +67,10 @@ export const spanish: typeof english = {
     question: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
     answer:
       'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave de idempotencia.',
-    vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], correctOption: 0 },
+    vote: {
+      options: ['Sí, incluso sin errores', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'],
+      correctOption: 0,
+    },
     commonResponses: [
       {
         response: 'Exactamente una vez es imposible.',

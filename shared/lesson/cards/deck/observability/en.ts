@@ -36,7 +36,11 @@ export const english = {
         response: 'CPU load.',
         reply: 'Clients do not feel it, and idle nodes can still answer nobody.',
       },
-      { response: 'Average latency.', reply: 'One very slow answer in 100 hardly moves it.' },
+      {
+        response: 'Average latency.',
+        reply:
+          'It describes nobody: 99 answers of 10 ms and one of 10 s average 110 ms. The median hides the slow one entirely.',
+      },
     ],
     sources: { 'beyer-2016': 'chapters 4 and 6' },
     summary:

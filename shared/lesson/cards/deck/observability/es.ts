@@ -40,7 +40,11 @@ export const spanish: typeof english = {
         response: 'La carga de CPU.',
         reply: 'Los clientes no la notan, y unos nodos ociosos pueden no responder a nadie.',
       },
-      { response: 'La latencia media.', reply: 'Una respuesta muy lenta de cada 100 apenas la cambia.' },
+      {
+        response: 'La latencia media.',
+        reply:
+          'No describe a nadie: 99 respuestas de 10 ms y una de 10 s dan una media de 110 ms. La mediana oculta la lenta por completo.',
+      },
     ],
     sources: { 'beyer-2016': 'capítulos 4 y 6' },
     summary:

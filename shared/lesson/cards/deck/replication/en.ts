@@ -34,7 +34,7 @@ export const english = {
     question: 'A shop has 10 GB, many readers, few writers. Replicate or shard?',
     answer:
       'Replicate. The data fits on one machine, and the replicas share the reads. Shard when the data or the writes are too much for one machine.',
-    vote: { options: ['Replicate', 'Shard', 'Both'], correctOption: 0 },
+    vote: { options: ['Only replicate', 'Only shard', 'Both'], correctOption: 0 },
     commonResponses: [
       { response: 'More replicas make writes faster.', reply: 'No, every replica must apply every write.' },
       {

@@ -37,7 +37,7 @@ export const spanish: typeof english = {
     question: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Replicar o fragmentar?',
     answer:
       'Replicar. Los datos caben en una máquina, y las réplicas se reparten las lecturas. Fragmenta cuando los datos o las escrituras sean demasiado para una máquina.',
-    vote: { options: ['Replicar', 'Fragmentar', 'Las dos cosas'], correctOption: 0 },
+    vote: { options: ['Solo replicar', 'Solo fragmentar', 'Las dos cosas'], correctOption: 0 },
     commonResponses: [
       { response: 'Con más réplicas se escribe más rápido.', reply: 'No, cada réplica debe hacer cada escritura.' },
       {

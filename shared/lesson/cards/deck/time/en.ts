@@ -3,7 +3,8 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   clocks: {
     idea: ['No two clocks agree exactly.', 'So timestamps cannot prove what came first.'],
-    speakerNotes: 'Physical clocks suit people and timeouts. To order events, use a logical clock.',
+    speakerNotes:
+      'A wall clock tells people the time, and can jump. Measure timeouts with a monotonic clock, which never does. To order events, use a logical clock.',
     question: 'The later timestamp wins. Which colour stays? Is that right?',
     answer: 'Red stays. That is wrong: B knew of red when it wrote blue.',
     vote: {

@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   clocks: {
     idea: ['No hay dos relojes que coincidan del todo.', 'La hora sola no prueba qué fue primero.'],
     speakerNotes:
-      'Un reloj físico sirve para las personas y los tiempos de espera. Para ordenar eventos, usa un reloj lógico.',
+      'Un reloj de pared da la hora a las personas, y puede saltar. Mide los tiempos de espera con un reloj monótono, que no salta. Para ordenar eventos, usa un reloj lógico.',
     question: 'Gana la marca de tiempo mayor. ¿Qué color queda? ¿Está bien?',
     answer: 'Queda el rojo. Está mal: B sabía del rojo cuando escribió azul.',
     vote: {
