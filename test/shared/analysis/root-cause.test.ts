@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest'
+import type { NodeDecision } from '#shared/analysis/decisions/decision-quality.ts'
+import { RootCauseFinder } from '#shared/analysis/root-cause.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
+
+const NODES = ['A', 'B', 'C']
+
+/** Builds a history by hand, one fact per second. Each fact of a node follows that node's previous fact. */
+function createHistory() {
+  const finder = new RootCauseFinder(missions['quorum-store']!, NODES)
+  const decisions: NodeDecision[] = []
+  const lastFacts = new Map<string | null, FactNo>()
+  let count = 0
+  const add = (node: string | null, fields: object, after: FactNo[] = []): FactNo => {
+    const n = count++
+    const previous = node === null ? undefined : lastFacts.get(node)
+    const before = previous === undefined ? after : [previous, ...after]
+    finder.onFact({ n, atMs: n * 1_000, node, before, because: [], ...fields } as unknown as Fact)
+    lastFacts.set(node, n)
+    return n
+  }
+  const decide = (node: string, fact: FactNo, choice: string): FactNo => {
+    decisions.push({ node, fact, choice, atMs: fact * 1_000, about: 'request', isSound: false, applicableRules: [] })
+    return fact
+  }
+  return {
+    /** Adds a harmless event that follows the facts in `after`. */
+    event: (node: string, ...after: FactNo[]) => add(node, { kind: 'timer', name: 'tick' }, after),
+    reply: (node: string, request: string, ...after: FactNo[]) => add(node, { kind: 'replied', request }, after),
+    wrong: (node: string, kind = 'reply-ok', request: string | null = null) =>
+      decide(node, add(node, { kind: 'acted', action: { kind }, request }), kind),
+    late: (node: string) => decide(node, add(node, { kind: 'timer', name: 'tick' }), 'nothing'),
+    fault: (fault: string, node: string) => add(null, { kind: 'fault-started', fault, nodes: [node], links: [] }),
+    heal: (fault: string) => add(null, { kind: 'fault-ended', fault }),
+    violate: (because: FactNo[], fields: object = {}) =>
+      add(null, { kind: 'violated', invariant: 'linearizable', severity: 'severe', values: {}, because, ...fields }),
+    causes: () => finder.causes(() => decisions),
+    /** Returns the fact of each cause's wrong move, or else the kind of its decision. */
+    blamed: () =>
+      finder.causes(() => decisions).map(({ decision }) => ('move' in decision ? decision.move.n : decision.kind)),
+  }
+}
+
+describe('the root cause of a violation', () => {
+  test('is the wrong move in its witness, even if a later one precedes it too', () => {
+    const history = createHistory()
+    const inWitness = history.wrong('A')
+    history.wrong('A', 'store')
+    history.violate([inWitness, history.event('A')])
+    expect(history.blamed()).toEqual([inWitness])
+  })
+
+  test('is else the wrong move about a request of the witness', () => {
+    const history = createHistory()
+    const aboutRequest = history.wrong('A', 'store', 'c0/1')
+    history.wrong('A', 'reply-ok', 'c1/1')
+    history.violate([history.reply('A', 'c0/1')])
+    expect(history.blamed()).toEqual([aboutRequest])
+  })
+
+  test('is else the latest wrong move at a node of the witness', () => {
+    const history = createHistory()
+    history.wrong('A', 'store')
+    const latest = history.wrong('A')
+    history.violate([history.event('A', history.wrong('B'))])
+    expect(history.blamed()).toEqual([latest])
+  })
+
+  test('is else at another node, and not at the node that shows the symptom', () => {
+    const history = createHistory()
+    const cause = history.wrong('A')
+    history.violate([history.event('B', cause)], { values: { node: 'B' } })
+    expect(history.blamed()).toEqual([cause])
+  })
+
+  test('is never a concurrent move or a refusal', () => {
+    const history = createHistory()
+    history.wrong('C')
+    history.violate([history.wrong('A', 'reply-fail')])
+    expect(history.blamed()).toEqual(['unknown'])
+  })
+
+  test('is the late decision of the node that it names, if there is no wrong move', () => {
+    const history = createHistory()
+    history.late('A')
+    history.late('B')
+    history.violate([history.event('C')], { values: { node: 'A' } })
+    expect(history.causes()).toMatchObject([{ decision: { kind: 'late', node: 'A' } }])
+  })
+
+  test('is nobody if an assumption was broken', () => {
+    const history = createHistory()
+    history.violate([history.wrong('A')], { values: { assumption: 'clock-drift' } })
+    expect(history.blamed()).toEqual(['assumption'])
+  })
+})
+
+describe('the list of causes', () => {
+  test('folds the violations of one node and kind of action under its first move', () => {
+    const history = createHistory()
+    const first = history.wrong('A')
+    history.violate([first])
+    history.causes()
+    history.violate([history.wrong('A')])
+    expect([history.blamed(), history.causes()[0]?.violations.length]).toEqual([[first], 2])
+  })
+
+  test('leads with the earliest decision, even if its violation comes last, and ends with liveness', () => {
+    const history = createHistory()
+    const [harmless, early, late] = [history.wrong('C'), history.wrong('A'), history.wrong('B')]
+    history.violate([harmless], { severity: 'liveness' })
+    history.violate([late])
+    history.violate([early])
+    expect(history.blamed()).toEqual([early, late, harmless])
+  })
+
+  test('takes as the effect the first violation that a client saw', () => {
+    const history = createHistory()
+    const move = history.wrong('A')
+    history.violate([move])
+    const seen = history.violate([history.reply('B', 'c0/1', move)])
+    expect(history.causes()[0]?.effect.n).toBe(seen)
+  })
+
+  test('names a fault that was active and hit a node that is involved', () => {
+    const history = createHistory()
+    history.fault('over', 'A')
+    history.heal('over')
+    history.fault('elsewhere', 'C')
+    const relevant = history.fault('relevant', 'A')
+    history.violate([history.wrong('A')])
+    expect(history.causes()[0]?.fault?.n).toBe(relevant)
+  })
+})

@@ -1,0 +1,94 @@
+import { describe, expect, test } from 'vitest'
+import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
+import { GRACE_MS, RecentStates } from '#shared/analysis/decisions/recent-states.ts'
+import type { RootCause } from '#shared/analysis/root-cause.ts'
+import { computeResultInSteps, resultOf } from '#shared/analysis/stars.ts'
+import { missions } from '#shared/missions/index.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import { playPacedClass } from './paced-class.ts'
+
+const quorumStore = missions['quorum-store']!
+
+const decision = (choice: string, isSound: boolean) => ({ choice, isSound }) as Decision
+const RIGHT = decision('reply-ok', true)
+const WRONG = decision('reply-ok', false)
+const LATE = decision('nothing', false)
+const WRONG_REFUSAL = decision('reply-fail', false)
+const causeOf = (...violations: object[]) =>
+  ({ violations: violations.map(fields => ({ severity: 'severe', values: {}, ...fields })) }) as unknown as RootCause
+
+type Inputs = Parameters<typeof resultOf>[1]
+const resultWith = (inputs: Partial<Inputs>) =>
+  resultOf(quorumStore, {
+    availability: { served: 25, ended: 100 },
+    decisions: [RIGHT, RIGHT],
+    causes: [],
+    isExercised: true,
+    isObjectiveMissed: false,
+    ...inputs,
+  })
+
+describe('the rule for stars', () => {
+  test.each<[string, Partial<Inputs>, number]>([
+    ['a quarter of the requests served without a mistake', {}, 3],
+    ['one request fewer', { availability: { served: 24, ended: 100 } }, 0],
+    ['a late decision among three', { decisions: [RIGHT, RIGHT, LATE] }, 3],
+    ['half of the decisions late or wrong refusals', { decisions: [RIGHT, RIGHT, LATE, WRONG_REFUSAL] }, 0],
+    ['a harmless wrong move', { decisions: [RIGHT, WRONG] }, 2],
+    ['a missed objective', { isObjectiveMissed: true }, 2],
+    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 1],
+    ['a violation of liveness', { causes: [causeOf({ severity: 'liveness' })] }, 3],
+    ['a violation after a broken assumption', { causes: [causeOf({ values: { assumption: 'clock-drift' } })] }, 3],
+  ])('gives its stars to %s', (_title, inputs, stars) => expect(resultWith(inputs).stars).toBe(stars))
+
+  test('counts only the causes and violations that cost a star', () => {
+    const causes = [causeOf({}, {}, { severity: 'liveness' }), causeOf({ severity: 'liveness' })]
+    expect(resultWith({ causes }).safety).toMatchObject({ causes: 1, violations: 2 })
+  })
+})
+
+describe('the grace period', () => {
+  const stateOf = (step: number, clockMs: number) =>
+    ({ clockMs, disk: {}, memory: { step }, inbox: [], requests: [] }) as unknown as Self
+  const stepsOf = (states: readonly Self[]) => [...new Set(states.map(({ memory }) => JSON.stringify(memory)))]
+  const factAt = (atMs: number, fields: object) => ({ atMs, ...fields }) as Fact
+
+  test('covers a state that ended two seconds before the press, and no earlier one', () => {
+    const states = new RecentStates(quorumStore)
+    states.onFact(factAt(1_000, { kind: 'timer' }), stateOf(1, 1_000))
+    const stepsAt = (nowMs: number) => stepsOf(states.before(nowMs, stateOf(2, nowMs))).length
+    expect([stepsAt(1_000 + GRACE_MS), stepsAt(1_001 + GRACE_MS)]).toEqual([2, 1])
+  })
+
+  test("does not reach back beyond the student's own last action", () => {
+    const states = new RecentStates(quorumStore)
+    states.onFact(factAt(1_000, { kind: 'timer' }), stateOf(1, 1_000))
+    states.onFact(factAt(1_500, { kind: 'acted', rule: null }), stateOf(2, 1_500))
+    expect(states.before(2_000, stateOf(3, 2_000)).map(({ clockMs }) => clockMs)).toEqual([1_500, 2_000])
+  })
+
+  test('excuses students who press a second after they have chosen', () => {
+    for (const id of ['cap', 'quorum-store', 'replicated-log'])
+      for (let seed = 1; seed <= 2; seed++) {
+        const { watcher } = playPacedClass(missions[id]!, { seed, paceMs: 2_000, lagMs: 1_000 })
+        expect({ id, seed, wrong: watcher.result().moves.wrong }).toEqual({ id, seed, wrong: 0 })
+      }
+  })
+})
+
+describe.each(Object.values(missions))('a class that plays $id', mission => {
+  const starsOf = (strategy: string): number =>
+    playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf: () => strategy }).watcher.result().stars
+
+  test('gets three stars if it is faultless at a human pace, and none if it is idle', () =>
+    expect([starsOf('good'), starsOf('idle')]).toEqual([3, 0]))
+})
+
+test('a recording gives the same result and causes as the live round', () => {
+  const { watcher, recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 1_000, strategyOf: () => 'agreeing' })
+  const replayed = runToCompletion(computeResultInSteps(recording, quorumStore))
+  expect(watcher.causes()).not.toEqual([])
+  expect([replayed.result(), replayed.causes()]).toEqual([watcher.result(), watcher.causes()])
+})
