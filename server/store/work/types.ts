@@ -33,7 +33,7 @@ export interface HistoryRow {
 export type WorkFence = number | { readonly body: unknown; readonly instructorSecretHash: string }
 
 /** Further effects and conditions of `putWork`, all in its transaction. */
-export interface WorkWriteOptions {
+interface WorkWriteOptions {
   /** Versions to add to the item's history. */
   readonly archive?: readonly HistoryRow[]
   /** Limits on the student's totals, history included. Pass them only for a write that adds data. */
@@ -43,7 +43,7 @@ export interface WorkWriteOptions {
 }
 
 /** Totals for a class: the size of its work, and the number of submitted items. */
-export interface WorkSize {
+interface WorkSize {
   readonly bytes: number
   readonly handedIn: number
 }

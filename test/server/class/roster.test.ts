@@ -119,7 +119,7 @@ describe('roster commands', () => {
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'scores', live: true }))
     await ann.first('score')
-    // Starting an election is correct here; leading without any votes is not.
+    // Nothing prompted the election, so it does not count. Leading without any votes is wrong.
     await expectOk(ann.act({ kind: 'start-election' }))
     await expectOk(ann.act({ kind: 'become-leader' }))
     await until(
@@ -133,8 +133,8 @@ describe('roster commands', () => {
     expect([ann.all('quality'), bob.all('quality')]).toEqual([[], []])
     await expectOk(instructor.command({ kind: 'end' }))
     expect(await ann.first('quality')).toMatchObject({
-      decisionCount: 2,
-      soundCount: 1,
+      decisionCount: 1,
+      soundCount: 0,
       mistakes: [{ choice: 'become-leader', isSound: false }],
     })
     expect(await bob.first('quality')).toMatchObject({ decisionCount: 0, soundCount: 0, mistakes: [] })

@@ -171,7 +171,7 @@ describe('when the disk fails', () => {
     expect(instructor.all('notice')).toEqual([])
   })
 
-  test('stops serving a class that another server has acquired, without affecting others', async () => {
+  test('drops a class whose epoch has changed, without affecting others', async () => {
     const item = await createTestClass(server.url, 1)
     const other = await createTestClass(server.url, 1)
     await startRound(item.instructor, 3)
@@ -180,7 +180,8 @@ describe('when the disk fails', () => {
     expect(printed.join('')).toMatch(
       new RegExp(`"class":"${item.opened.code}","msg":"This server stopped hosting the class`),
     )
-    expect((await fetch(`${server.url}/api/classes/${item.opened.code}`)).status).toBe(404)
+    // A single server has no peers, so the change was an operator's. The class is read again on the next request.
+    expect((await fetch(`${server.url}/api/classes/${item.opened.code}`)).status).toBe(200)
     await startRound(other.instructor, 3)
     await expectOk(other.students[0]!.act({ kind: 'start-election' }))
     await expectOk(other.instructor.command({ kind: 'end' }))

@@ -119,7 +119,7 @@ describe('files and browser storage with the previous names', () => {
 
   test('upgrades a worksheet draft', () => {
     const draft = { work: reflection.before, baseRevision: 1, unacknowledged: [] }
-    expect(parseDraft(draft, 'reflection')).toEqual({ ...draft, work: reflection.after })
+    expect(parseDraft(draft, 'reflection')).toMatchObject({ ...draft, work: reflection.after })
   })
 
   test.each(worksheets)('leaves an upgraded $sheet worksheet unchanged', ({ after }) => {

@@ -25,7 +25,8 @@ const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : 
 describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
   const correctAnswer = { option: 1, why: 'It has the lease.' }
-  const withQuestion = unwrap(openQuestion(createClassRecord('Class'), question))
+  const students = ['ann', 'bob'].map(id => ({ id, name: id, tokenHash: '' }))
+  const withQuestion = unwrap(openQuestion({ ...createClassRecord('Class'), students }, question))
 
   test('requires the correct answer to be an option, and to be set before disclosure', () => {
     const wrong = { option: 2, why: '' }
