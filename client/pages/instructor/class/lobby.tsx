@@ -64,11 +64,6 @@ function JoinPanel({ session }: { session: InstructorSession }) {
           {preflightUrl}
         </a>
       </p>
-      <p class="join-local">
-        <a class="link" href={gradesPath(code, session.secret, 'students')} target="_blank" rel="noreferrer">
-          {texts.lobby.classList}
-        </a>
-      </p>
     </section>
   )
 }
@@ -167,6 +162,18 @@ export function LobbyPage({ session, lobby }: { session: InstructorSession; lobb
         <Roster session={session} lobby={lobby}>
           {lobby.phase === 'briefing' && <RunbookList session={session} />}
           <ProjectorCards session={session} missionId={lobby.missionId} />
+          {lobby.phase !== 'briefing' && (
+            <p>
+              <a
+                class="link"
+                href={gradesPath(session.code, session.secret, 'students')}
+                target="_blank"
+                rel="noreferrer"
+              >
+                {texts.lobby.classList}
+              </a>
+            </p>
+          )}
           {session.links.value !== null && <ClassLinkReminder session={session} when="always" />}
         </Roster>
         {lobby.phase === 'briefing' ? (

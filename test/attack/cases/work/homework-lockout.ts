@@ -6,7 +6,7 @@ import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const GUESSES = 70
-const EXERCISE = { mission: 'heartbeat', level: 'L0', nodes: 3, minutes: 2, seed: 7, sheets: [], dueAtMs: 1 }
+const EXERCISE = { mission: 'heartbeat', level: 'L0', nodes: 3, minutes: 2, seed: 7, sheets: [] }
 
 export const homeworkLockout: Attack = {
   description: 'codes are guessed from a campus network, so that nobody there can open the homework',
@@ -14,7 +14,7 @@ export const homeworkLockout: Attack = {
     const first = await startServer()
     const { code, secret } = await openClassAt(first.url)
     const work = `/api/classes/${code}/work`
-    const options = { keys: [secret], method: 'POST', body: EXERCISE }
+    const options = { keys: [secret], method: 'POST', body: { ...EXERCISE, dueAtMs: Date.now() } }
     const { id } = (await httpRequest<Exercise>(first.url, `${work}/homework`, options)).body
     // After a restart, the server does not know which networks the class uses.
     await first.end()
