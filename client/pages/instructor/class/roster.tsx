@@ -13,7 +13,7 @@ const COMPACT_ABOVE_CLUSTERS = 6
 
 export type Seat = LobbyView['clusters'][number]['seats'][number]
 
-/** Shows the seats of every cluster, followed by `children`. Clicking a student opens the seat editor. */
+/** Shows the seats of every cluster, followed by `children`. Clicking a student opens the seat editor instead. */
 export function Roster({
   session,
   lobby,
@@ -52,7 +52,7 @@ export function Roster({
           </div>
         ))}
       </div>
-      {children}
+      {student === null && children}
     </section>
   )
 }
