@@ -25,18 +25,15 @@ export const english = {
     set: 'Set it, and show its address',
   },
   results: {
-    computing: 'Par is being reckoned: bots play the round 100 times. Leave this tab open until it is here.',
-    par: (total: number, low: number, high: number) =>
-      `Par is ${total}: what bots earn who play well. From ${low} to ${high} it is luck. Every result here comes from playing the round again.`,
+    rule: 'The grade depends on decision quality: the share of right moves. A late answer does not count; no answer counts as wrong. Every result comes from replaying the round.',
     name: 'Student',
-    earned: 'Earned',
-    quality: 'Good decisions',
+    result: 'Result of the round',
+    quality: 'Decision quality',
     received: 'Received',
     sheets: 'Worksheets',
     replay: 'Replay',
-    level: 'at par',
-    below: (by: number) => `(${by} below par)`,
-    above: (by: number) => `(${by} above par)`,
+    missed: (count: number) => `${count} never answered`,
+    noStars: 'Accepted by an earlier version, without stars.',
     noDecision: 'none asked',
     countOf: (count: number, all: number) => `${count} of ${all}`,
     online: (when: string) => `Online, ${when}`,
@@ -70,8 +67,8 @@ export const english = {
       `Imported: ${filed}. Refused: ${refused}. For you to decide: ${undecided}.${waiting > 0 ? ` Still to play: ${waiting}.` : ''}`,
     nth: (n: number) => `Code ${n}`,
     waits: 'Replaying …',
-    holds: (mission: string, earned: number, sheets: number) =>
-      `${mission}: earned ${earned}${sheets === 0 ? '' : sheets === 1 ? ', 1 worksheet' : `, ${sheets} worksheets`}.`,
+    holds: (mission: string, stars: string, sheets: number) =>
+      `${mission}: ${stars}${sheets === 0 ? '' : sheets === 1 ? ', 1 worksheet' : `, ${sheets} worksheets`}.`,
     filed: 'Imported.',
     filedNew: 'Imported. The name is new and unverified.',
     known: 'You have this already.',
@@ -107,8 +104,6 @@ export const english = {
       'request-gone': 'the client whom it answers was not there.',
       value: 'it has a value that nobody can choose.',
     },
-    otherResult: (claimed: number, earned: number) =>
-      `Its result does not follow from its decisions: it claims ${claimed}, and they earn ${earned}.`,
     otherRound: 'The round that it claims does not follow from its decisions: replaying them gives a different round.',
   },
 }

@@ -10,11 +10,11 @@ export const english = {
   empty: 'Nothing yet. Finished rounds and submissions will appear here.',
   noStudents: 'This class has no names, so it has no table.',
   columns: { label: 'Columns', all: 'All', work: 'Sheets and homework', rounds: 'Rounds' },
-  measures: { label: 'Rounds show', quality: 'Decision quality', par: 'Cluster against par', played: 'Time played' },
+  measures: { label: 'Rounds show', quality: 'Decision quality', stars: 'Cluster’s stars', played: 'Time played' },
   explained: {
     quality:
-      'Decision quality: how many decisions were as good as those of a node that plays well and knows the same. It counts the student’s own decisions alone.',
-    par: 'What the whole cluster earned, above or below good bots under the same faults. It is not one student’s result. ≈: the difference may be luck.',
+      'Decision quality: the share of the student’s own moves that were right. A late answer does not count; no answer counts as wrong.',
+    stars: 'The whole cluster’s stars: for serving clients, for no violation, and for no wrong move. They are not one student’s result.',
     played: 'How much of the round the student played. For the rest a bot stood in.',
   },
   absentIsNoZero: 'An absence is not a zero: averages exclude it.',
@@ -22,17 +22,12 @@ export const english = {
   of: (count: number, all: number): string => `${count} of ${all}`,
   noDecisions: 'no decisions',
   notEvaluated: 'not evaluated',
-  noPar: 'no par',
   toGrade: 'to grade',
   changed: 'changed',
-  againstPar: (earned: number, par: number): string => `${earned}, par ${par}`,
   seat: (cluster: string, node: string): string => `${cluster}, node ${node}`,
-  decisions: (agreed: number, offered: number): string => `${agreed} of ${offered} decisions were good`,
+  lateCount: (count: number): string => `${count} late`,
   watch: 'Watch the replay',
-  progress: {
-    metrics: (done: number, all: number): string => `Replaying the rounds: ${done} of ${all} recordings.`,
-    pars: (done: number, all: number): string => `Working out par: ${done} of ${all} recordings.`,
-  },
+  progress: (done: number, all: number): string => `Replaying the rounds: ${done} of ${all} recordings.`,
   unreadable: (count: number): string =>
     `${count === 1 ? 'One recording' : `${count} recordings`} could not be read. Students who played there are not counted as absent.`,
   otherSimVersion: ({ recorded, current }: SimVersions): string =>
@@ -41,9 +36,8 @@ export const english = {
   csv: 'CSV',
   tables: {
     students: { title: 'Students', note: 'One row a student: points, and decision quality in each round.' },
-    rounds: { title: 'Rounds', note: 'One row for each student and round, with cluster and par.' },
+    rounds: { title: 'Rounds', note: 'One row for each student and round, with moves and the cluster’s stars.' },
     work: { title: 'Sheets and homework', note: 'One row for each student and piece of work, with your comment.' },
-    withoutPar: 'Par is not complete yet: some of its cells stay empty.',
   },
   close: 'Close',
   points: {
@@ -52,7 +46,7 @@ export const english = {
     rule: 'What is not handed in, or not graded, has no points. It is not 0.',
     byQuality: 'A homework round gets its level from decision quality',
     from: (level: string): string => `${level} from (%)`,
-    early: 'Decisions in a skipped part of a round count as missed. Late work is flagged, without a penalty.',
+    early: 'A late answer does not count. No answer counts as wrong, also in a skipped part of a round. Work that is handed in late is flagged, without a penalty.',
     storageNote: 'Your numbers are saved with the class, on the server.',
     notSaved: 'Your numbers are not saved.',
     wrong: (max: number): string => `Type a number from 0 to ${max}, with two decimals at most.`,

@@ -1,10 +1,18 @@
-import { describeViolation, describeFact } from '#shared/describe/facts.ts'
+import type { RoundResult } from '#shared/analysis/public-results.ts'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { describeChain, describeViolation, describeFact } from '#shared/describe/facts.ts'
+import { english as resultText } from '#shared/describe/results.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { describeCause, sortByCause } from '#shared/report/causes.ts'
+import type { ReportedCause, ReportedViolation } from '#shared/report/report.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
-import { formatMetric, indented, formatTable } from './print.ts'
+import { formatCount, formatMetric, indented, formatTable } from './print.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /**
@@ -36,19 +44,13 @@ export function replayWarnings(replayed: ReplayResult): string[] {
 }
 
 /** A violation, prepared for printing. */
-export interface ViolationReport {
-  fact: number
-  atMs: number
-  invariant: string
-  severity: string
-  sentence: string
-  prevention: string
+interface ViolationReport extends Omit<ReportedViolation, 'witness'> {
   /** The facts that demonstrate the violation, in causal order. */
   witness: { fact: number; atMs: number; description: string }[]
 }
 
 /** Describes a violation and its witness. `facts` is indexed by fact number and must include at least the witness. */
-export function describeReportedViolation(
+function describeReportedViolation(
   violation: FactOf<'violated'>,
   facts: readonly Fact[],
   mission: Mission,
@@ -62,22 +64,82 @@ export function describeReportedViolation(
     prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission) }]
+      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission, violation) }]
     }),
   }
 }
 
-/** Formats violations as text, each with its witness. */
-export function formatViolations(violations: readonly ViolationReport[]): string[] {
-  return violations.flatMap((violation, index) => [
-    ...(index === 0 ? [] : ['']),
-    `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
-    ...indented([
-      violation.sentence,
-      ...formatTable(violation.witness.map(item => [formatClock(item.atMs), `fact ${item.fact}`, item.description])),
-      `Prevented by: ${violation.prevention}`,
-    ]),
-  ])
+/** How a round went, as `sim` and `replay` print it. */
+export interface RoundOutcome {
+  result: RoundResult
+  causes: ReportedCause[]
+  /** In the order of their causes. */
+  violations: ViolationReport[]
+}
+
+/** Replays a recording up to `endMs` to compute its result and causes. `facts` are all its facts. */
+export function computeOutcome(
+  recording: Recording,
+  mission: Mission,
+  facts: readonly Fact[],
+  endMs: SimMs,
+): RoundOutcome {
+  const watcher = runToCompletion(computeResultInSteps(recording, mission, endMs))
+  const causes = watcher.causes().map(cause => describeCause(cause, mission, { describeChain }))
+  const violations = sortByCause(facts.filter(fact => fact.kind === 'violated'), causes)
+  return {
+    result: watcher.result(),
+    causes,
+    violations: violations.map(violation => describeReportedViolation(violation, facts, mission)),
+  }
+}
+
+/** Formats the stars, the reason for them, availability, safety and, if students made any, their moves. */
+export function formatResult({ stars, shortfall, availability, safety, moves }: RoundResult): string[] {
+  return [
+    `${resultText.stars(stars)}. ${resultText.shortfall[shortfall ?? 'none']}`,
+    `${resultText.availabilityLabel}: ${resultText.availability(availability)}`,
+    `${resultText.safetyLabel}: ${resultText.safety(safety)}`,
+    ...(moves.right + moves.wrong + moves.late === 0 ? [] : [`${resultText.movesLabel}: ${resultText.moves(moves)}`]),
+  ]
+}
+
+/**
+ * Formats each cause: its chain, the witness of the chain's violation if it is given, and one line for each further
+ * violation.
+ */
+export function formatCauses(
+  causes: readonly ReportedCause[],
+  violations: readonly (ViolationReport | ReportedViolation)[],
+): string[] {
+  if (violations.length === 0) return ['No invariant was violated.']
+  const byFact = new Map(violations.map(violation => [violation.fact, violation]))
+  const heading = ({ atMs, invariant, severity }: Omit<ReportedViolation, 'witness'>): string =>
+    `${formatClock(atMs)}  ${invariant} (${severity})`
+  const formatCause = ({ chain, violations: facts }: ReportedCause, index: number): string[] => {
+    const [effect, ...others] = facts.flatMap(n => byFact.get(n) ?? [])
+    if (effect === undefined) return []
+    const steps = chain.map(({ atMs, sentence }, step) => [
+      resultText.chainSteps[step] ?? '',
+      atMs === null ? '' : formatClock(atMs),
+      sentence,
+    ])
+    const witness = effect.witness.flatMap(item =>
+      typeof item === 'number' ? [] : [[formatClock(item.atMs), `fact ${item.fact}`, item.description]],
+    )
+    return [
+      '',
+      `Cause ${index + 1}`,
+      ...indented([
+        ...formatTable(steps),
+        `${resultText.consequences(facts.length)}:`,
+        heading(effect),
+        ...indented([...formatTable(witness), `Prevented by: ${effect.prevention}`]),
+        ...others.map(other => `${heading(other)}  ${other.sentence}`),
+      ]),
+    ]
+  }
+  return [`${formatCount(violations.length, 'violation')}:`, ...causes.flatMap(formatCause)]
 }
 
 /**

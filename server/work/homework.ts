@@ -53,7 +53,7 @@ export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSp
     !sheets.every(candidate => isSheetId(candidate) && canPrefillFrom(candidate, mission.id))
   )
     return rejectChange({ code: 'invalid-sheet-list' })
-  return acceptChange({ ...record, exercises: [...exercises, { ...wanted, id, par: null }] })
+  return acceptChange({ ...record, exercises: [...exercises, { ...wanted, id }] })
 }
 
 /** Changes an exercise, or removes it if `change` is null. */

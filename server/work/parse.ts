@@ -103,12 +103,7 @@ export const parseExercise = parser<ExerciseSpec>(
 )
 
 export const parseExerciseChange = parser<ExerciseChange>(
-  z.union([
-    z.strictObject({ dueAtMs }),
-    z.strictObject({ par: z.strictObject({ total: z.number(), low: z.number(), high: z.number() }) }),
-  ]),
-  'expected "dueAtMs" or "par"',
-)
+z.strictObject({ dueAtMs }), 'expected "dueAtMs"')
 
 const percent = z.number().min(0).max(100)
 

@@ -27,7 +27,7 @@ export const AVAILABILITY_MIN = 0.25
 interface ResultInputs {
   availability: RoundResult['availability']
   decisions: readonly Decision[]
-  causes: readonly RootCause[]
+  causes: readonly Pick<RootCause, 'violations'>[]
   isExercised: boolean
   isObjectiveMissed: boolean
 }
@@ -64,6 +64,31 @@ export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResu
   }
 }
 
+/** Computes the inputs of a result that need only the facts, at a constant cost per fact. */
+export function watchService(
+  mission: Mission,
+  round: RoundStart,
+): { onFact(fact: Fact): void; result(): Pick<ResultInputs, 'availability' | 'isObjectiveMissed'> } {
+  const objectiveId = round.settings.level === 'L3' ? (mission.scoring.objective ?? '') : ''
+  const metric = mission.scoring.metrics[objectiveId]
+  const objective = metric === undefined ? null : createMetricFold(mission, objectiveId, metric, round)
+  const availability = { served: 0, ended: 0 }
+  let nowMs: SimMs = 0
+  return {
+    onFact(fact) {
+      nowMs = fact.atMs
+      objective?.metric.fold(objective.state, fact)
+      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
+      if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
+    },
+    result: () => ({
+      availability,
+      isObjectiveMissed:
+        objective !== null && meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) === false,
+    }),
+  }
+}
+
 export interface ResultWatcher {
   /** Call from the simulation's sink with every fact, in order from fact 0. */
   onFact(fact: Fact): void
@@ -80,33 +105,23 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const quality = watchDecisionQuality(mission, getSim)
   const coverage = watchCoverage(mission, round)
   const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
-  const objectiveId = round.settings.level === 'L3' ? (mission.scoring.objective ?? '') : ''
-  const metric = mission.scoring.metrics[objectiveId]
-  const objective = metric === undefined ? null : createMetricFold(mission, objectiveId, metric, round)
-  const availability = { served: 0, ended: 0 }
-  let nowMs: SimMs = 0
+  const service = watchService(mission, round)
   const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.botMistakes()])
   return {
     quality,
     causes,
     onFact(fact) {
-      nowMs = fact.atMs
       quality.onFact(fact)
       coverage.onFact(fact)
       finder.onFact(fact)
-      objective?.metric.fold(objective.state, fact)
-      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
-      if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
+      service.onFact(fact)
     },
     result: () =>
       resultOf(mission, {
-        availability,
+        ...service.result(),
         decisions: quality.decisions(),
         causes: causes(),
         isExercised: coverage.isSafetyExercised(),
-        isObjectiveMissed:
-          objective !== null &&
-          meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) === false,
       }),
   }
 }

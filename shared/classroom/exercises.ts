@@ -30,6 +30,4 @@ export interface ExerciseSpec {
  */
 export interface Exercise extends ExerciseSpec {
   id: string
-  /** The bots' reference score: the median and the range of most runs. Null until an instructor's page computes it. */
-  par: { total: number; low: number; high: number } | null
 }

@@ -1,10 +1,6 @@
 import { ERROR_CAUSES } from '../analysis/load.ts'
-import { computeOnTimeShare } from '../analysis/score.ts'
 import type { ClusterMetrics, Report, RequestMetrics, MaxAndMean } from './report.ts'
 import { latenciesOf } from './watch.ts'
-
-/** The combined metrics of one or more clusters. */
-export type ClassMetrics = Omit<ClusterMetrics, 'score'>
 
 const sum = (values: readonly number[]): number => values.reduce((total, item) => total + item, 0)
 const nonNull = <T>(values: readonly (T | null)[]): T[] => values.filter((item): item is T => item !== null)
@@ -13,7 +9,7 @@ const nonNull = <T>(values: readonly (T | null)[]): T[] => values.filter((item):
  * Combines the metrics of at least one report. Percentiles are taken over all replies. Shares and means are weighted by
  * each cluster's node time.
  */
-export function aggregateMetrics(reports: readonly Report[]): ClassMetrics {
+export function aggregateMetrics(reports: readonly Report[]): ClusterMetrics {
   const weighted = reports.map(({ metrics, nodes, endMs }) => ({ metrics, weight: nodes.length * endMs, endMs }))
   const allMs = sum(weighted.map(({ weight }) => weight))
   const mean = (select: (metrics: ClusterMetrics) => number): number =>
@@ -22,7 +18,6 @@ export function aggregateMetrics(reports: readonly Report[]): ClassMetrics {
     max: Math.max(0, ...weighted.map(({ metrics }) => select(metrics)?.max ?? 0)),
     mean: mean(metrics => select(metrics)?.mean ?? 0),
   })
-  const degraded = reports.flatMap(({ metrics }) => metrics.earned.degraded ?? [])
   const missedHeartbeatCounts = nonNull(reports.map(({ metrics }) => metrics.missedHeartbeats))
   const behind = reports.find(({ metrics }) => metrics.replicationLag !== null)?.metrics.replicationLag ?? null
   const withLeaders = weighted.filter(({ metrics }) => metrics.leaderless !== null)
@@ -30,15 +25,6 @@ export function aggregateMetrics(reports: readonly Report[]): ClassMetrics {
   const leaderlessMs = sum(withLeaders.map(({ metrics }) => metrics.leaderless?.ms ?? 0))
   return {
     clients: mergeRequestMetrics(nonNull(reports.map(({ metrics }) => metrics.clients))),
-    earned: {
-      right: sum(reports.map(({ metrics }) => metrics.earned.right)),
-      wrong: sum(reports.map(({ metrics }) => metrics.earned.wrong)),
-      wrongCosts: reports[0]?.metrics.earned.wrongCosts ?? 0,
-      ...(degraded.length === 0 ? {} : { degraded: sum(degraded) }),
-      forfeited: sum(reports.map(({ metrics }) => metrics.earned.forfeited)),
-      total: sum(reports.map(({ metrics }) => metrics.earned.total)),
-      seats: reports.length === 1 ? (reports[0]?.metrics.earned.seats ?? []) : [],
-    },
     errors: Object.fromEntries(
       ERROR_CAUSES.map(cause => [cause, sum(reports.map(({ metrics }) => metrics.errors[cause]))]),
     ) as ClusterMetrics['errors'],
@@ -57,16 +43,13 @@ function mergeRequestMetrics(all: readonly RequestMetrics[]): RequestMetrics | n
   if (all.length === 0) return null
   const sortedLatenciesMs = all.flatMap(item => item.sortedLatenciesMs).toSorted((a, b) => a - b)
   const answered = sortedLatenciesMs.length
-  const total = (key: 'asked' | 'refused' | 'missed' | 'excused' | 'open'): number => sum(all.map(item => item[key]))
-  const missed = total('missed')
+  const total = (key: 'asked' | 'refused' | 'ended' | 'open'): number => sum(all.map(item => item[key]))
   return {
     asked: total('asked'),
     answered,
     refused: total('refused'),
-    missed,
-    excused: total('excused'),
+    ended: total('ended'),
     open: total('open'),
-    onTimeShare: computeOnTimeShare(answered, missed),
     latencyMs: latenciesOf(sortedLatenciesMs),
     sortedLatenciesMs,
   }

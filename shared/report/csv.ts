@@ -9,7 +9,7 @@ import { metricGroups, seatMetricRows } from './metric-rows.ts'
 import type { MetricRow } from './metric-rows.ts'
 import { isStudentViewer, visibleSeats } from './names.ts'
 import type { ReportWithViewerInfo } from './names.ts'
-import type { MissionMetric } from './report.ts'
+import type { MissionMetric, Report, ReportedViolation } from './report.ts'
 import type { ReportText } from './text.ts'
 
 type Row = readonly CsvCell[]
@@ -62,6 +62,7 @@ function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: strin
       head.seed,
       t.seats.level,
       withUnit(head.length, 'ms'),
+      head.shortfall,
       ...metricLines([first]).map(({ label, unit }) => withUnit(label, unit)),
       ...first.missionMetrics.flatMap(item => missionHeadings(item, t)),
     ],
@@ -72,11 +73,12 @@ function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: strin
       report.seed,
       report.level,
       report.endMs,
+      report.result === null ? t.noResult : t.result.shortfall[report.result.shortfall ?? 'none'],
       ...cells(metricLines([report])),
       ...report.missionMetrics.flatMap(item => [roundValue(item.value), objectiveLabel(item, t)]),
     ]),
     ...(reports.length > 1
-      ? [[t.wholeClass, title, first.round, null, first.level, null, ...cells(metricLines(reports))]]
+      ? [[t.wholeClass, title, first.round, null, first.level, null, null, ...cells(metricLines(reports))]]
       : []),
   ]
 }
@@ -109,6 +111,13 @@ function seatRows(namedReports: readonly ReportWithViewerInfo[], t: ReportText):
   ]
 }
 
+/** Returns the number of a violation's cause, from 1, and the decision and the fault of its chain. */
+function causeCells({ causes }: Report, { fact }: ReportedViolation): CsvCell[] {
+  const index = causes.findIndex(({ violations }) => violations.includes(fact))
+  const [decision, fault] = causes[index]?.chain ?? []
+  return decision === undefined || fault === undefined ? [null, null, null] : [index + 1, decision.sentence, fault.sentence]
+}
+
 function violationRows(
   namedReports: readonly ReportWithViewerInfo[],
   t: ReportText,
@@ -125,6 +134,8 @@ function violationRows(
       head.severity,
       head.what,
       head.prevention,
+      head.cause,
+      ...t.result.chainSteps.slice(0, 2),
       ...(listsInvolvedNodes ? [head.part] : []),
     ],
     ...namedReports.flatMap(({ report }) =>
@@ -136,6 +147,7 @@ function violationRows(
         t.severities[violation.severity],
         violation.sentence,
         violation.prevention,
+        ...causeCells(report, violation),
         ...(listsInvolvedNodes
           ? [
               report.seats

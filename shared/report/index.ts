@@ -1,15 +1,14 @@
-import { describeViolation } from '../describe/facts.ts'
+import { describeChain, describeViolation } from '../describe/facts.ts'
 import type { FactDescriber } from '../describe/facts.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../analysis/mission-metrics.ts'
-import { computeDecisionQualityInSteps, summarizeQuality } from '../analysis/decisions/decision-quality.ts'
+import { summarizeQuality } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { ReplayResult } from '../recording/replay.ts'
-import { watchEarned } from '../analysis/earned.ts'
-import { foldScore, computeOnTimeShare, createScoreState, scoreOf } from '../analysis/score.ts'
-import { sortWorstFirst } from '../analysis/worst-first.ts'
+import { computeResultInSteps } from '../analysis/stars.ts'
 import { watchCoverage } from '../analysis/invariant-coverage.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { runToCompletion } from '../recording/run-to-completion.ts'
+import { describeCause, sortByCause } from './causes.ts'
 import { watchLoad } from './load.ts'
 import { watchUptime } from './uptime.ts'
 import { REPORT_FORMAT } from './report.ts'
@@ -21,17 +20,17 @@ import { watchSkew } from './skew.ts'
 /** Number of facts processed between yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
 
-/** Formats violations. The default is English. */
-type ViolationFormatter = Pick<FactDescriber, 'describeViolation'>
+/** Formats violations and their causes. The default is English. */
+type ViolationFormatter = Pick<FactDescriber, 'describeChain' | 'describeViolation'>
 
 /**
  * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
- * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
+ * from cached facts (`fromCache`) has no result, causes or moves, because judging a move needs the node's state.
  */
 export function* buildReportInSteps(
   replayed: ReplayResult,
   mission: Mission,
-  formatter: ViolationFormatter = { describeViolation },
+  formatter: ViolationFormatter = { describeChain, describeViolation },
 ): Generator<void, Report, void> {
   const { recording, facts, endMs, fromCache } = replayed
   const { header } = recording
@@ -41,26 +40,22 @@ export function* buildReportInSteps(
   const uptime = watchUptime(nodes, mission)
   const skew = watchSkew(nodes, settings.clockOffsetsMs)
   const seats = watchSeats(recording, facts)
-  const score = createScoreState(nodes)
-  const earned = watchEarned(mission, recording.header)
   const coverage = watchCoverage(mission, recording.header)
   const folds = createMetricFolds(mission, recording.header)
   for (const [at, fact] of facts.entries()) {
     for (const watch of [requests, loadWatcher, uptime, skew, seats]) watch.onFact(fact)
-    foldScore(score, fact, mission)
-    earned.onFact(fact)
     coverage.onFact(fact)
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
-  const quality = fromCache ? [] : yield* computeDecisionQualityInSteps(recording, mission, endMs)
+  const watcher = fromCache ? null : yield* computeResultInSteps(recording, mission, endMs)
+  const quality = watcher?.quality.result() ?? []
+  const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission, formatter))
   const requestMetrics = requests.result(endMs)
   const loadMetrics = loadWatcher.result(endMs)
   const uptimeMetrics = uptime.result(endMs)
   const clocks = skew.result(endMs)
   const activity = seats.result(endMs)
-  const finalScore = scoreOf(score, coverage.isSafetyExercised())
-  const { missed, excused } = finalScore
   const missionMetrics = folds.map(({ id, metric, state }): MissionMetric => {
     const value = metric.value(state, endMs)
     return {
@@ -88,13 +83,13 @@ export function* buildReportInSteps(
     versions: versionsOf(header),
     factsOnly: fromCache,
     damage: replayed.damage,
+    result: watcher?.result() ?? null,
+    causes,
     metrics: {
       clients:
         settings.hasClients && mission.workload.clientCount(settings.nodes, settings.level) > 0
-          ? { ...requestMetrics.cluster, missed, excused, onTimeShare: computeOnTimeShare(finalScore.served, missed) }
+          ? requestMetrics.cluster
           : null,
-      earned: earned.result(endMs),
-      score: finalScore,
       ...loadMetrics.cluster,
       ...uptimeMetrics.cluster,
       ...(leaderlessMs === null
@@ -107,7 +102,7 @@ export function* buildReportInSteps(
       invariant,
       ...coverage.outcomeOf(invariant, endMs),
     })),
-    violations: sortWorstFirst(replayed.violations).map((violation): ReportedViolation => ({
+    violations: sortByCause(replayed.violations, causes).map((violation): ReportedViolation => ({
       fact: violation.n,
       atMs: violation.atMs,
       invariant: violation.invariant,

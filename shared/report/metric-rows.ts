@@ -1,5 +1,6 @@
 import { ERROR_CAUSES } from '../analysis/load.ts'
-import { toOnTimePercent } from '../analysis/score.ts'
+import { sumMoves } from '../analysis/decisions/decision-quality.ts'
+import type { RoundResult } from '../analysis/public-results.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport } from './report.ts'
@@ -25,24 +26,42 @@ export interface MetricGroup {
 }
 
 const SEVERITIES: readonly Severity[] = ['severe', 'liveness', 'minor']
+const MOVE_ROWS = [['rightMoves', 'right'], ['wrongMoves', 'wrong'], ['lateMoves', 'late']] as const
 const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
 
-/** Sums the decision counts of all students. Returns null if no decisions could be evaluated. */
-export function totalQuality(reports: readonly Report[]): { decisionCount: number; soundCount: number } | null {
-  const summaries = reports.flatMap(({ seats }) => seats.flatMap(({ quality }) => (quality === null ? [] : [quality])))
-  return summaries.length === 0
-    ? null
-    : {
-        decisionCount: summaries.reduce((sum, item) => sum + item.decisionCount, 0),
-        soundCount: summaries.reduce((sum, item) => sum + item.soundCount, 0),
-      }
+/** The results of several clusters, added up. Stars are not, because they are a rank. */
+export type TotalResult = Omit<RoundResult, 'stars' | 'shortfall'>
+
+/** Adds up the results of reports. Returns null if one of them has none. */
+export function totalResult(reports: readonly Report[]): TotalResult | null {
+  const results = reports.flatMap(({ result }) => result ?? [])
+  if (results.length < reports.length) return null
+  const sum = (select: (result: RoundResult) => number): number =>
+    results.reduce((total, result) => total + select(result), 0)
+  return {
+    availability: {
+      served: sum(({ availability }) => availability.served),
+      ended: sum(({ availability }) => availability.ended),
+    },
+    safety: {
+      causes: sum(({ safety }) => safety.causes),
+      violations: sum(({ safety }) => safety.violations),
+      isExercised: results.some(({ safety }) => safety.isExercised),
+    },
+    moves: sumMoves(results.map(({ moves }) => moves)),
+  }
 }
+
+/** Returns the number of violations that a node's decisions caused, or null if the causes are unknown. */
+export const countCausedViolations = ({ result, causes }: Report, { node }: SeatReport): number | null =>
+  result === null
+    ? null
+    : causes.filter(cause => cause.node === node).reduce((sum, { violations }) => sum + violations.length, 0)
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
 export function metricGroups(reports: readonly Report[], t: ReportText): MetricGroup[] {
   const {
     clients,
-    earned,
     errors,
     upShare,
     runningShare,
@@ -52,7 +71,7 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
     missedHeartbeats,
     skewMs,
   } = aggregateMetrics(reports)
-  const quality = totalQuality(reports)
+  const total = totalResult(reports)
   const { lines: names, why } = t
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
   const metricRow = (
@@ -68,21 +87,31 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
   })
   const withLagUnit = (item: MetricRow): MetricRow =>
     replicationLag === null ? item : { ...item, label: t.counted(item.label, replicationLag.unit) }
-  const noQualityReason = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
-    ? why.factsOnly
-    : why.noStudents
+  const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
+  const isOneCluster = reports.length === 1
   return [
-    group('clients', [
-      metricRow('earned', earned.total),
-      metricRow('asked', clients?.asked ?? null),
-      metricRow('answered', clients?.answered ?? null),
+    group('result', [
       metricRow(
-        'inTime',
-        toOnTimePercent(clients?.onTimeShare ?? null),
+        'stars',
+        isOneCluster ? (reports[0]?.result?.stars ?? null) : null,
+        'count',
+        isOneCluster ? why.factsOnly : why.perCluster,
+      ),
+      metricRow(
+        'availability',
+        clients === null || clients.ended === 0 ? null : (100 * clients.answered) / clients.ended,
         'percent',
         clients === null ? why.noClients : why.nobodyDone,
       ),
-      metricRow('excused', clients?.excused ?? null),
+      metricRow('causes', total?.safety.causes ?? null, 'count', why.factsOnly),
+      metricRow('unsafe', total?.safety.violations ?? null, 'count', why.factsOnly),
+      ...MOVE_ROWS.map(([key, kind]) =>
+ hasStudents ? metricRow(key, total?.moves[kind] ?? null, 'count', why.factsOnly) : metricRow(key, null, 'count', why.noStudents)),
+    ]),
+    group('clients', [
+      metricRow('asked', clients?.asked ?? null),
+      metricRow('ended', clients?.ended ?? null),
+      metricRow('answered', clients?.answered ?? null),
       metricRow('open', clients?.open ?? null),
       metricRow('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
       metricRow('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
@@ -107,15 +136,8 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
       metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
       metricRow('skew', skewMs, 'ms'),
     ]),
-    group('decisions', [
-      metricRow(
-        'quality',
-        quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount,
-        'percent',
-        quality === null ? noQualityReason : why.noDecisions,
-      ),
-      metricRow('decisions', quality?.decisionCount ?? null, 'count', noQualityReason),
-      ...SEVERITIES.map(severity =>
+    group('violations',
+ SEVERITIES.map(severity =>
         metricRow(
           severity,
           reports.reduce(
@@ -124,7 +146,7 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
           ),
         ),
       ),
-    ]),
+    ),
   ]
 }
 
@@ -149,14 +171,7 @@ export function seatMetricRows(seat: SeatReport, report: Report, t: ReportText):
     metricRow('decided', seat.manualActions),
     metricRow('byRule', seat.ruleActions),
     metricRow('refused', seat.refused),
-    metricRow('judged', quality?.decisionCount ?? null, 'count', noQualityReason),
-    metricRow('agreed', quality?.soundCount ?? null, 'count', noQualityReason),
-    metricRow(
-      'quality',
-      quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount,
-      'percent',
-      quality === null ? noQualityReason : why.noDecisions,
-    ),
+    ...MOVE_ROWS.map(([key, kind]) => metricRow(key, quality?.moves[kind] ?? null, 'count', noQualityReason)),
     metricRow('received', seat.messages.received),
     metricRow('handled', seat.messages.handled),
     metricRow('requests', ifHasClients(seat.requests.received)),
@@ -176,6 +191,7 @@ export function seatMetricRows(seat: SeatReport, report: Report, t: ReportText):
     withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
     metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
     metricRow('offset', seat.offsetMs, 'ms'),
+    metricRow('caused', countCausedViolations(report, seat), 'count', why.factsOnly),
     metricRow('violations', seat.violations.length),
   ]
 }

@@ -58,7 +58,7 @@ export function reportJson(named: ReportWithViewerInfo): string {
 /** Serialises at least one report, and the combined metrics, as single-line JSON. */
 export function classReportJson(all: readonly ReportWithViewerInfo[]): string {
   return terminalSafeJson({
-    format: 'netsplit-class-report/1',
+    format: 'netsplit-class-report/2',
     clusters: all.map(withNames),
     class: aggregateMetrics(all.map(({ report }) => report)),
   })

@@ -1,18 +1,18 @@
-import type { Earned } from '../analysis/earned.ts'
 import type { ErrorCause, PERCENTILES } from '../analysis/load.ts'
 import type { RecordedAndCurrentVersions } from '../recording/replay.ts'
-import type { Score } from '../analysis/score.ts'
+import type { Blame } from '../analysis/root-cause.ts'
+import type { Chain } from '../describe/facts.ts'
 import type { InvariantOutcome } from '../analysis/invariant-coverage.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import type { Metric } from '../sim/model/metric.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
-import type { QualitySummary } from '../analysis/public-results.ts'
+import type { QualitySummary, RoundResult } from '../analysis/public-results.ts'
 
 /**
  * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are
  * from 0 to 1, and null means no data. It contains no student names.
  */
-export const REPORT_FORMAT = 'netsplit-report/1'
+export const REPORT_FORMAT = 'netsplit-report/2'
 
 export interface Report {
   format: typeof REPORT_FORMAT
@@ -33,11 +33,15 @@ export interface Report {
   factsOnly: boolean
   /** A description of any damage to the recording. */
   damage: string | null
+  /** Null if the report is based on cached facts, because the stars depend on decisions. */
+  result: RoundResult | null
+  /** In the order of `compareCauses`. Empty if the report is based on cached facts. */
+  causes: readonly ReportedCause[]
   metrics: ClusterMetrics
   missionMetrics: readonly MissionMetric[]
   /** The outcome of each invariant. */
   invariants: readonly ({ invariant: string } & InvariantOutcome)[]
-  /** Most severe first. */
+  /** In the order of their causes. */
   violations: readonly ReportedViolation[]
   seats: readonly SeatReport[]
 }
@@ -53,10 +57,7 @@ export interface MaxAndMean {
 
 export interface ClusterMetrics {
   clients: RequestMetrics | null
-  /** The cluster's points and their breakdown. */
-  earned: Earned
   errors: { readonly [C in ErrorCause]: number }
-  score: Score
   /** The shares of total node time spent not crashed, and spent neither crashed nor paused. */
   upShare: number
   runningShare: number
@@ -79,14 +80,10 @@ export interface RequestMetrics {
   answered: number
   /** Answered with a failure. */
   refused: number
-  /** Not served, although the contacted node could reach a majority for long enough. */
-  missed: number
-  /** Not served because the contacted node was partitioned, crashed or paused. */
-  excused: number
+  /** Served, refused, timed out or unable to reach a node. Availability is `answered / ended`. */
+  ended: number
   /** Still pending when the round ended. */
   open: number
-  /** `answered / (answered + missed)`, as in the score. Null if both are 0. */
-  onTimeShare: number | null
   /** Exact percentiles, by nearest rank. */
   latencyMs: Latencies
   /** The latency of each reply, ascending. */
@@ -101,6 +98,19 @@ export interface MissionMetric {
   objective: Metric['objective']
   /** Whether the objective was met. Null if there is no objective or no value. */
   met: boolean | null
+}
+
+/** A root cause, in words. */
+export interface ReportedCause {
+  atMs: SimMs
+  kind: Blame['kind']
+  /** The node whose decision it was. Null if no decision is to blame. */
+  node: NodeId | null
+  /** False if it led only to violations of liveness, or to ones that follow from a broken assumption. */
+  costsStar: boolean
+  chain: Chain
+  /** The violation that the chain ends with, and then the others in time order. */
+  violations: readonly FactNo[]
 }
 
 export interface ReportedViolation {

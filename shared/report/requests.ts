@@ -8,15 +8,12 @@ import type { ReportPartWatcher } from './watch.ts'
 type NodeRequestMetrics = Pick<SeatReport, 'requests' | 'latencyMs'>
 const ascending = (values: readonly number[]): number[] => values.toSorted((a, b) => a - b)
 
-/**
- * Counts client requests and their outcomes, in total and for each node. The score decides whether an unserved request
- * counts against the cluster.
- */
+/** Counts client requests and their outcomes, in total and for each node. */
 export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Mission, 'workload'>,
 ): ReportPartWatcher<{
-  cluster: Omit<RequestMetrics, 'missed' | 'excused' | 'onTimeShare'>
+  cluster: RequestMetrics
   byNode: { [node: NodeId]: NodeRequestMetrics }
 }> {
   const requestIds = new Set<RequestId>()
@@ -75,6 +72,7 @@ export function watchRequests(
     result() {
       const all = ascending(tookMs)
       const answered = all.length
+      const ended = answered + refused + abandoned
       return {
         byNode: Object.fromEntries(
           [...nodeStats].map(([node, stats]) => [
@@ -86,7 +84,8 @@ export function watchRequests(
           asked: requestIds.size,
           answered,
           refused,
-          open: requestIds.size - answered - refused - abandoned,
+          ended,
+          open: requestIds.size - ended,
           latencyMs: latenciesOf(all),
           sortedLatenciesMs: all,
         },

@@ -46,7 +46,7 @@ export type HomeworkPasses = { readonly [student: string]: readonly HomeworkPass
  * The fields that may change after an exercise is assigned. Changing any other would invalidate existing homework
  * codes.
  */
-export type ExerciseChange = Pick<Exercise, 'dueAtMs'> | Pick<Exercise, 'par'>
+export type ExerciseChange = Pick<Exercise, 'dueAtMs'>
 
 /** Returns the root-relative URL of an exercise. */
 export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string =>

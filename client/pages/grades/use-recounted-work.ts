@@ -1,8 +1,8 @@
-// Homework results are stored with the counts of the version that accepted them. When the counting rules have changed
-// since, this page replays the stored rounds and shows the new counts.
+// Homework results are stored with the counts of the version that accepted them. If that version's rules could be
+// exploited, this page replays the stored rounds and shows the new counts.
 
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { hasCurrentCounts } from '#shared/lesson/homework/result.ts'
+import { hasTrustedCounts } from '#shared/lesson/homework/result.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -44,7 +44,7 @@ interface RecountedWork {
 export function useRecountedWork(access: ClassAccess, work: ClassWork | null): RecountedWork {
   const [results, setResults] = useState<ReadonlyMap<string, VerifiedResult | null>>(new Map())
   const outdated = (work?.pieces ?? []).filter(
-    ({ item, submission }) => item.kind === 'round' && !hasCurrentCounts(submission),
+    ({ item, submission }) => item.kind === 'round' && !hasTrustedCounts(submission),
   )
   const pending = outdated.filter(piece => !results.has(keyOf(piece)))
   const [next] = pending

@@ -1,9 +1,14 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
+import { capitalize } from '#shared/i18n/format.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
+import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
+import { resultText } from '../../localized/result-text.ts'
 import { getSheetText } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
@@ -12,7 +17,7 @@ import { language } from '../../texts/language.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { texts as errorTexts } from '../../texts/errors.ts'
 import { waitForRefusal } from './enrolment.tsx'
-import type { Homework } from './homework.ts'
+import type { Attempt, Homework } from './homework.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
 export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
@@ -103,21 +108,27 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   )
 }
 
+/** Replays an attempt to show the result that the instructor will see. */
+function AttemptResult({ task, attempt, number }: { task: HomeworkTask; attempt: Attempt; number: number }) {
+  const played = useTimeSliced(() => replayAttemptInSteps(task.mission, task.exercise, attempt.solution.moves), [attempt.code])
+  const result = played?.ok === true ? played.outcome.result : null
+  return <b>{result === null ? texts.attempt(number) : `${resultText.stars(result.stars)}. ${capitalize(resultText.moves(result.moves))}.`}</b>
+}
+
 function AttemptPicker({ homework }: { homework: Homework }) {
-  const { par } = homework.task.exercise
   return (
     <fieldset>
       <legend>{texts.whichTry}</legend>
-      {homework.attempts.value.map(({ code, solution }) => (
-        <label key={code}>
+      {homework.attempts.value.map((attempt, index) => (
+        <label key={attempt.code}>
           <input
             type="radio"
             name="try"
-            checked={code === homework.selectedAttempt.value?.code}
-            onChange={() => homework.choose(code)}
+            checked={attempt.code === homework.selectedAttempt.value?.code}
+            onChange={() => homework.choose(attempt.code)}
           />
-          <b>{texts.earned(solution.reported.earned, par?.total ?? null)}</b>
-          {code === homework.submittedAttempt.value?.code && <span>({texts.open.done})</span>}
+          <AttemptResult task={homework.task} attempt={attempt} number={index + 1} />
+          {attempt.code === homework.submittedAttempt.value?.code && <span>({texts.open.done})</span>}
         </label>
       ))}
     </fieldset>

@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { reportedResultOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
+import { fingerprintOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves } from '#shared/lesson/homework/play.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
@@ -85,19 +85,21 @@ export function createHomework(loaded: LoadedExercise): Homework {
     pieces.value.find(candidate => itemKey(candidate.item) === itemKey(item))
   function decodeAttempt(text: unknown): Attempt | null {
     const result = typeof text === 'string' ? decodeSolution(text, [task]) : null
-    // A code that the instructor imported also holds its creation time. Encoding it again makes equal attempts equal.
+    // A code may hold its creation time, or have the previous format. Encoding it again makes equal attempts equal.
     return result?.ok === true ? { code: encodeAttempt(task, result.solution), solution: result.solution } : null
   }
   const submittedCode = computed(() => piece(roundItemOf(exercise))?.content)
   const submittedAttempt = computed(() => decodeAttempt(submittedCode.value))
   const codes = computed(() => stored.value.attempts)
   const attempts = computed(() => {
-    const own = codes.value.flatMap(attempt => decodeAttempt(attempt) ?? [])
+    const decoded = codes.value.flatMap(attempt => decodeAttempt(attempt) ?? [])
+    const own = [...new Map(decoded.map(attempt => [attempt.code, attempt])).values()]
     const submitted = submittedAttempt.value
     return submitted === null || own.some(attempt => attempt.code === submitted.code) ? own : [submitted, ...own]
   })
   const selectedAttempt = computed(() => {
-    const { chosen, chosenOver } = stored.value
+    const chosen = decodeAttempt(stored.value.chosen)?.code
+    const chosenOver = decodeAttempt(stored.value.chosenOver)?.code
     const submitted = submittedAttempt.value
     // A choice does not count against a round that was handed in after it.
     if (submitted !== null && submitted.code !== chosenOver) return submitted
@@ -110,8 +112,8 @@ export function createHomework(loaded: LoadedExercise): Homework {
   }
 
   function saveAttempt(solo: SoloGame): string {
-    const reported = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
-    const attemptCode = encodeAttempt(task, { moves: extractMoves(task.mission, solo.partialRecording()), reported })
+    const fingerprint = fingerprintOf(solo.link.sim.digest())
+    const attemptCode = encodeAttempt(task, { moves: extractMoves(task.mission, solo.partialRecording()), fingerprint })
     if (!codes.peek().includes(attemptCode)) save({ attempts: [...codes.peek(), attemptCode] })
     return attemptCode
   }

@@ -10,6 +10,7 @@ import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { Dialog } from '../../components/dialog.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { saveFile } from '../../link/storage/save-file.ts'
+import { resultText } from '../../localized/result-text.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
@@ -78,7 +79,8 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
   const statusSentences = [
     submitted === null || result === null
       ? texts.notSubmitted
-      : texts.submitted(formatDateTime(submitted.atMs), result.earned),
+      : texts.submitted(formatDateTime(submitted.atMs)),
+    result?.result ? texts.submittedResult(resultText.stars(result.result.stars), resultText.moves(result.result.moves)) : false,
     result !== null && 'byMs' in result.lateness && texts.wasLate,
     wasOutdated && texts.otherPage,
     errorText ?? false,

@@ -23,7 +23,6 @@ export function App() {
         if (running.current === controller) setLoadState(next)
       },
       controller.signal,
-      true,
     )
   }
   useEffect(() => {

@@ -16,7 +16,8 @@ import { reportOrigin } from './load-report.ts'
 
 const texts = all.wholeClass
 const columns = [
-  'inTime',
+  'stars',
+  'availability',
   'p50',
   'p95',
   'p99',
@@ -24,12 +25,14 @@ const columns = [
   'errors',
   'leaderless',
   'queueMax',
-  'quality',
-  'violations',
+  'causes',
+  'unsafe',
+  'wrongMoves',
 ] as const
 /** Short column headings. */
 const COLUMN_LABELS: { readonly [key: string]: string } = {
-  inTime: all.inTime,
+  stars: reportText.lines.stars,
+  availability: reportText.lines.availability,
   p50: 'p50',
   p95: 'p95',
   p99: 'p99',
@@ -37,8 +40,9 @@ const COLUMN_LABELS: { readonly [key: string]: string } = {
   errors: texts.errors,
   leaderless: all.leaderless,
   queueMax: reportText.seats.queueMax,
-  quality: all.quality,
-  violations: all.broke,
+  causes: texts.causes,
+  unsafe: reportText.lines.unsafe,
+  wrongMoves: reportText.lines.wrongMoves,
 }
 
 /** Returns one row's formatted values in column order, with null for a missing one. */
@@ -54,7 +58,6 @@ function classRowValues(reports: readonly Report[]): (string | null)[] {
       : String(keys.reduce((sum, key) => sum + (metricRows.get(key)?.value ?? 0), 0))
   return columns.map(key => {
     if (key === 'errors') return sumOf(ERROR_CAUSES)
-    if (key === 'violations') return sumOf(['severe', 'liveness', 'minor'])
     const metricRow = metricRows.get(key)
     return metricRow === undefined ? null : formatMetricValue(metricRow)
   })
@@ -72,12 +75,13 @@ export function ClassReportView({
 }) {
   const reports = loaded.map(({ report }) => report)
   const [first] = loaded
+  const clusterValues = reports.map(report => classRowValues([report]))
   const sums = classRowValues(reports)
-  const isColumnVisible = columns.map((_, index) => sums[index] !== null)
+  const isColumnVisible = columns.map((_, index) => clusterValues.some(values => values[index] !== null))
   const row = (values: readonly (string | null)[]) =>
     values.map(
       (value, index) =>
-        isColumnVisible[index] && <td key={columns[index]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,
+        isColumnVisible[index] && <td key={columns[index]}>{value ?? <span class="quiet">–</span>}</td>,
     )
   const students = loaded.flatMap(item =>
     visibleSeats(item)
@@ -118,12 +122,12 @@ export function ClassReportView({
             </tr>
           </thead>
           <tbody>
-            {loaded.map(({ report, id }) => (
+            {loaded.map(({ report, id }, index) => (
               <tr key={id}>
                 <th scope="row">
                   <a href={pathTo(`/report/${id}`)}>{report.cluster}</a>
                 </th>
-                {row(classRowValues([report]))}
+                {row(clusterValues[index] ?? [])}
               </tr>
             ))}
           </tbody>

@@ -1,11 +1,8 @@
-import { forkOriginOf } from '#shared/fork/run.ts'
 import { buildReportInSteps } from '#shared/report/index.ts'
 import type { ReportWithViewerInfo } from '#shared/report/names.ts'
-import { computeParInSteps } from '#shared/report/par.ts'
-import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
-import { describeViolation } from '../../localized/fact-text.ts'
+import { describeChain, describeViolation } from '../../localized/fact-text.ts'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
@@ -24,8 +21,6 @@ export interface LoadedReport extends ReportWithViewerInfo {
   /** The recording's id on the server; null for a local file. */
   id: string | null
   mission: Mission
-  /** The score of correct bots in this round; null if it was not requested or only stored facts are available. */
-  par: Par | null
   /** Returns a node's state at one of the listed decisions. Throws for any other time. */
   selfAt: (node: NodeId, atMs: SimMs) => Self
   /** The base name for downloads, without an extension. */
@@ -40,13 +35,12 @@ export type ReportLoadState =
 
 /**
  * Loads a recording by id or from a file, replays it and builds its report. Reports each state to `onState` and never
- * rejects. `withPar` also computes par, the score of correct bots, by simulating the round another hundred times.
+ * rejects.
  */
 export async function loadReport(
   source: string | File,
   onState: (state: ReportLoadState) => void,
   signal: AbortSignal,
-  withPar = false,
 ): Promise<void> {
   const id = typeof source === 'string' ? source : null
   const about = id === null ? Promise.resolve(null) : fetchRecordingInfo(id)
@@ -66,15 +60,11 @@ export async function loadReport(
     onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
     const report = await runInSlices(
-      buildReportInSteps(round.replayed, round.mission, { describeViolation }),
+      buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }),
       signal,
       () => undefined,
     )
     const { replayed, mission } = round
-    const par =
-      withPar && !replayed.fromCache
-        ? await runInSlices(computeParInSteps(forkOriginOf(mission, replayed, 0)), signal, () => undefined)
-        : null
     const selfAt = snapshotNodeStates(
       round,
       report.seats.flatMap(({ seat, node, quality }) =>
@@ -89,7 +79,6 @@ export async function loadReport(
         recordingInfo,
         id,
         mission,
-        par,
         selfAt,
         stem:
           recordingInfo === null

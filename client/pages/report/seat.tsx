@@ -4,22 +4,18 @@ import { NodeGlyph } from '../../components/index.ts'
 import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 import { DecisionReview } from '../play/decisions.tsx'
-import { ViolationList, RecordingWarnings } from './cluster.tsx'
+import { CauseList } from './causes.tsx'
+import { RecordingWarnings, Stars } from './cluster.tsx'
 import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { reportOrigin } from './load-report.ts'
 
-/** Most violations listed: as many as fit on a printed page. */
-const VIOLATIONS_MAX = 8
-
 /** The report for one seat, to hand to its student. */
 export function SeatReportView({ loaded, own: { seat, name } }: { loaded: LoadedReport; own: VisibleSeat }) {
-  const { report, id, mission, selfAt, par } = loaded
+  const { report, id, mission, selfAt } = loaded
   const { node, quality, spans } = seat
-  const earned = report.metrics.earned.seats[seat.seat]
-  const parHere = par?.seats[seat.seat]
-  const violations = report.violations.filter(({ fact }) => seat.violations.some(item => item.fact === fact))
+  const causes = report.causes.filter(cause => cause.node === node)
   const playerLabel = (playedBy: 'student' | 'bot'): string => reportText.playedBy[playedBy]
   return (
     <article class="report-seat">
@@ -42,21 +38,12 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
         </p>
       </header>
       <RecordingWarnings report={report} />
-      {earned !== undefined && (
-        <p>
-          {texts.earnedHere(node, earned)}{' '}
-          {parHere !== undefined && texts.parHere(parHere.total, parHere.low, parHere.high)}
-        </p>
-      )}
-      <p>
-        {texts.earnedTogether(report.metrics.earned.total)}{' '}
-        {par !== null && texts.parTogether(par.total, par.low, par.high)}
-      </p>
+      <Stars result={report.result} />
       <div class="report-columns">
         <div>
           {quality === null ? (
             <section class="decisions">
-              <h2>{texts.quality}</h2>
+              <h2>{reportText.result.movesLabel}</h2>
               <p>
                 {texts.noQuality} {seat.playedBy === 'bot' ? texts.nobody : texts.cannot}
               </p>
@@ -69,10 +56,11 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
               selfAt={atMs => selfAt(node, atMs)}
             />
           )}
-          <section>
-            <h2>{texts.part}</h2>
-            <ViolationList violations={violations} id={id} emptyText={texts.noPart} limit={VIOLATIONS_MAX} />
-          </section>
+{report.result !== null && (<section>
+<h2>{texts.part}</h2>
+{causes.length === 0 && <p class="quiet">{texts.noPart}</p>}
+<CauseList report={report} causes={causes} id={id} />
+</section>)}
         </div>
         <section>
           <h2>{texts.nodeMetrics}</h2>

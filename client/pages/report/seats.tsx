@@ -1,4 +1,4 @@
-import { formatMetricValue } from '#shared/report/metric-rows.ts'
+import { countCausedViolations, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { VisibleSeat } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -26,7 +26,7 @@ export function SeatTable({
     ...(hasNames ? [columns.name] : []),
     columns.by,
     columns.decided,
-    columns.quality,
+    reportText.result.movesLabel,
     columns.messages,
     ...(hasClients ? [columns.requests] : []),
     columns.up,
@@ -63,24 +63,12 @@ export function SeatTable({
               <td>{reportText.playedBy[seat.playedBy]}</td>
               <td>{seat.manualActions}</td>
               <td>
-                {seat.quality === null || seat.quality.decisionCount === 0 ? (
-                  <span class="quiet">{texts.nothing}</span>
-                ) : (
-                  <>
-                    <b>
-                      {formatMetricValue({
-                        value: (100 * seat.quality.soundCount) / seat.quality.decisionCount,
-                        unit: 'percent',
-                      })}
-                    </b>{' '}
-                    <small>{texts.of(seat.quality.soundCount, seat.quality.decisionCount)}</small>
-                  </>
-                )}
+{seat.quality === null ? <span class="quiet">{texts.nothing}</span> : reportText.result.moves(seat.quality.moves)}
               </td>
               <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
               {hasClients && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
               <td>{formatMetricValue({ value: seat.upShare * 100, unit: 'percent' })}</td>
-              <td>{seat.violations.length}</td>
+              <td>{countCausedViolations(report, seat) ?? '–'}</td>
               {onSeat !== undefined && (
                 <td class="no-print">
                   <button type="button" class="link" onClick={() => onSeat(seat.node)}>

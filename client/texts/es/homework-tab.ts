@@ -24,19 +24,15 @@ export const texts: Translation<typeof english> = {
     set: 'Ponerla y ver su dirección',
   },
   results: {
-    computing:
-      'Se está calculando el par: los bots juegan la ronda 100 veces. Deja esta pestaña abierta hasta que llegue.',
-    par: (total, low, high) =>
-      `El par es ${total}: lo que ganan bots que juegan bien. De ${low} a ${high} es suerte. Cada resultado sale de volver a jugar la ronda.`,
+    rule: 'La nota depende de la calidad de las decisiones: qué parte de las jugadas fue correcta. Una respuesta tardía no cuenta; no responder cuenta como un error. Cada resultado sale de repetir la ronda.',
     name: 'Estudiante',
-    earned: 'Ganó',
-    quality: 'Buenas decisiones',
+    result: 'Resultado de la ronda',
+    quality: 'Calidad de las decisiones',
     received: 'Llegó',
     sheets: 'Hojas',
     replay: 'Repetición',
-    level: 'en el par',
-    below: by => `(${by} por debajo del par)`,
-    above: by => `(${by} por encima del par)`,
+    missed: count => `${count} sin responder`,
+    noStars: 'La aceptó una versión anterior, sin estrellas.',
     noDecision: 'no hubo ninguna',
     countOf: (count, all) => `${count} de ${all}`,
     online: when => `En línea, ${when}`,
@@ -72,8 +68,8 @@ export const texts: Translation<typeof english> = {
       `Añadidos: ${filed}. Rechazados: ${refused}. Decides tú: ${undecided}.${waiting > 0 ? ` Por jugar: ${waiting}.` : ''}`,
     nth: n => `Código ${n}`,
     waits: 'Volviendo a jugarlo …',
-    holds: (mission, earned, sheets) =>
-      `${mission}: ganó ${earned}${sheets === 0 ? '' : sheets === 1 ? ', 1 hoja' : `, ${sheets} hojas`}.`,
+    holds: (mission, stars, sheets) =>
+      `${mission}: ${stars}${sheets === 0 ? '' : sheets === 1 ? ', 1 hoja' : `, ${sheets} hojas`}.`,
     filed: 'Añadido.',
     filedNew: 'Importado. El nombre es nuevo y está sin verificar.',
     known: 'Ya lo tienes.',
@@ -109,8 +105,6 @@ export const texts: Translation<typeof english> = {
       'request-gone': 'el cliente al que responde no estaba.',
       value: 'tiene un valor que nadie puede elegir.',
     },
-    otherResult: (claimed, earned) =>
-      `Su resultado no se sigue de sus decisiones: afirma ${claimed}, y ganan ${earned}.`,
     otherRound: 'La ronda que afirma no se sigue de sus decisiones: al volver a jugarlas sale otra.',
   },
 }

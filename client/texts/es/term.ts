@@ -8,11 +8,11 @@ export const texts: Translation<typeof english> = {
   empty: 'Aún no hay nada. Aquí estarán las rondas terminadas y todo lo que se entregue.',
   noStudents: 'Esta clase no tiene nombres, así que no tiene tabla.',
   columns: { label: 'Columnas', all: 'Todo', work: 'Fichas y tareas', rounds: 'Rondas' },
-  measures: { label: 'Las rondas muestran', quality: 'Calidad', par: 'Clúster frente al par', played: 'Tiempo jugado' },
+  measures: { label: 'Las rondas muestran', quality: 'Calidad', stars: 'Estrellas del clúster', played: 'Tiempo jugado' },
   explained: {
     quality:
-      'Calidad de las decisiones: cuántas fueron tan buenas como las de un nodo que juega bien y sabe lo mismo. Solo cuentan las decisiones propias.',
-    par: 'Lo que ganó todo el clúster, por encima o por debajo de unos buenos bots con los mismos fallos. No es el resultado de una persona. ≈: la diferencia puede ser suerte.',
+      'Calidad de las decisiones: qué parte de las jugadas propias fue correcta. Una respuesta tardía no cuenta; no responder cuenta como un error.',
+    stars: 'Las estrellas de todo el clúster: por atender a los clientes, por no tener violaciones y por no tener jugadas incorrectas. No son el resultado de una persona.',
     played: 'Qué parte de la ronda jugó cada estudiante. El resto lo jugó un bot.',
   },
   absentIsNoZero: 'Ausente no es cero: no entra en ninguna media.',
@@ -20,17 +20,12 @@ export const texts: Translation<typeof english> = {
   of: (count, all) => `${count} de ${all}`,
   noDecisions: 'sin decisiones',
   notEvaluated: 'sin evaluar',
-  noPar: 'sin par',
   toGrade: 'por calificar',
   changed: 'cambiado',
-  againstPar: (earned, par) => `${earned}, par ${par}`,
   seat: (cluster, node) => `${cluster}, nodo ${node}`,
-  decisions: (agreed, offered) => `${agreed} de ${offered} decisiones fueron buenas`,
+  lateCount: count => `${count} tarde`,
   watch: 'Ver la repetición',
-  progress: {
-    metrics: (done, all) => `Repitiendo las rondas: ${done} de ${all} grabaciones.`,
-    pars: (done, all) => `Calculando el par: ${done} de ${all} grabaciones.`,
-  },
+  progress: (done, all) => `Repitiendo las rondas: ${done} de ${all} grabaciones.`,
   unreadable: count =>
     `${count === 1 ? 'No se pudo leer una grabación' : `No se pudieron leer ${count} grabaciones`}. Quien jugó allí no cuenta como ausente.`,
   otherSimVersion: ({ recorded, current }) =>
@@ -42,9 +37,8 @@ export const texts: Translation<typeof english> = {
       title: 'Estudiantes',
       note: 'Una fila por estudiante: puntos y calidad de las decisiones en cada ronda.',
     },
-    rounds: { title: 'Rondas', note: 'Una fila por estudiante y ronda, con el clúster y el par.' },
+    rounds: { title: 'Rondas', note: 'Una fila por estudiante y ronda, con sus jugadas y las estrellas del clúster.' },
     work: { title: 'Fichas y tareas', note: 'Una fila por estudiante y trabajo, con tu comentario.' },
-    withoutPar: 'El par aún no está completo: algunas de sus celdas quedan vacías.',
   },
   close: 'Cerrar',
   points: {
@@ -54,7 +48,7 @@ export const texts: Translation<typeof english> = {
     byQuality: 'Una ronda de tarea recibe su calificación según la calidad de las decisiones',
     from: level => `${level} desde (%)`,
     early:
-      'Quien salta el resto de una ronda deja pasar sus decisiones, y cuentan. Lo que llega tarde se señala, y no pierde nada.',
+      'Una respuesta tardía no cuenta. No responder cuenta como un error, también en la parte saltada de una ronda. Lo que se entrega tarde se señala, y no pierde nada.',
     storageNote: 'Tus números se guardan con la clase, en el servidor.',
     notSaved: 'Tus números no se han guardado.',
     wrong: max => `Escribe un número de 0 a ${max}, con dos decimales como mucho.`,

@@ -4,16 +4,16 @@ import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording
 import { createMetricFolds, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { readText } from '../files.ts'
-import { formatViolations, formatObjective, describeReportedViolation, versionLines } from '../replay-output.ts'
-import type { ViolationReport } from '../replay-output.ts'
+import { computeOutcome, formatCauses, formatObjective, formatResult, versionLines } from '../replay-output.ts'
+import type { RoundOutcome } from '../replay-output.ts'
 import { formatCount, formatMetric, formatInteger } from '../print.ts'
 import { parseOptions, UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const replayHelp = `netsplit replay FILE [--json]
 
-Runs a recording again, compares its digests on the way, and lists the violated invariants with their witnesses, and the metrics
-that missed their objectives.
+Runs a recording again, compares its digests on the way, and prints its stars, the causes of its violations with their
+witnesses, and the metrics that missed their objectives.
 A damaged recording is replayed up to the damage, and the damage is reported.
 
   FILE     a recording, as \`sim --out\` or the replay page saves it
@@ -23,7 +23,7 @@ Exit status: 0 no violation and all digests match, 1 a violation, a digest misma
 2 bad arguments or no recording.`
 
 /** The output of `replay --json`. */
-interface ReplayReport {
+interface ReplayReport extends RoundOutcome {
   mission: string
   cluster: string
   round: number
@@ -39,7 +39,6 @@ interface ReplayReport {
   digestsCompared: number
   divergedAtFact: number | null
   damage: string | null
-  violations: ViolationReport[]
   /** The values of the metrics that missed their objectives. */
   missed: { [metric: string]: number }
 }
@@ -59,7 +58,8 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   const replayed = replay(parsed.recording, parsed.damage)
   const { header } = replayed.recording
   const mission = missionOf(header)
-  const violations = replayed.violations.map(violation => describeReportedViolation(violation, replayed.facts, mission))
+  const outcome = computeOutcome(replayed.recording, mission, replayed.facts, replayed.endMs)
+  const { result, causes, violations } = outcome
   const missed = findMissedObjectives(replayed, mission)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (values.json === true) {
@@ -79,7 +79,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       digestsCompared: replayed.digestsCompared,
       divergedAtFact: replayed.divergedAtFact,
       damage: replayed.damage,
-      violations,
+      ...outcome,
       missed: Object.fromEntries(missed.map(({ id, value }) => [id, value])),
     }
     return { lines: [JSON.stringify(report)], status }
@@ -98,10 +98,9 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       digestLine(replayed),
       ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
-      violations.length === 0
-        ? 'No invariant was violated.'
-        : `${formatCount(violations.length, 'violation', 'violations')}:`,
-      ...formatViolations(violations),
+      ...formatResult(result),
+      '',
+      ...formatCauses(causes, violations),
       ...missed.map(
         ({ metric, value }) =>
           `Missed: ${metric.title} ${formatMetric(value, metric.unit)}, ${formatObjective(metric)}.`,

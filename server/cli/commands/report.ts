@@ -9,7 +9,7 @@ import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { reportText as t } from '#shared/report/text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveUserPath, readText, writeChunks } from '../files.ts'
-import { replayWarnings, formatObjective } from '../replay-output.ts'
+import { formatCauses, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
 import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -18,8 +18,8 @@ const outputFormats = ['text', 'json', 'csv'] as const
 
 const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
 
-Runs a recording again and reports on the round and on each node: client results and latency, errors by cause, queues, replication
-lag, missed heartbeats, clocks, time without a leader, the mission's metrics, violations, and the quality of the students' decisions.
+Runs a recording again and reports on the round and on each node: stars, the causes of violations, the students' moves, client
+results and latency, errors, queues, replication lag, missed heartbeats, clocks, time without a leader, and the mission's metrics.
 The report contains no student names.
 
   FILE            a recording, as \`sim --out\` or the replay page saves it
@@ -107,6 +107,10 @@ function formatReport(report: Report, mission: Mission): string[] {
   return [
     `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${formatCount(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not finished.']),
+    '',
+    ...(report.result === null ? [t.noResult] : formatResult(report.result)),
+    '',
+    ...formatCauses(report.causes, report.violations),
     ...metricGroups([report], t).flatMap(({ title, lines }) => [
       '',
       title,
@@ -129,13 +133,5 @@ function formatReport(report: Report, mission: Mission): string[] {
         ]),
       ]),
     ),
-    '',
-    report.violations.length === 0
-      ? 'No invariant was violated.'
-      : `${formatCount(report.violations.length, 'violation', 'violations')}:`,
-    ...report.violations.flatMap(violation => [
-      `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
-      ...indented([violation.sentence, `Prevented by: ${violation.prevention}`]),
-    ]),
   ]
 }

@@ -1,18 +1,19 @@
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
-import { foldScore, createScoreState, scoreOf } from '#shared/analysis/score.ts'
-import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
+import { playHeadlessRound, recordInputs, roundStartOf } from '#shared/recording/play-headless.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { watchRequests } from '#shared/report/requests.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
 import {
-  formatViolations,
+  computeOutcome,
+  formatCauses,
+  formatResult,
   describeMissedObjective,
   formatObjective,
-  describeReportedViolation,
 } from '../replay-output.ts'
 import { formatCount, formatMetric, formatTable } from '../print.ts'
-import { runAndEncodeRecording, parseSimRequest, simHelp, summarizeSimRequest } from '../sim-request.ts'
+import { parseSimRequest, simHelp, summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import { runSwarm } from '../swarm/swarm.ts'
@@ -32,19 +33,17 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
   const folds = createMetricFolds(mission, roundStartOf(plan))
-  const score = createScoreState(nodeIds(plan.nodes))
-  const coverage = watchCoverage(mission, roundStartOf(plan))
+  const requests = watchRequests(nodeIds(plan.nodes), mission)
   const { sim, settings, inputs } = playHeadlessRound(mission, plan, fact => {
     facts.push(fact)
-    foldScore(score, fact, mission)
-    coverage.onFact(fact)
+    requests.onFact(fact)
     foldMissionMetrics(folds, fact)
   })
-  const violationFacts = facts.filter((fact): fact is FactOf<'violated'> => fact.kind === 'violated')
-  const violations = violationFacts.map(violation => describeReportedViolation(violation, facts, mission))
+  const recording = recordInputs(mission, plan.seed, settings, inputs)
+  const { result, causes, violations } = computeOutcome(recording, mission, facts, plan.durationMs)
   const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
-  const { safety, onTimePercent, p99Ms, served, missed, excused } = scoreOf(score, coverage.isSafetyExercised())
-  if (out !== null) writeText(out, runAndEncodeRecording(mission, plan))
+  const p99Ms = requests.result(plan.durationMs).cluster.latencyMs['99']
+  if (out !== null) writeText(out, encodeRecording(recording))
   const exposed = findExposingMetric(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
   const status = violations.length > 0 || exposed !== null ? 1 : 0
   if (json) {
@@ -62,6 +61,8 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
           level,
           facts: facts.length,
           digest: sim.digest(),
+          result,
+          causes,
           violations,
           metrics: Object.fromEntries(
             metrics.map(({ id, metric, value }) => [
@@ -69,7 +70,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
               { value, unit: metric.unit, met: meetsObjective(metric, value) },
             ]),
           ),
-          score: { safety, inTime: onTimePercent, p99Ms, served, missed, excused },
+          p99Ms,
           out,
         }),
       ],
@@ -82,20 +83,13 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
       summarizeSimRequest(request),
       `${formatCount(facts.length, 'fact')}, digest ${sim.digest()}, ${formatCount(faultFacts.length, 'fault')}`,
       '',
-      violations.length === 0
-        ? 'No invariant was violated.'
-        : `${formatCount(violations.length, 'violation', 'violations')}:`,
-      ...formatViolations(violations),
+      ...formatResult(result),
+      '',
+      ...formatCauses(causes, violations),
       ...(exposed === null ? [] : [describeMissedObjective(exposed)]),
       '',
       ...formatTable(
         [
-          ['Safety', safety === null ? 'not exercised' : String(safety), ''],
-          [
-            'In time',
-            onTimePercent === null ? '-' : `${onTimePercent}%`,
-            `${served} served, ${missed} missed, ${excused} could not be served`,
-          ],
           ['99th percentile', formatMetric(p99Ms, 'ms'), 'of response time'],
           ...metrics.map(({ metric, value }) => [
             metric.title,

@@ -174,6 +174,7 @@ async function playBatch(
     if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({
       facts: 0,
+      result: null,
       violated: [],
       values: [],
       exposed: false,

@@ -1,6 +1,8 @@
 import { findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import type { RoundResult } from '#shared/analysis/public-results.ts'
+import { resultOf, watchService } from '#shared/analysis/stars.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
@@ -11,6 +13,8 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 /** The summary of one run. It is plain JSON, and small if nothing was violated. */
 export interface RunSummary {
   facts: number
+  /** Null after an error. */
+  result: Pick<RoundResult, 'stars' | 'availability'> | null
   /** For each violated invariant, the first violation and the number of violations. */
   violated: { first: FactOf<'violated'>; violations: number }[]
   /** The final values of the mission's metrics, in the order of their declaration. */
@@ -31,6 +35,7 @@ export function runAndSummarize(mission: Mission, options: HeadlessOptions): Run
   } catch (error) {
     return {
       facts: 0,
+      result: null,
       violated: [],
       values: [],
       exposed: false,
@@ -42,9 +47,13 @@ export function runAndSummarize(mission: Mission, options: HeadlessOptions): Run
 function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
   const folds = createMetricFolds(mission, roundStartOf(options))
   const violated: RunSummary['violated'] = []
+  const violations: FactOf<'violated'>[] = []
+  const service = watchService(mission, roundStartOf(options))
   const { sim, settings, inputs } = playHeadlessRound(mission, options, fact => {
     foldMissionMetrics(folds, fact)
+    service.onFact(fact)
     if (fact.kind !== 'violated') return
+    violations.push(fact)
     const known = violated.find(({ first }) => first.invariant === fact.invariant)
     if (known === undefined) violated.push({ first: fact, violations: 1 })
     else known.violations++
@@ -57,7 +66,9 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
       { seed: options.seed, settings, inputs },
       folds.map(({ id }, index) => ({ id, value: values[index] ?? null })),
     ) !== null
-  return { facts: sim.world.factCount, violated, values, exposed, error: null }
+  // Only bots play, so the stars need neither moves nor root causes, which would slow down every run.
+  const { stars, availability } = resultOf(mission, { ...service.result(), decisions: [], causes: [{ violations }], isExercised: true })
+  return { facts: sim.world.factCount, result: { stars, availability }, violated, values, exposed, error: null }
 }
 
 /**
@@ -113,6 +124,10 @@ export class SwarmTotals {
   readonly rules: string
   seeds = 0
   facts = 0
+  /** Number of seeds with 0, 1, 2 and 3 stars. */
+  readonly stars: [number, number, number, number] = [0, 0, 0, 0]
+  /** The requests of all seeds. */
+  readonly availability = { served: 0, ended: 0 }
   /** Number of seeds with a violation. */
   failingSeeds = 0
   /**
@@ -139,9 +154,14 @@ export class SwarmTotals {
     this.metrics = new Map(Object.keys(mission.scoring.metrics).map(id => [id, { values: [], met: 0, evaluated: 0 }]))
   }
 
-  add(seed: Seed, { facts, violated, values, exposed, error }: RunSummary): void {
+  add(seed: Seed, { facts, result, violated, values, exposed, error }: RunSummary): void {
     this.seeds++
     this.facts += facts
+    if (result !== null) {
+ this.stars[result.stars]++
+ this.availability.served += result.availability.served
+ this.availability.ended += result.availability.ended
+}
     if (error !== null) this.errors.push({ seed, message: error })
     if (violated.length > 0) this.failingSeeds++
     if (violated.length > 0 || exposed) this.flaggedSeeds++

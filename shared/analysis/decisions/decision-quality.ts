@@ -46,6 +46,8 @@ export interface SeatDecisionQuality {
   agreed: number
   /** The decisions that count. */
   decisions: readonly Decision[]
+  /** How many of the late decisions the student still answered. */
+  lateAnswers: number
   actions: readonly StudentAction[]
 }
 
@@ -73,6 +75,9 @@ interface SeatState {
   newEvents: ObservedEvent[]
   /** The latest offers that timed out. An answer to one is late, but not unprompted. */
   overdue: DecisionOffer[]
+  /** The offers that were recorded as late decisions. */
+  late: WeakSet<DecisionOffer>
+  lateAnswers: number
   /** The offer answered last, and how many more actions its answer may take. */
   lastAnswered: { offer: DecisionOffer; actionsLeft: number } | null
   provocation: Provocation
@@ -97,6 +102,8 @@ const newSeat = (mission: Mission, node: NodeId): SeatState => ({
   open: [],
   newEvents: [],
   overdue: [],
+  late: new WeakSet(),
+  lateAnswers: 0,
   lastAnswered: null,
   provocation: new Provocation(mission, node),
   recentStates: new RecentStates(mission),
@@ -141,7 +148,9 @@ function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: 
   for (const offer of due) {
     const self = { ...node.self, clockMs: clockMs() - overdueMs(offer) }
     const decision = evaluateInaction(mission, node, self, offer, nowMs - overdueMs(offer))
-    if (decision?.isSound === false) seat.decisions.push(decision)
+    if (decision?.isSound !== false) continue
+    seat.decisions.push(decision)
+    seat.late.add(offer)
   }
   seat.overdue = [...seat.overdue, ...due].slice(-OVERDUE_MAX)
 }
@@ -188,6 +197,7 @@ function matchAction(
     key !== answered?.key &&
     (request === undefined || ruleActions.length === 0 || ruleActions.some(other => other.request !== request))
   seat.open = seat.open.filter(remains)
+  seat.lateAnswers += seat.overdue.filter(offer => !remains(offer) && seat.late.has(offer)).length
   seat.overdue = seat.overdue.filter(remains)
   const last = seat.lastAnswered !== null && answersOffer(action, seat.lastAnswered.offer) ? seat.lastAnswered : null
   const prompt = answered ?? (last !== null && last.actionsLeft-- > 0 ? last.offer : undefined)
@@ -296,7 +306,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       }
     },
     result: () =>
-      seats.flatMap(({ hadStudent, decisions, actions }, seat) => {
+      seats.flatMap(({ hadStudent, decisions, lateAnswers, actions }, seat) => {
         const soundCount = decisions.filter(other => other.isSound).length
         return hadStudent
           ? [
@@ -306,6 +316,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
                 offered: decisions.length,
                 agreed: soundCount,
                 decisions,
+                lateAnswers,
                 actions,
               },
             ]
@@ -338,6 +349,13 @@ export const countMoves = (decisions: readonly Decision[]): MoveCounts => ({
   right: decisions.filter(({ isSound }) => isSound).length,
   wrong: decisions.filter(isWrongMove).length,
   late: decisions.filter(isLate).length,
+})
+
+/** Adds up counts of moves. */
+export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
+  right: counts.reduce((sum, { right }) => sum + right, 0),
+  wrong: counts.reduce((sum, { wrong }) => sum + wrong, 0),
+  late: counts.reduce((sum, { late }) => sum + late, 0),
 })
 
 /** Returns a seat's counts and its first few unsound decisions. */

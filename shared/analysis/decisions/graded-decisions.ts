@@ -6,7 +6,8 @@ import type { Recording } from '../../recording/format.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { computeDecisionQualityInSteps } from './decision-quality.ts'
+import type { MoveCounts } from '../public-results.ts'
+import { computeDecisionQualityInSteps, countMoves } from './decision-quality.ts'
 import type { SeatDecisionQuality, StudentAction } from './decision-quality.ts'
 import type { Decision } from './evaluate-decision.ts'
 import { DECISION_TIMEOUT_MS } from './offers.ts'
@@ -65,5 +66,14 @@ export function* gradeDecisionsInSteps(
     return otherwise.filter(isIgnored).slice(quality.decisions.filter(isIgnored).length)
   })
   const decisions = [...quality.decisions, ...suppressed].toSorted((a, b) => a.atMs - b.atMs)
-  return { ...quality, offered: decisions.length, decisions }
+  return { ...quality, decisions }
+}
+
+/** A student's moves, for a grade. `missed` counts those of the late decisions that the student never answered. */
+export type GradedMoves = Record<keyof MoveCounts | 'missed', number>
+
+/** Counts the result of `gradeDecisionsInSteps`. */
+export function countGradedMoves({ decisions, lateAnswers }: Pick<SeatDecisionQuality, 'decisions' | 'lateAnswers'>): GradedMoves {
+  const moves = countMoves(decisions)
+  return { ...moves, missed: moves.late - lateAnswers }
 }

@@ -1,8 +1,8 @@
-// Verifies a homework code (a student's solution, encoded as text) by replaying it. The result stated in the code is
-// only compared, never trusted.
+// Verifies a homework code (a student's solution, encoded as text) by replaying it. The code states no result, only a
+// fingerprint of the round that the replay must reproduce.
 
 import { AssertionFailed } from '../../sim/model/assert.ts'
-import { reportedResultOf, decodeSolution } from './code/solution.ts'
+import { fingerprintOf, decodeSolution } from './code/solution.ts'
 import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
 import { replayAttemptInSteps } from './play.ts'
 import type { ImpossibleMove, AttemptOutcome, TooFastMove } from './play.ts'
@@ -15,7 +15,7 @@ export type CodeRejection =
   | ImpossibleMove
   | TooFastMove
   | { code: 'runaway' }
-  | { code: 'does-not-follow'; claimed: number; earned: number }
+  | { code: 'does-not-follow' }
 
 export interface AcceptedCode {
   ok: true
@@ -34,14 +34,13 @@ export function* verifyCodeInSteps(
   const parsed = decodeSolution(code, tasks)
   if (!parsed.ok) return { ...parsed, name: null }
   const { task, solution } = parsed
-  const { name, reported } = solution
+  const { name } = solution
   try {
     const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
     if (!played.ok) return { ...played, name }
-    const { earned, fingerprint } = reportedResultOf(played.outcome)
-    return earned === reported.earned && fingerprint === reported.fingerprint
+    return fingerprintOf(played.outcome.digest) === solution.fingerprint
       ? { ...parsed, outcome: played.outcome }
-      : { ok: false, refusal: { code: 'does-not-follow', claimed: reported.earned, earned }, name }
+      : { ok: false, refusal: { code: 'does-not-follow' }, name }
   } catch (error) {
     if (!(error instanceof AssertionFailed)) throw error
     return { ok: false, refusal: { code: 'runaway' }, name }
@@ -49,13 +48,8 @@ export function* verifyCodeInSteps(
 }
 
 /** Returns the result to store for an accepted code. */
-export const verifiedResultOf = ({
-  solution,
-  outcome: { earned, decisionCount, soundCount },
-}: AcceptedCode): VerifiedResult => ({
-  earned,
-  offered: decisionCount,
-  agreed: soundCount,
+export const verifiedResultOf = ({ solution, outcome }: AcceptedCode): VerifiedResult => ({
+  result: outcome.result,
   counting: COUNTING_VERSION,
   madeAtMs: solution.createdAtMs,
 })

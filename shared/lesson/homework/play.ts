@@ -1,9 +1,9 @@
 // Replays a homework round, which is fully determined by the exercise and the student's moves.
 
-import { watchDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
 import type { SeatDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
-import { gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
-import { watchEarned } from '../../analysis/earned.ts'
+import { countGradedMoves, gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
+import { watchResult } from '../../analysis/stars.ts'
+import type { ResultWatcher } from '../../analysis/stars.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
 import { runPlanUntil } from '../../chaos/run-plan.ts'
@@ -25,6 +25,7 @@ import { toLocalAction } from '../../sim/node/student-action.ts'
 import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { FACTS_MAX, isMoveTooFast } from './limits.ts'
+import type { GradedResult } from './result.ts'
 
 /** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
 export interface HomeworkMove {
@@ -35,16 +36,11 @@ export interface HomeworkMove {
 /** Simulated time between yields. */
 const SLICE_MS = 1_000
 
-/**
- * The result of one attempt at a homework round. The counts are the student's decisions, and those
- * of them that a correct node could have made.
- */
+/** The outcome of one attempt at a homework round. */
 export interface AttemptOutcome {
   recording: Recording
   digest: string
-  earned: number
-  decisionCount: number
-  soundCount: number
+  result: GradedResult
 }
 
 /** `move` counts from 1. `reason` is the rejection that the page would have shown, or null if the round had ended. */
@@ -72,7 +68,7 @@ interface Attempt {
   runTo: (atMs: SimMs) => Generator<void, void, void>
   submit: (input: Input) => void
   /** Runs to the end of the round. */
-  end(): Generator<void, { recording: Recording; earned: number; quality: SeatDecisionQuality[] }, void>
+  end(): Generator<void, { recording: Recording; watcher: ResultWatcher }, void>
 }
 
 /** Starts the round of an exercise. Its functions throw `AssertionFailed` if there are more than `FACTS_MAX` facts. */
@@ -82,13 +78,13 @@ export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Atte
   const { settings, steps } = setUpSoloRound(mission, exercise, seat)
   const endMs = settings.durationMs
   const leaders = watchLeaders(mission)
-  const earned = watchEarned(mission, { seed, settings })
-  const quality = watchDecisionQuality(mission, () => sim)
+  const watcher = watchResult(mission, { seed, settings }, () => sim)
   const plan = new RunningPlan(steps)
   const entries: RecordingEntry[] = []
   const sink = (fact: Fact): void => {
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
-    for (const watcher of [leaders, earned, quality]) watcher.onFact(fact)
+    leaders.onFact(fact)
+    watcher.onFact(fact)
     if ((fact.n + 1) % FACTS_PER_DIGEST === 0) entries.push({ t: 'digest', fact: fact.n, digest: sim.digest() })
   }
   const sim: Simulation = startSimulation({ mission: mission, faults, sink }, seed, settings)
@@ -110,7 +106,7 @@ export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Atte
     submit({ kind: 'end', atMs: endMs })
     entries.push({ t: 'closed', atMs: endMs, facts: sim.world.factCount, digest: sim.digest() })
     const recording: Recording = { header: createHeader(mission, seed, settings, 'Homework', 1), entries }
-    return { recording, earned: earned.result(endMs).total, quality: quality.result() }
+    return { recording, watcher }
   }
   return { sim, runTo, submit, end }
 }
@@ -121,7 +117,7 @@ export function* finishAttemptInSteps(
   exercise: SoloRoundOptions,
   attempt: Attempt,
 ): Generator<void, AttemptOutcome, void> {
-  const { recording, earned, quality } = yield* attempt.end()
+  const { recording, watcher } = yield* attempt.end()
   // The fault plan picks its targets as the round goes, so it is run anew.
   function* replay(changed: Recording): Generator<void, SeatDecisionQuality[], void> {
     const other = startAttempt(mission, exercise)
@@ -130,12 +126,12 @@ export function* finishAttemptInSteps(
       yield* other.runTo(input.atMs)
       other.submit(input)
     }
-    return (yield* other.end()).quality
+    return (yield* other.end()).watcher.quality.result()
   }
-  const own = quality.find(({ seat }) => seat === studentSeatOf(mission))
-  const graded = own === undefined ? undefined : yield* gradeDecisionsInSteps(recording, mission, own, replay)
+  const own = watcher.quality.result().find(({ seat }) => seat === studentSeatOf(mission))
+  const graded = own === undefined ? { decisions: [], lateAnswers: 0 } : yield* gradeDecisionsInSteps(recording, mission, own, replay)
   const digest = attempt.sim.digest()
-  return { recording, digest, earned, decisionCount: graded?.offered ?? 0, soundCount: graded?.agreed ?? 0 }
+  return { recording, digest, result: { ...watcher.result(), moves: countGradedMoves(graded) } }
 }
 
 /**

@@ -1,17 +1,20 @@
 // Exports the results of the school term as CSV, one table per file. A column holds either numbers or text. Missing
 // data is an empty cell, so a column's mean excludes absent students.
 
+import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
 import { csvChunks } from '../../export/csv-dialect.ts'
 import type { CsvCell, CsvDialect } from '../../export/csv-dialect.ts'
 import { escapeSpreadsheetText } from '../../export/spreadsheet-text.ts'
 import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
+import { qualityPercentOf } from '../homework/result.ts'
+import type { GradedResult } from '../homework/result.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from './items.ts'
 import type { LabelContext } from './items.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
-import { qualityPercentOf, summarizeStudent } from './table.ts'
-import type { Participation, StudentRow, StudentSummary, TermTableData } from './table.ts'
+import { summarizeStudent } from './table.ts'
+import type { PlayedParticipation, StudentRow, StudentSummary, TermTableData } from './table.ts'
 
 /** `students` has a row per student, `rounds` per student and round, and `work` per student and item. */
 export const TERM_TABLES = ['students', 'rounds', 'work'] as const
@@ -58,7 +61,7 @@ function studentRows({ rounds, items, rows }: TermTableData, context: LabelConte
         escapeSpreadsheetText(row.name),
         ...SUMMARY.map(key => summary[key]),
         ...row.pieces.map(piece => pointsFor(piece, points)),
-        ...row.participations.map(part => (part.status === 'played' ? qualityPercentOf(part.decisions) : null)),
+        ...row.participations.map(part => (part.status === 'played' ? qualityPercentOf(part.moves) : null)),
         ...identityCells(row, context),
       ]
     }),
@@ -72,21 +75,41 @@ const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) =
 const cells = <T>(columns: Columns<T>, item: T | null): CsvCell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
+const moveColumns = <T>({ t: { head } }: LabelContext, movesOf: (item: T) => GradedMoves | null | undefined): Columns<T> =>
+  (['right', 'wrong', 'late', 'missed'] as const).map(kind => [head.moves[kind], item => movesOf(item)?.[kind]])
+
+function resultColumns<T>(
+  { t: { head, result: text } }: LabelContext,
+  resultOf: (item: T) => Omit<GradedResult, 'moves'> | null | undefined,
+): Columns<T> {
+  const columns: Columns<Omit<GradedResult, 'moves'>> = [
+    [head.stars, ({ stars }) => stars],
+    [head.shortfall, ({ shortfall }) => text.shortfall[shortfall ?? 'none']],
+    [head.served, ({ availability }) => availability.served],
+    [head.ended, ({ availability }) => availability.ended],
+    [head.causes, ({ safety }) => safety.causes],
+    [head.violations, ({ safety }) => safety.violations],
+  ]
+  return columns.map(([heading, cell]) => [
+    heading,
+    item => {
+      const result = resultOf(item)
+      return result && cell(result)
+    },
+  ])
+}
+
 function roundRows({ rounds, rows }: TermTableData, context: LabelContext): CsvCell[][] {
   const { t } = context
   const { head } = t
-  const columns: Columns<Extract<Participation, { status: 'played' }>> = [
+  const columns: Columns<PlayedParticipation> = [
     [head.cluster, ({ cluster }) => cluster],
     [head.node, ({ node }) => node],
     [head.level, ({ level }) => level],
     [inPercent(head.played), ({ played }) => played],
-    [head.offered, ({ decisions }) => decisions?.offered],
-    [head.agreed, ({ decisions }) => decisions?.agreed],
-    [inPercent(t.summary.quality), ({ decisions }) => qualityPercentOf(decisions)],
-    [head.clusterEarned, ({ earned }) => earned],
-    [head.par, ({ par }) => (par === 'pending' ? null : par?.total)],
-    [head.low, ({ par }) => (par === 'pending' ? null : par?.low)],
-    [head.high, ({ par }) => (par === 'pending' ? null : par?.high)],
+    ...moveColumns<PlayedParticipation>(context, ({ moves }) => moves),
+    [inPercent(t.summary.quality), ({ moves }) => qualityPercentOf(moves)],
+    ...resultColumns<PlayedParticipation>(context, ({ result }) => result),
   ]
   return [
     [t.student, head.round, head.mission, head.part, ...headings(columns), ...identityHeadings(context)],
@@ -118,9 +141,9 @@ function workRows({ items, rows }: TermTableData, context: LabelContext, points:
     [head.points, piece => pointsFor(piece, points)],
     [head.feedback, ({ grade }) => grade && escapeSpreadsheetText(grade.line)],
     [head.lateness, lateness],
-    [inPercent(t.summary.quality), piece => qualityPercentOf(homeworkResult(piece, context))],
-    [head.earned, piece => homeworkResult(piece, context)?.earned],
-    [head.par, piece => homeworkResult(piece, context)?.par?.total],
+    ...moveColumns<SubmittedPiece>(context, piece => homeworkResult(piece, context)?.result?.moves),
+    [inPercent(t.summary.quality), piece => homeworkResult(piece, context)?.quality],
+    ...resultColumns<SubmittedPiece>(context, piece => homeworkResult(piece, context)?.result),
   ]
   return [
     [t.student, head.occasion, head.item, head.status, ...headings(columns), ...identityHeadings(context)],

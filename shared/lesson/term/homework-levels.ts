@@ -2,22 +2,17 @@
 
 import { GRADE_LEVELS } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, GradeLevel } from '../../wire/work.ts'
-import type { VerifiedResult } from '../homework/result.ts'
+import { storedResultOf } from '../homework/result.ts'
 
-/** The minimum score for each level, in percent. */
+/** The minimum decision quality for each level, in percent. */
 export type GradeThresholds = { readonly [L in Exclude<GradeLevel, 'not-yet'>]: number }
 
 export const DEFAULT_THRESHOLDS: GradeThresholds = { minimum: 50, target: 75, excellent: 90 }
 
-/**
- * Grades a round by decision quality, which does not depend on chance. Stopping after one good decision does not help,
- * because the round continues and later chances to decide count as doing nothing. Returns null if the round called for
- * no decisions.
- */
-export function gradeLevelOf({ offered, agreed }: VerifiedResult, thresholds: GradeThresholds): GradeLevel | null {
-  if (offered === 0) return null
-  const score = Math.round((100 * agreed) / offered)
-  return GRADE_LEVELS.findLast(level => level === 'not-yet' || score >= thresholds[level]) ?? null
+/** Grades a round by its decision quality (`qualityPercentOf`). Returns null if the round called for no decisions. */
+export function gradeLevelOf(quality: number | null, thresholds: GradeThresholds): GradeLevel | null {
+  if (quality === null) return null
+  return GRADE_LEVELS.findLast(level => level === 'not-yet' || quality >= thresholds[level]) ?? null
 }
 
 /** Adds an automatic grade to each homework round that no instructor has graded. Null `thresholds` turns this off. */
@@ -25,9 +20,8 @@ export function withAutomaticGrades(work: ClassWork, thresholds: GradeThresholds
   if (thresholds === null) return work
   const withGrade = (piece: SubmittedPiece): SubmittedPiece => {
     const { item, submission, grade } = piece
-    // The server stores a `VerifiedResult` in `found` for every submitted round, so the cast is safe.
     const level =
-      item.kind === 'round' && grade === null ? gradeLevelOf(submission.found as VerifiedResult, thresholds) : null
+      item.kind === 'round' && grade === null ? gradeLevelOf(storedResultOf(submission).quality, thresholds) : null
     return level === null ? piece : { ...piece, grade: { level, line: '', of: submission.n, atMs: submission.atMs } }
   }
   return { ...work, pieces: work.pieces.map(withGrade) }

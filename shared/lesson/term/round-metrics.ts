@@ -1,20 +1,18 @@
-import { computeDecisionQuality } from '../../analysis/decisions/decision-quality.ts'
-import { gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
-import { watchEarned } from '../../analysis/earned.ts'
-import { forkOriginOf } from '../../fork/run.ts'
+import { countGradedMoves, gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
+import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
+import type { RoundResult } from '../../analysis/public-results.ts'
+import { computeResultInSteps } from '../../analysis/stars.ts'
 import { replayFromCache, parseCachedFacts } from '../../recording/cached-facts.ts'
 import { isVerified, missionOf, parseRecording, replay, compareVersion } from '../../recording/replay.ts'
 import type { ReplayResult } from '../../recording/replay.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
-import { computeParInSteps } from '../../report/par.ts'
-import type { ScoreRange } from '../../report/par.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 
-/** What the table of results over the school term needs from one recording: about 300 bytes, with no names. */
+/** What the table of results over the school term needs from one recording: about 600 bytes, with no names. */
 export interface RoundMetrics {
   level: Level
-  /** The cluster's points, as in its report. */
-  earned: number
+  /** The cluster's result, as in its report. Null if only cached facts are available. */
+  result: RoundResult | null
   seats: readonly SeatMetrics[]
 }
 
@@ -23,16 +21,8 @@ interface SeatMetrics {
   node: NodeId
   /** The percentage of the round that the student played. Rounded up, so 0 means never. */
   played: number
-  /**
-   * The number of decisions (`offered`), and how many of them a correct node could have made (`agreed`). Null if no
-   * student played the seat, or if only cached facts are available.
-   */
-  decisions: DecisionCounts | null
-}
-
-export interface DecisionCounts {
-  offered: number
-  agreed: number
+  /** Null if no student played the seat, or if only cached facts are available. */
+  moves: GradedMoves | null
 }
 
 /** Parses and replays a recording. Returns null unless this version reproduces it exactly. */
@@ -74,44 +64,26 @@ function playedMs({ recording, facts, endMs }: ReplayResult, seat: number): SimM
 
 /**
  * Computes the metrics of a recording from its text. Returns null if it is damaged or its mission has changed since. In
- * that case, call again with the server's `cachedFacts`, which yield everything except decision quality.
+ * that case, call again with the server's `cachedFacts`, which yield only the time played.
  */
 export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMetrics | null {
   const round = cachedFacts === undefined ? replayFromText(text) : replayFromCachedFacts(text, cachedFacts)
   if (round === null) return null
-  const { recording, facts, endMs } = round
+  const { recording, endMs } = round
   const { header } = recording
   const mission = missionOf(header)
-  const earned = watchEarned(mission, header)
-  const quality = round.fromCache
-    ? []
-    : computeDecisionQuality(recording, mission).map(own =>
-        runToCompletion(gradeDecisionsInSteps(recording, mission, own)),
-      )
-  for (const fact of facts) earned.onFact(fact)
+  const watcher = round.fromCache ? null : runToCompletion(computeResultInSteps(recording, mission, endMs))
+  const quality = (watcher?.quality.result() ?? []).map(own => runToCompletion(gradeDecisionsInSteps(recording, mission, own)))
   return {
     level: header.settings.level,
-    earned: earned.result(endMs).total,
+    result: watcher?.result() ?? null,
     seats: header.nodes.map((node, seat) => {
       const own = quality.find(candidate => candidate.seat === seat)
       return {
         node,
         played: Math.ceil((100 * playedMs(round, seat)) / Math.max(1, endMs)),
-        decisions: own === undefined ? null : { offered: own.offered, agreed: own.agreed },
+        moves: own === undefined ? null : countGradedMoves(own),
       }
     }),
   }
-}
-
-/**
- * Computes the cluster's reference score by simulating the round 100 times with bots. Returns null if this version
- * cannot replay the round.
- */
-export function computeClusterPar(text: string): ScoreRange | null {
-  const round = replayFromText(text)
-  const par =
-    round === null
-      ? null
-      : runToCompletion(computeParInSteps(forkOriginOf(missionOf(round.recording.header), round, 0)))
-  return par === null ? null : { total: par.total, low: par.low, high: par.high }
 }

@@ -1,25 +1,21 @@
 // The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
 // never shown as zero.
 
-import type { ScoreRange } from '../../report/par.ts'
+import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
+import type { RoundResult } from '../../analysis/public-results.ts'
 import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
-import type { DecisionCounts, RoundMetrics } from './round-metrics.ts'
+import { qualityPercentOf } from '../homework/result.ts'
+import type { RoundMetrics } from './round-metrics.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 
 /** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
-export interface ComputedRounds {
-  metrics: ReadonlyMap<string, RoundMetrics | null>
-  pars: ReadonlyMap<string, ScoreRange | null>
-}
+export type ComputedRounds = ReadonlyMap<string, RoundMetrics | null>
 
-/**
- * `played` is the percentage of the round that the student played, and `decisions` counts their decisions. `earned` and
- * `par` are the whole cluster's.
- */
+/** `played` is the percentage of the round that the student played. `result` is the whole cluster's. */
 export interface PlayedParticipation {
   status: 'played'
   recording: string
@@ -27,9 +23,8 @@ export interface PlayedParticipation {
   node: NodeId
   level: Level
   played: number
-  decisions: DecisionCounts | null
-  earned: number
-  par: ScoreRange | null | 'pending'
+  moves: GradedMoves | null
+  result: RoundResult | null
 }
 
 /**
@@ -95,7 +90,7 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
  * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
  * longest.
  */
-function participationOf(student: string, { clusters }: SeatedRound, { metrics, pars }: ComputedRounds): Participation {
+function participationOf(student: string, { clusters }: SeatedRound, metrics: ComputedRounds): Participation {
   if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
   const seatsPlayed: PlayedParticipation[] = []
   for (const { id, name, seats } of clusters)
@@ -105,36 +100,26 @@ function participationOf(student: string, { clusters }: SeatedRound, { metrics, 
       const own = round?.seats[seat]
       if (round === undefined) return { status: 'pending' }
       if (round === null || own === undefined) return { status: 'unknown' }
-      const { level, earned } = round
-      const par = pars.has(id) ? (pars.get(id) ?? null) : 'pending'
+      const { level, result } = round
       if (own.played > 0)
-        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, earned, par })
+        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result })
     }
   const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }
   return {
     ...longest,
     played: Math.min(100, sum(seatsPlayed.map(({ played }) => played))),
-    decisions: sumDecisions(seatsPlayed),
+    moves: sumGradedMoves(seatsPlayed),
   }
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, item) => total + item, 0)
 
-function sumDecisions(participations: readonly PlayedParticipation[]): DecisionCounts | null {
-  const all = participations.flatMap(({ decisions }) => decisions ?? [])
-  return all.length === 0
-    ? null
-    : { offered: sum(all.map(({ offered }) => offered)), agreed: sum(all.map(({ agreed }) => agreed)) }
+function sumGradedMoves(participations: readonly PlayedParticipation[]): GradedMoves | null {
+  const all = participations.flatMap(({ moves }) => moves ?? [])
+  const total = (kind: keyof GradedMoves): number => sum(all.map(moves => moves[kind]))
+  return all.length === 0 ? null : { right: total('right'), wrong: total('wrong'), late: total('late'), missed: total('missed') }
 }
-
-/** Returns decision quality in whole percent, or null if there were no decisions. */
-export const qualityPercentOf = (decisions: DecisionCounts | null): number | null =>
-  decisions === null || decisions.offered === 0 ? null : Math.round((100 * decisions.agreed) / decisions.offered)
-
-/** Returns the cluster's points minus the reference score, or null if that is unknown. */
-export const overPar = ({ earned, par }: PlayedParticipation): number | null =>
-  par === null || par === 'pending' ? null : earned - par.total
 
 export interface StudentSummary {
   /** The number of rounds played. Null while any is still being computed. */
@@ -156,7 +141,7 @@ export function summarizeStudent({ participations, pieces }: StudentRow, points:
     gradePoints.length === 0 ? null : Math.round((100 * sum(gradePoints)) / count) / 100
   return {
     rounds: isPending ? null : played.length,
-    quality: isPending ? null : qualityPercentOf(sumDecisions(played)),
+    quality: isPending ? null : qualityPercentOf(sumGradedMoves(played)),
     handedIn: pieces.filter(piece => piece !== null).length,
     marked: gradePoints.length,
     pointsSum: sumDividedBy(1),

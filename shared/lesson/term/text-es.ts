@@ -1,6 +1,8 @@
+import { spanish as resultText } from '../../describe/results-es.ts'
 import type { TermText } from './text.ts'
 
 export const termText: TermText = {
+  result: resultText,
   student: 'Estudiante',
   identity: { heading: 'Identidad', key: 'Clave', verified: 'verificada', unverified: 'sin verificar' },
   round: round => `Ronda ${round}`,
@@ -37,13 +39,13 @@ export const termText: TermText = {
     node: 'Nodo',
     level: 'Nivel de ayuda',
     played: 'Tiempo jugado',
-    offered: 'Decisiones',
-    agreed: 'Decisiones buenas',
-    clusterEarned: 'Ganado por el grupo',
-    earned: 'Ganado',
-    par: 'Par',
-    low: 'Par por suerte, desde',
-    high: 'Par por suerte, hasta',
+    moves: { right: 'Jugadas correctas', wrong: 'Jugadas incorrectas', late: 'Decisiones tardías', missed: 'Sin responder' },
+    stars: 'Estrellas',
+    shortfall: 'Motivo de las estrellas',
+    served: 'Peticiones atendidas',
+    ended: 'Peticiones terminadas',
+    causes: 'Causas de violaciones de seguridad',
+    violations: 'Violaciones de seguridad',
     occasion: 'Cuándo',
     item: 'Trabajo',
     status: 'Estado',

@@ -1,7 +1,9 @@
+import { english as resultText } from '../../describe/results.ts'
 import type { Translation } from '../../i18n/catalogue.ts'
 
 /** The English labels of the term table, on the page and in exports. */
 export const termText = {
+  result: resultText,
   student: 'Student',
   identity: { heading: 'Identity', key: 'Key', verified: 'verified', unverified: 'unverified' },
   round: (round: number): string => `Round ${round}`,
@@ -39,13 +41,13 @@ export const termText = {
     node: 'Node',
     level: 'Help level',
     played: 'Time played',
-    offered: 'Decisions',
-    agreed: 'Good decisions',
-    clusterEarned: 'Earned by the cluster',
-    earned: 'Earned',
-    par: 'Par',
-    low: 'Par by luck, from',
-    high: 'Par by luck, to',
+    moves: { right: 'Right moves', wrong: 'Wrong moves', late: 'Late decisions', missed: 'Never answered' },
+    stars: 'Stars',
+    shortfall: 'Reason for the stars',
+    served: 'Requests served',
+    ended: 'Requests ended',
+    causes: 'Causes of safety violations',
+    violations: 'Safety violations',
     occasion: 'Assigned',
     item: 'Work',
     status: 'Status',

@@ -6,6 +6,7 @@ import { exerciseTitle } from '../../../components/homework/exercise-text.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
+import { resultText } from '../../../localized/result-text.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { nameWithKey } from '../students/student-name.tsx'
 import { importVerifiedCode, savePieces } from './import-code.ts'
@@ -101,7 +102,7 @@ const SubmissionSummary = ({
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(exerciseTitle(submission.task.exercise), submission.earned, submission.pieces.length - 1)} {statusText}
+    {texts.holds(exerciseTitle(submission.task.exercise), resultText.stars(submission.stars), submission.pieces.length - 1)} {statusText}
   </p>
 )
 

@@ -1,13 +1,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { computeExerciseParInSteps } from '#shared/lesson/homework/par.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
-import { updateExercise } from '../../../link/api/homework.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
 import { texts } from '../../../texts/homework-tab.ts'
@@ -20,18 +17,6 @@ import { useImportQueue } from './use-import-queue.ts'
 import './homework-tab.css'
 
 type View = 'form' | 'codes' | { exercise: string }
-
-/** Computes and stores the bots' reference score for each exercise that lacks one, one exercise at a time. */
-function useMissingPar({ access, refresh }: GradesTabProps, tasks: readonly HomeworkTask[]): void {
-  const task = tasks.find(({ exercise }) => exercise.par === null)
-  const par = useTimeSliced(
-    () => (task === undefined ? null : computeExerciseParInSteps(task.mission, task.exercise)),
-    [task?.exercise.id],
-  )
-  useEffect(() => {
-    if (task !== undefined && par !== null) void updateExercise(access, task.exercise.id, { par }).then(refresh)
-  }, [par])
-}
 
 /** The homework tab: assigns exercises, shows their results and imports codes. */
 export function HomeworkTab(props: GradesTabProps) {
@@ -47,7 +32,6 @@ export function HomeworkTab(props: GradesTabProps) {
   const task = typeof view === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === view.exercise)
   const queue = useImportQueue(props, tasks)
   useEffect(startPollingOrigins, [])
-  useMissingPar(props, tasks)
   useFileDrop((...files) => {
     setView('codes')
     void queue.addFiles(files)

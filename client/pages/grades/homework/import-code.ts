@@ -31,7 +31,7 @@ export interface VerifiedCode {
   task: HomeworkTask
   name: string
   pass: number | null
-  earned: number
+  stars: number
   pieces: readonly Piece[]
 }
 
@@ -79,7 +79,7 @@ export function* verifySubmissionInSteps(
     // The worksheet types are plain JSON.
     if (work !== blank) pieces.push({ item: sheetItemOf(task.exercise, work.sheet), content: { ...work } as Json })
   }
-  return { task, name: cleanedName.name, pass: solution.pass, earned: outcome.earned, pieces }
+  return { task, name: cleanedName.name, pass: solution.pass, stars: outcome.result.stars, pieces }
 }
 
 /** Returns a string that is equal for identical work. A code's creation time is ignored. */

@@ -19,7 +19,7 @@ export function formatCodeRefusal(refusal: CodeRejection): string {
     case 'too-fast':
       return t.tooFast(formatClock(refusal.atMs, 'm:ss'))
     case 'does-not-follow':
-      return refusal.claimed === refusal.earned ? t.otherRound : t.otherResult(refusal.claimed, refusal.earned)
+      return t.otherRound
     case 'changed':
     case 'too-long':
     case 'other-exercise':

@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { qualityPercent } from '#shared/analysis/decisions/decision-quality.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
@@ -15,6 +14,7 @@ import { EarlierVersionsButton } from '../../../components/sheets/earlier-versio
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
+import { resultText } from '../../../localized/result-text.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
 import { StudentName } from '../students/student-name.tsx'
@@ -72,7 +72,6 @@ const HOUR_MS = 3_600_000
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
 export function ExerciseResults({ access, work, task }: GradesTabProps & { task: HomeworkTask }) {
   const { exercise } = task
-  const { par } = exercise
   const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))
   const rounds = pieces.filter(({ item }) => item.kind === 'round')
   const replayed = useReplayResults(access, task, rounds)
@@ -93,13 +92,13 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
   }
   return (
     <>
-      <p aria-live="polite">{par === null ? texts.computing : texts.par(par.total, par.low, par.high)}</p>
+      <p>{texts.rule}</p>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {rows.length > 0 && (
         <table class="homework-table">
           <thead>
             <tr>
-              {[texts.name, texts.earned, texts.quality, texts.received, texts.sheets, texts.replay].map(head => (
+              {[texts.name, texts.quality, texts.result, texts.received, texts.sheets, texts.replay].map(head => (
                 <th scope="col">{head}</th>
               ))}
             </tr>
@@ -122,7 +121,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                     <StudentName student={student} among={students} />
                     {duplicateNames.length > 0 && <Flag text={texts.sameAs(duplicateNames.join(', '))} />}
                   </th>
-                  <ScoreCells result={result} />
+                  <ResultCells result={result} />
                   <SubmittedAtCell result={result} submission={submission}>
                     {submission.n > 1 && (
                       <EarlierVersionsButton
@@ -167,24 +166,31 @@ const Flag = ({ text }: { text: string }) => (
   </small>
 )
 
-function ScoreCells({ result }: { result: HomeworkResult }) {
-  const { earned, par, agreed, offered } = result
-  const share = qualityPercent(result)
+function ResultCells({ result: { quality, result } }: { result: HomeworkResult }) {
   return (
     <>
       <td>
-        <b>{earned}</b>{' '}
-        {par !== null &&
-          (earned < par.low
-            ? texts.below(par.total - earned)
-            : earned > par.high
-              ? texts.above(earned - par.total)
-              : texts.level)}
+        {quality === null ? texts.noDecision : <b>{quality} %</b>}
+        {quality !== null && result !== null && (
+          <small>
+            {resultText.moves(result.moves)}
+            {result.moves.missed > 0 && ` (${texts.missed(result.moves.missed)})`}
+          </small>
+        )}
       </td>
-      <td>
-        {share === null ? texts.noDecision : <b>{share} %</b>}
-        {share !== null && <small>{texts.countOf(agreed, offered)}</small>}
-      </td>
+      {result === null ? (
+        <td>
+          <small>{texts.noStars}</small>
+        </td>
+      ) : (
+        <td>
+          <b>{resultText.stars(result.stars)}</b>
+          {result.shortfall !== null && <small>{resultText.shortfall[result.shortfall]}</small>}
+          <small>
+            {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}: {resultText.safety(result.safety)}.
+          </small>
+        </td>
+      )}
     </>
   )
 }
@@ -231,14 +237,14 @@ function EarlierRound({ code, submission, task, name, onWatch }: EarlierRoundPro
     <table class="homework-table">
       <thead>
         <tr>
-          {[texts.earned, texts.quality, texts.replay].map(head => (
+          {[texts.quality, texts.result, texts.replay].map(head => (
             <th scope="col">{head}</th>
           ))}
         </tr>
       </thead>
       <tbody>
         <tr>
-          <ScoreCells result={homeworkResultOf(task.exercise, submission)} />
+          <ResultCells result={homeworkResultOf(task.exercise, submission)} />
           <ReplayCell name={name} checked={checked ?? undefined} onWatch={onWatch} />
         </tr>
       </tbody>

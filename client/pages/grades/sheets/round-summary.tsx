@@ -3,6 +3,7 @@ import type { Report } from '#shared/report/report.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
+import { resultText } from '../../../localized/result-text.ts'
 import { texts as all } from '../../../texts/grades.ts'
 
 const texts = all.sheets.round
@@ -54,18 +55,19 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
   )
 }
 
-function Summary({ report: { seats, metrics, violations }, node }: { report: Report; node: string }) {
-  const seat = seats.find(candidate => candidate.node === node)
-  const quality = seat?.quality ?? null
-  const [worst] = violations
+function Summary({ report: { seats, result, causes }, node }: { report: Report; node: string }) {
+  if (result === null) return <p class="quiet">{texts.noStars}</p>
+  const moves = seats.find(candidate => candidate.node === node)?.quality?.moves
+  const [first] = causes
   return (
     <>
       <p>
-        {texts.earned(metrics.earned.total, node, metrics.earned.seats[seat?.seat ?? -1] ?? 0)}{' '}
-        {quality !== null && quality.decisionCount > 0 && texts.decided(quality.soundCount, quality.decisionCount)}
+        <b>{resultText.stars(result.stars)}.</b> {resultText.shortfall[result.shortfall ?? 'none']}{' '}
+        {moves !== undefined && `${node}: ${resultText.moves(moves)}.`}
       </p>
       <p class="quiet">
-        {worst === undefined ? texts.noViolation : `${texts.violations(violations.length)} ${worst.sentence}`}
+        {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
+        {resultText.safety(result.safety)}. {first?.chain.map(({ sentence }) => sentence).join(' ')}
       </p>
     </>
   )

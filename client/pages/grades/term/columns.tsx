@@ -1,8 +1,9 @@
 import type { ComponentChildren } from 'preact'
+import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '#shared/lesson/term/items.ts'
 import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
-import { overPar, qualityPercentOf, summarizeStudent } from '#shared/lesson/term/table.ts'
+import { summarizeStudent } from '#shared/lesson/term/table.ts'
 import type { PlayedParticipation, StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
@@ -26,11 +27,8 @@ export interface TermColumn {
   cell: (row: StudentRow) => ComponentChildren
 }
 
-/**
- * What a round's cell can show: the student's decision quality, the cluster's score relative to par (the bots'
- * reference score), or the percentage of the round that the student played.
- */
-export const ROUND_MEASURES = ['quality', 'par', 'played'] as const
+/** What a round's cell can show: the student's decision quality, the cluster's stars, or the student's time played. */
+export const ROUND_MEASURES = ['quality', 'stars', 'played'] as const
 export type RoundMeasure = (typeof ROUND_MEASURES)[number]
 
 const quiet = (text: string) => <span class="term-none">{text}</span>
@@ -80,13 +78,10 @@ export function summaryColumns({ rounds, items }: TermTableData, points: PointSc
   return [...(rounds.length > 0 ? roundSummaries : []), ...(items.length > 0 ? workSummaries : [])]
 }
 
-const earnedText = (earned: number, par: PlayedParticipation['par']): string =>
-  par === null || par === 'pending' ? String(earned) : texts.againstPar(earned, par.total)
-
 function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
   const { grade } = piece
-  const result = homeworkResult(piece, naming)
-  const quality = qualityPercentOf(result)
+  const homework = homeworkResult(piece, naming)
+  const { quality = null, result = null } = homework ?? {}
   const notes = [
     ...(quality === null ? [] : [`${quality}%`]),
     ...(gradingStatusOf(piece) === 'changed' ? [texts.changed] : []),
@@ -96,12 +91,12 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
     <a
       href={pieceUrl(piece)}
       tabIndex={-1}
-      title={result === null ? grade?.line : `${t.head.earned}: ${earnedText(result.earned, result.par)}`}
+      title={result === null ? grade?.line : `${t.result.stars(result.stars)}\n${t.result.moves(result.moves)}`}
     >
       {grade !== null ? (
         t.levels[grade.level]
       ) : result !== null ? (
-        earnedText(result.earned, result.par)
+        t.result.stars(result.stars)
       ) : (
         <i>{texts.toGrade}</i>
       )}
@@ -121,7 +116,7 @@ export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext
       value({ pieces }) {
         const piece = pieces[index] ?? null
         if (piece === null) return null
-        if (!isGraded) return homeworkResult(piece, naming)?.earned ?? 0
+        if (!isGraded) return homeworkResult(piece, naming)?.quality ?? 0
         return piece.grade === null ? -1 : GRADE_LEVELS.indexOf(piece.grade.level)
       },
       cell({ pieces }) {
@@ -132,28 +127,36 @@ export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext
   })
 
 const MEASURE_GETTERS: { readonly [M in RoundMeasure]: (part: PlayedParticipation) => number | null } = {
-  quality: ({ decisions }) => qualityPercentOf(decisions),
-  par: overPar,
+  quality: ({ moves }) => qualityPercentOf(moves),
+  stars: ({ result }) => result?.stars ?? null,
   played: ({ played }) => played,
 }
 
 function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): ComponentChildren {
   const value = MEASURE_GETTERS[measure](part)
-  const { par, earned, decisions } = part
-  if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notEvaluated) : `${value}%`
-  if (par === 'pending') return pending()
-  if (par === null || value === null) return quiet(texts.noPar)
-  const isWithinBotRange = earned >= par.low && earned <= par.high
-  return `${isWithinBotRange ? '≈ ' : ''}${value > 0 ? '+' : value < 0 ? '−' : ''}${Math.abs(value)}`
+  if (value === null) return quiet(part.moves === null ? texts.notEvaluated : texts.noDecisions)
+  if (measure === 'stars') return texts.of(value, 3)
+  const late = measure === 'quality' ? (part.moves?.late ?? 0) : 0
+  return (
+    <>
+      {value}%{late > 0 && <small> {texts.lateCount(late)}</small>}
+    </>
+  )
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const formatTooltip = ({ cluster, node, level, played, decisions, earned, par }: PlayedParticipation): string =>
+const formatTooltip = ({ cluster, node, level, played, moves, result }: PlayedParticipation): string =>
   [
     `${texts.seat(cluster, node)}, ${level}`,
     `${t.head.played}: ${played}%`,
-    ...(decisions === null ? [] : [texts.decisions(decisions.agreed, decisions.offered)]),
-    `${t.head.clusterEarned}: ${earnedText(earned, par)}`,
+    ...(moves === null ? [] : [t.result.moves(moves)]),
+    ...(result === null
+      ? []
+      : [
+          `${t.head.cluster}: ${t.result.stars(result.stars)}. ${t.result.shortfall[result.shortfall ?? 'none']}`,
+          `${t.result.availabilityLabel}: ${t.result.availability(result.availability)}`,
+          `${t.result.safetyLabel}: ${t.result.safety(result.safety)}`,
+        ]),
     texts.watch,
   ].join('\n')
 

@@ -3,7 +3,6 @@ import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
-import type { ScoreRange } from '#shared/report/par.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { tryOr } from '../../../link/storage/safe-storage.ts'
@@ -17,26 +16,32 @@ import { COUNTING_VERSION } from '#shared/lesson/homework/result.ts'
  */
 export interface StoredTerm extends GradingScale {
   metrics: { readonly [recording: string]: RoundMetrics }
-  pars: { readonly [recording: string]: ScoreRange }
 }
 
 // The Content-Security-Policy forbids zod from compiling validators at run time.
 config({ jitless: true })
 
+const movesSchema = z.object({ right: z.int(), wrong: z.int(), late: z.int() })
+const resultSchema = z.object({
+  stars: z.literal([0, 1, 2, 3]),
+  shortfall: z.enum(['few-served', 'many-late', 'violation', 'wrong-move', 'objective']).nullable(),
+  availability: z.object({ served: z.int(), ended: z.int() }),
+  safety: z.object({ causes: z.int(), violations: z.int(), isExercised: z.boolean() }),
+  moves: movesSchema,
+})
 const seatSchema = z.object({
   node: z.string(),
   played: z.int(),
-  decisions: z.object({ offered: z.int(), agreed: z.int() }).nullable(),
+  moves: movesSchema.extend({ missed: z.int() }).nullable(),
 })
 /**
  * Each field falls back independently, so that outdated metrics are recomputed while the instructor's scale survives.
  */
 const storedTermSchema = z.object({
   metrics: z
-    .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seatSchema) }))
+    .record(z.string(), z.object({ level: z.enum(LEVELS), result: resultSchema.nullable(), seats: z.array(seatSchema) }))
     .catch({}),
   counting: z.int().catch(1),
-  pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
   points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
   thresholds: z
     .object({ minimum: z.number(), target: z.number(), excellent: z.number() })

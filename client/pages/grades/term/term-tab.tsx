@@ -25,7 +25,6 @@ import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../link/api/rounds.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
-import type { ScoreRange } from '#shared/report/par.ts'
 import { fetchRecordingText } from '../../../link/api/recording-text.ts'
 import { reloadOnWorkerLoadFailure } from '../../../link/page/auto-reload.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
@@ -91,19 +90,11 @@ function PrintView({ title, note, columns, rows }: PrintViewProps) {
 const WORKERS_MAX = 4
 
 /** Results by recording id, filled in as they are computed. */
-interface MutableTermResults {
-  metrics: Map<string, RoundMetrics | null>
-  pars: Map<string, ScoreRange | null>
-}
-
-interface Job {
-  id: string
-  want: TermRequest['want']
-}
+type MutableTermResults = Map<string, RoundMetrics | null>
 
 /**
- * Computes the entries that `results` lacks for these recordings, in order: first all metrics, then the bots' reference
- * scores, which take much longer. Calls `onStep` after each entry, and stops when `signal` aborts.
+ * Computes the entries that `results` lacks for these recordings, in order. Calls `onStep` after each entry, and stops
+ * when `signal` aborts.
  */
 function computeTermResults(
   ids: readonly string[],
@@ -111,10 +102,7 @@ function computeTermResults(
   onStep: () => void,
   signal: AbortSignal,
 ): void {
-  const jobs: Job[] = [
-    ...ids.filter(id => !results.metrics.has(id)).map(id => ({ id, want: 'metrics' as const })),
-    ...ids.filter(id => !results.pars.has(id)).map(id => ({ id, want: 'par' as const })),
-  ]
+  const jobs = ids.filter(id => !results.has(id))
   const runWorker = async (): Promise<void> => {
     const worker = reloadOnWorkerLoadFailure(
       new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }),
@@ -123,8 +111,7 @@ function computeTermResults(
     for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
       const response = await runJob(job, worker, signal)
       if (signal.aborted) return
-      if (job.want === 'par') results.pars.set(job.id, response?.par ?? null)
-      else results.metrics.set(job.id, response?.metrics ?? null)
+      results.set(job, response)
       onStep()
     }
     worker.terminate()
@@ -133,8 +120,8 @@ function computeTermResults(
   for (let n = 0; n < workerCount; n++) void runWorker()
 }
 
-/** Runs one job in a worker. Resolves to null if the server does not have the data that it needs. */
-async function runJob({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermResponse | null> {
+/** Computes the metrics of one recording in a worker. Resolves to null if the server lacks the data for that. */
+async function runJob(id: string, worker: Worker, signal: AbortSignal): Promise<TermResponse> {
   const postRequest = (request: TermRequest): Promise<TermResponse> =>
     new Promise(resolve => {
       worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => resolve(data), { once: true })
@@ -142,10 +129,10 @@ async function runJob({ id, want }: Job, worker: Worker, signal: AbortSignal): P
     })
   const text = await fetchRecordingText(id, signal)
   if (text === null) return null
-  const response = await postRequest({ want, text })
-  if (want === 'par' || response.metrics !== null) return response
+  const response = await postRequest({ text })
+  if (response !== null) return response
   const storedFacts = await fetchRecordingText(id, signal, '/facts')
-  return storedFacts === null ? null : postRequest({ want, text, storedFacts })
+  return storedFacts === null ? null : postRequest({ text, storedFacts })
 }
 
 const POLL_INTERVAL_MS = 10_000
@@ -165,11 +152,8 @@ const withoutNulls = <T,>(entries: ReadonlyMap<string, T | null>): { [id: string
 
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
 function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
-  const results = useMemo((): MutableTermResults => {
-    const { metrics, pars } = loadStoredTerm(code)
-    return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
-  }, [code])
-  const takeSnapshot = (): ComputedRounds => ({ metrics: new Map(results.metrics), pars: new Map(results.pars) })
+  const results = useMemo((): MutableTermResults => new Map(Object.entries(loadStoredTerm(code).metrics)), [code])
+  const takeSnapshot = (): ComputedRounds => new Map(results)
   const [snapshot, setSnapshot] = useState(takeSnapshot)
   useEffect(() => {
     const controller = new AbortController()
@@ -177,7 +161,7 @@ function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
     const flush = (): void => {
       timer = undefined
       setSnapshot(takeSnapshot())
-      storeTerm(code, { metrics: withoutNulls(results.metrics), pars: withoutNulls(results.pars) })
+      storeTerm(code, { metrics: withoutNulls(results) })
     }
     computeTermResults(ids, results, () => (timer ??= window.setTimeout(flush, FLUSH_INTERVAL_MS)), controller.signal)
     return () => controller.abort()
@@ -200,18 +184,6 @@ export function TermTab(props: GradesTabProps) {
       <p>{isEmpty ? texts.empty : texts.noStudents}</p>
     </div>
   )
-}
-
-/** Returns the current stage of the computation and its progress, or null when it has finished. */
-function progressOf(
-  ids: readonly string[],
-  results: ComputedRounds,
-): { stage: keyof ComputedRounds; done: number } | null {
-  for (const stage of ['metrics', 'pars'] as const) {
-    const done = ids.filter(id => results[stage].has(id)).length
-    if (done < ids.length) return { stage, done }
-  }
-  return null
 }
 
 /** Sorts rows by a column, breaking ties by name. */
@@ -260,10 +232,9 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const rows = sortRows(term.rows, columns, order)
   const sorted = { ...term, rows }
   const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
-  const progress = progressOf(ids, results)
-  const progressText = progress === null ? null : texts.progress[progress.stage](progress.done, ids.length)
-  const roundsPendingText = progress?.stage === 'metrics' ? progressText : null
-  const unreadableCount = ids.filter(id => results.metrics.get(id) === null).length
+  const doneCount = ids.filter(id => results.has(id)).length
+  const roundsPendingText = doneCount < ids.length ? texts.progress(doneCount, ids.length) : null
+  const unreadableCount = ids.filter(id => results.get(id) === null).length
   const simVersions = rounds.findLast(round => round.simVersions !== undefined)?.simVersions
   return (
     <>
@@ -305,10 +276,10 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
           <small>
             {note} {texts.keys}
           </small>
-          {progress !== null && (
+          {roundsPendingText !== null && (
             <label class="term-progress">
-              <small>{progressText}</small>
-              <progress max={ids.length} value={progress.done} />
+              <small>{roundsPendingText}</small>
+              <progress max={ids.length} value={doneCount} />
             </label>
           )}
         </footer>
@@ -320,7 +291,6 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
             onClose={close}
             tables={TERM_TABLES.map(table => ({
               ...texts.tables[table],
-              ...(table === 'rounds' && progress !== null ? { note: texts.tables.withoutPar } : {}),
               file: fileStem(work.title, [code, table]),
               disabledReason: table === 'work' ? null : roundsPendingText,
               csv: dialect => termCsv(table, sorted, points, naming, dialect),

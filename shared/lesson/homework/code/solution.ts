@@ -8,7 +8,7 @@ import type { Mission } from '../../../sim/model/mission.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
 import type { HomeworkPass } from '../../../wire/homework.ts'
-import type { HomeworkMove, AttemptOutcome } from '../play.ts'
+import type { HomeworkMove } from '../play.ts'
 import { BitReader, BitWriter, DecodeError } from './bits.ts'
 import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './base32.ts'
 import type { CodeDamage } from './base32.ts'
@@ -16,7 +16,10 @@ import { readMoves, writeMoves } from './moves.ts'
 import type { SimVersions } from '../../../recording/format.ts'
 
 /** Increment whenever the encoding changes. */
-const FORMAT = 1
+const FORMAT = 2
+/** The previous format, which is still read. It also stated a score, which is skipped. */
+const FORMAT_WITH_SCORE = 1
+const SCORE_ORDER = 5
 const FINGERPRINT_BITS = 32
 /** Enough for minutes since 1970 until the year 2097. */
 const MINUTE_BITS = 26
@@ -37,8 +40,8 @@ export interface Solution {
   pass: HomeworkPass | null
   /** When the code was created, in Unix ms rounded down to the minute. The student's clock is untrusted. */
   createdAtMs: number
-  /** The result according to the student's page. `fingerprint` is a hash of the simulation's final digest. */
-  reported: { earned: number; fingerprint: number }
+  /** Identifies the round as the student's page played it. See `fingerprintOf`. */
+  fingerprint: number
   /** The answers to each of the exercise's worksheets, in order, or '' for none. */
   sheets: readonly string[]
 }
@@ -52,14 +55,8 @@ export type DecodedSolution =
   | { ok: true; task: HomeworkTask; solution: Solution }
   | { ok: false; refusal: SolutionDecodeFailure }
 
-/** Returns the part of an outcome that a code states. */
-export const reportedResultOf = ({
-  earned,
-  digest,
-}: Pick<AttemptOutcome, 'earned' | 'digest'>): Solution['reported'] => ({
-  earned,
-  fingerprint: hashOneOffText(digest),
-})
+/** Hashes the final digest of a round's simulation, for its code. */
+export const fingerprintOf = (digest: string): number => hashOneOffText(digest)
 
 /** Hashes the fields that identify an exercise. The due date is excluded because it may change. */
 const exerciseFingerprint = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
@@ -68,7 +65,7 @@ const exerciseFingerprint = ({ id, mission, level, nodes, minutes, seed, role, s
 /** Encodes a solution. Throws `AssertionFailed` if the moves do not fit the mission. */
 export function encodeSolution(
   task: HomeworkTask,
-  { name, pass, createdAtMs, reported, moves, sheets }: Solution,
+  { name, pass, createdAtMs, fingerprint, moves, sheets }: Solution,
 ): string {
   const { exercise, mission } = task
   const writer = new BitWriter()
@@ -80,8 +77,7 @@ export function encodeSolution(
   writer.flag(pass !== null)
   if (pass !== null) writer.fixed(pass, PASS_BITS)
   writer.fixed(Math.min(2 ** MINUTE_BITS - 1, Math.max(0, Math.floor(createdAtMs / MINUTE_MS))), MINUTE_BITS)
-  writer.signed(reported.earned, 5)
-  writer.fixed(reported.fingerprint, FINGERPRINT_BITS)
+  writer.fixed(fingerprint, FINGERPRINT_BITS)
   writeMoves(writer, moves, mission, nodeIds(exercise.nodes))
   for (const index of exercise.sheets.keys()) writer.text(sheets[index] ?? '')
   return wrapCode(writer.bits)
@@ -90,12 +86,13 @@ export function encodeSolution(
 /** Encodes an attempt for storage, without a name or worksheets. Equal attempts have equal codes. */
 export const encodeAttempt = (
   task: HomeworkTask,
-  attempt: Pick<Solution, 'moves' | 'reported'>,
+  attempt: Pick<Solution, 'moves' | 'fingerprint'>,
   createdAtMs = 0,
 ): string => encodeSolution(task, { ...attempt, name: '', pass: null, createdAtMs, sheets: [] })
 
 function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): DecodedSolution {
-  if (reader.natural() !== FORMAT) return { ok: false, refusal: { code: 'other-version' } }
+  const format = reader.natural()
+  if (format !== FORMAT && format !== FORMAT_WITH_SCORE) return { ok: false, refusal: { code: 'other-version' } }
   const fingerprint = reader.fixed(FINGERPRINT_BITS)
   const task = tasks.find(({ exercise }) => exerciseFingerprint(exercise) === fingerprint)
   if (task === undefined) return { ok: false, refusal: { code: 'other-exercise' } }
@@ -104,11 +101,13 @@ function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): De
   if (recorded !== SIM_VERSION)
     return { ok: false, refusal: { code: 'other-version', simVersions: { recorded, current: SIM_VERSION } } }
   if (reader.natural() !== mission.version) return { ok: false, refusal: { code: 'other-version' } }
+  const name = reader.text(NAME_UNITS_MAX)
+  const pass = reader.flag() ? reader.fixed(PASS_BITS) : null
+  const createdAtMs = reader.fixed(MINUTE_BITS) * MINUTE_MS
+  if (format === FORMAT_WITH_SCORE) reader.signed(SCORE_ORDER)
   const solution: Solution = {
-    name: reader.text(NAME_UNITS_MAX),
-    pass: reader.flag() ? reader.fixed(PASS_BITS) : null,
-    createdAtMs: reader.fixed(MINUTE_BITS) * MINUTE_MS,
-    reported: { earned: reader.signed(5), fingerprint: reader.fixed(FINGERPRINT_BITS) },
+    name, pass, createdAtMs,
+    fingerprint: reader.fixed(FINGERPRINT_BITS),
     moves: readMoves(reader, mission, nodeIds(exercise.nodes)),
     sheets: exercise.sheets.map(() => reader.text(CODE_CHARS_MAX)),
   }
