@@ -1,12 +1,10 @@
 // Builds the sentences of a debrief, the review after a round, in the page's language.
 
 import { texts } from '../texts/debrief.ts'
-import { describeViolation } from './fact-text.ts'
 import type { Moment } from '#shared/debrief/moments.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { PeerBelief, BeliefSnapshot } from '#shared/debrief/belief-snapshot.ts'
 import type { Debrief } from '#shared/debrief/debrief.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { isLinkBlocked } from '#shared/debrief/truth.ts'
 
@@ -63,28 +61,20 @@ const describeVerdict = ({ verdict, isByRule }: Extract<Moment, { kind: 'decisio
   verdict !== null ? texts.verdict[verdict] : isByRule ? texts.moment.byRule : ''
 
 /** Describes what happened at a key moment and why it mattered. */
-export function describeMoment(moment: Moment, mission: Mission): [what: string, why: string] {
+export function describeMoment(moment: Moment): [what: string, why: string] {
   const t = texts.moment
-  const violationText = moment.cost > 0 ? `${t.broke} ${t.cost(moment.cost)}` : t.broke
   switch (moment.kind) {
     case 'decision':
       return [
         moment.review.knowledge,
-        `${moment.review.actual} ${moment.violatedInvariant === null ? describeVerdict(moment) : violationText}`.trim(),
+        `${moment.review.actual} ${moment.violatedInvariant === null ? describeVerdict(moment) : t.broke}`.trim(),
       ]
     case 'passed':
       return [t.passed(moment.subject), t.key(moment.buttonLabel)]
     case 'left':
       return [
-        moment.price > 0 ? `${t.left(moment.command)} ${t.cost(moment.price)}` : t.left(moment.command),
+        t.left(moment.command),
         `${moment.hold === null ? t.paused : t[moment.isByRule ? 'noted' : 'knew'](moment.hold)} ${moment.buttonLabel === null ? '' : t.key(moment.buttonLabel)}`.trim(),
       ]
-    case 'slump':
-      return [
-        t.slump(formatClock(moment.untilMs, 'm:ss'), moment.points),
-        t.unserved(moment.unserved, moment.unservedHere),
-      ]
-    case 'violation':
-      return [describeViolation(moment.violation, mission), violationText]
   }
 }

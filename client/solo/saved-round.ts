@@ -10,10 +10,10 @@ import type { SoloGame, SoloChoice } from './solo-game.ts'
 import { parseReplayable } from '#shared/recording/replay.ts'
 
 /**
- * Serialises a round in progress: a line with the simulated time and the previous attempt's score, then the recording.
+ * Serialises a round in progress: a line with the simulated time and the previous attempt's stars, then the recording.
  */
 export const serializeRound = ({ choice, partialRecording, link: { sim } }: SoloGame): string =>
-  `${`${sim.world.nowMs} ${choice.previousScore ?? ''}`.trim()}\n${encodeRecording(partialRecording())}`
+  `${`${sim.world.nowMs} ${choice.previousStars ?? ''}`.trim()}\n${encodeRecording(partialRecording())}`
 
 /**
  * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
@@ -21,7 +21,7 @@ export const serializeRound = ({ choice, partialRecording, link: { sim } }: Solo
  */
 export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
-  const [untilMs = NaN, previousScore] = time.split(' ').map(Number)
+  const [untilMs = NaN, previousStars] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseReplayable(lines.join('\n')) : null
   if (recording === null) return null
   const { seed, settings } = recording.header
@@ -32,7 +32,7 @@ export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' |
       level: settings.level,
       nodes: settings.nodes,
       position: settings.position,
-      previousScore: Number.isInteger(previousScore) ? previousScore : undefined,
+      previousStars: [0, 1, 2, 3].find(stars => stars === previousStars),
     },
     { inputs: inputsOf(recording), untilMs },
   )

@@ -4,18 +4,16 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { createHeader } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { qualitySummaryForSeat, watchDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { setUpSoloRound } from '#shared/recording/solo-round.ts'
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
-import { foldScore, createScoreState, publicScoreOf } from '#shared/analysis/score.ts'
-import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
+import type { RootCause } from '#shared/analysis/root-cause.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
-import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
+import type { QualitySummary, RoundResult } from '#shared/analysis/public-results.ts'
 import { texts } from '../texts/solo.ts'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
@@ -35,8 +33,8 @@ export interface SoloChoice extends SoloRoundOptions {
   mission: Mission
   chaos: boolean
   hidden: boolean
-  /** The score of the previous attempt with the same seed. */
-  previousScore?: number | undefined
+  /** The stars of the previous attempt with the same seed. */
+  previousStars?: number | undefined
   /** Repeats a class round: the student's seat, and the round's settings and faults. */
   again?: { seat: number; settings: Settings; steps: readonly PlanStep[] }
 }
@@ -47,8 +45,8 @@ export interface SoloGame extends Readonly<LocalGame> {
   readonly botLogs: readonly BotLogEntry[]
   readonly seat: number
   readonly isOver: ReadonlySignal<boolean>
-  score(): Score
-  readonly violations: readonly FactOf<'violated'>[]
+  result(): RoundResult
+  causes(): readonly RootCause[]
   /** Returns the student's decision quality. */
   quality(): QualitySummary | null
   /**
@@ -112,11 +110,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
       ? round.settings
       : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.misconception } }
   const botLogs = watchBotLogs(mission, seat)
-  const qualityWatcher = watchDecisionQuality(mission, () => local.link.sim)
-  const score = createScoreState(ids)
-  const earned = watchEarned(mission, { seed, settings })
-  const coverage = watchCoverage(mission, { seed, settings })
-  const violations: FactOf<'violated'>[] = []
+  const results = watchResult(mission, { seed, settings }, () => local.link.sim)
   const isOver = signal(false)
   const local = createLocalGame(
     {
@@ -128,12 +122,8 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
       ...(played === undefined ? {} : { played }),
     },
     fact => {
-      qualityWatcher.onFact(fact)
+      results.onFact(fact)
       if (hidden !== null) botLogs.onFact(fact, local.link.sim)
-      foldScore(score, fact, mission)
-      earned.onFact(fact)
-      coverage.onFact(fact)
-      if (fact.kind === 'violated') violations.push(fact)
       if (fact.kind === 'ended') isOver.value = true
     },
   )
@@ -144,9 +134,9 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
     botLogs: botLogs.entries,
     seat,
     isOver,
-    violations,
-    score: () => publicScoreOf(score, earned.result(local.link.sim.world.nowMs), coverage.isSafetyExercised()),
-    quality: () => qualitySummaryForSeat(qualityWatcher, seat),
+    result: () => results.result(),
+    causes: () => results.causes(),
+    quality: () => qualitySummaryForSeat(results.quality, seat),
     partialRecording: () => ({
       header: createHeader(mission, seed, settings, 'Practice', 1),
       entries: local.link.inputs.map(input => ({ t: 'input', input })),

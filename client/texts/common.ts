@@ -8,16 +8,7 @@ const timesText = (times: number): string => (times === 1 ? 'once' : times === 2
 export const english = {
   onDisk: 'on disk',
   inMemory: 'in memory',
-  sum: {
-    right: (right: number): string => `${right} ${right === 1 ? 'point' : 'points'}`,
-    wrong: (cost: number, count: number): string =>
-      `${cost} for ${count === 1 ? 'a violation' : `${count} violations`}`,
-    degraded: (cost: number): string => `${cost} for poorer answers`,
-    idle: (cost: number): string => `${cost} by bots`,
-  },
-  pays: (hasClients: boolean, costs: number): string =>
-    `${hasClients ? 'Each client served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
-  leaving: (cost: number): string => `A client who leaves without an answer costs ${cost}.`,
+  starRule: 'One star for serving clients, a second for violating no invariant, a third for making no wrong move.',
   degraded: (cost: number): string => `Refused, marked or missing answers cost ${cost}.`,
   forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
   otherSimVersion: ({ recorded, current }: SimVersions): string =>

@@ -89,8 +89,6 @@ export const english = {
     sameSeed: 'Same seed for all',
     sameSeedNote: 'One seed for all clusters, so that their replays can be compared.',
     numbers: 'Numbers of the round',
-    wrongCosts: 'A severe mistake costs',
-    wrongCostsNote: 'So many clients served right. With the usual price neither gambling nor refusing pays.',
     title: 'Next round',
     mission: 'Mission',
     position: { label: 'Start from', beginning: 'The beginning' },
@@ -123,20 +121,10 @@ export const english = {
     broken: 'Violations',
     show: (cluster: string, clock: string): string => `Show ${cluster} from ${clock}`,
     noLeader: (length: string): string => `For ${length} nobody led.`,
-    offPar: (over: number): string =>
-      over < 0
-        ? `It earned ${-over} less than bots that play well.`
-        : `It earned ${over} more than bots that play well.`,
-    par: (total: number): string => `par ${total}`,
-    parNote: (low: number, high: number): string =>
-      `Par is what bots that play well earn under the same faults; by luck ${low} to ${high}.`,
     watchIt: 'Watch it happen',
     questions: 'Questions',
     askClass: 'Ask the class',
     cluster: 'Cluster',
-    earned: 'Earned',
-    safety: 'Safety',
-    inTime: 'In time',
     p99: 'p99',
     replay: 'Replay',
     none: 'none',

@@ -108,10 +108,10 @@ export const english = {
     onlyInstructor: 'Only the instructor who opened the class can share its other links.',
   },
   scores: {
-    label: "Safety and p99 on students' screens and the projector",
+    label: "Stars and safety on students' screens and the projector",
     after: 'After the round',
     live: 'Live',
-    description: 'A live score tells a node what it cannot know.',
+    description: 'A live result tells a node what it cannot know.',
   },
   minutes: { label: 'Length', option: (minutes: number): string => `${minutes} min` },
 }

@@ -203,36 +203,16 @@ export const english = {
   // A bot plays for an idle student, or by the instructor's choice
   standIn: {
     title: 'Your node plays by its rules.',
-    how: 'Your cluster loses your share. Press any number to play it yourself.',
+    how: 'Press any number to play it yourself.',
     button: 'Play it myself',
   },
-  // Score
-  earned: 'Earned',
-  earnedNote: 'One for each client served right, less many for each severe mistake.',
-  par: 'Par',
+  // Bets
   bet: {
     title: 'A bet',
     when: (ago: string): string => `A bet. Think back ${ago}:`,
-    note: 'No points. You see the truth after the round.',
+    note: 'It does not affect your stars. You see the truth after the round.',
     placed: (answer: string): string => `Your bet: “${answer}”. You see the truth after the round.`,
   },
-  againstPar: {
-    below: (by: number): string => `Your cluster is ${by} below par.`,
-    above: (by: number): string => `Your cluster is ${by} above par.`,
-    stoodIn: 'Bots stood in for idle or absent students.',
-    level: 'Your cluster is near par. Any difference may be luck.',
-    what: (total: number, low: number, high: number): string =>
-      `Bots that play well earn ${total} with the same faults: ${low} with bad luck, ${high} with good luck.`,
-  },
-  safety: 'Safety',
-  safetyNote: '100, less for each invariant violation. No value until an invariant is exercised.',
-  inTime: 'In time',
-  inTimeNote:
-    'Clients of your cluster who got their answer before they left. Those whom nobody could serve do not count.',
-  p99: '99% within',
-  p99Note: 'The 99th percentile, p99: 99 of 100 answers came within this time.',
-  slowest: 'Slowest',
-  slowestNote: 'The slowest answer took this long.',
   none: 'none yet',
   noneAtAll: 'none',
   // L3: parameters and metrics
@@ -263,8 +243,6 @@ export const english = {
   report: 'Your report',
   notYet: 'The recording is being closed.',
   decisions: 'Your decisions',
-  decisionsOf: (agreed: number, offered: number) =>
-    `${agreed} of your ${offered} decisions were good, given what your node knew.`,
   noDecisions: 'Nothing was left for you to decide.',
   lookAgain: 'Worth another look',
   didNothing: 'you let it pass',

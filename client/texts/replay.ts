@@ -212,11 +212,9 @@ export const english = {
     here: (cluster: string): string => `${cluster}, this one`,
     there: (cluster: string): string => `${cluster}, the other`,
     metrics: {
-      broke: 'Violations',
-      inTime: 'Answered in time',
+      stars: 'Result',
       p99: '99 of 100 answers within',
       slowest: 'Slowest answer',
-      quality: 'Good decisions',
     },
     counting: 'Computing the metrics ...',
     nothing: 'none',

@@ -1,18 +1,12 @@
 import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
-import type { EarnedWatcher } from '#shared/analysis/earned.ts'
-import { foldScore, createScoreState, publicScoreOf, isServed } from '#shared/analysis/score.ts'
-import type { ScoreState } from '#shared/analysis/score.ts'
-import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
-import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
-import type { CoverageWatcher } from '#shared/analysis/invariant-coverage.ts'
+import { isServed } from '#shared/analysis/score.ts'
 import { CLUSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { setScoresLive } from '#shared/classroom/questions/questions.ts'
-import type { Fact, Severity } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RequestId } from '#shared/sim/model/types.ts'
-import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
+import type { QualitySummary, RoundResult } from '#shared/analysis/public-results.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { applyChange } from './commands/apply-change.ts'
@@ -28,28 +22,21 @@ const RECENT_REQUESTS_MAX = 10
 /** Number of facts that `foldAhead` processes before it yields. */
 const FACTS_PER_STEP = 200
 
-type ProjectorResults = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'violations'>
+type ProjectorResults = Pick<ProjectorCluster, 'play' | 'result' | 'metrics' | 'causes'>
 type Outcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
 type RecentRequest = { request: RequestId; replied: number | null; outcome: Outcome }
 
 /**
- * The public results of one cluster: its score, its recent client requests and its violations. They are computed
- * incrementally: each read first processes the facts (simulation events) added since the previous read.
+ * The public results of one cluster: its stars, its root causes and its recent client requests. The requests are
+ * tracked incrementally: each read first processes the facts added since the previous read.
  */
 class ClusterResults {
   readonly #cluster: Cluster
-  readonly #score: ScoreState
-  readonly #earned: EarnedWatcher
-  readonly #coverage: CoverageWatcher
   readonly #recentRequests: RecentRequest[] = []
-  readonly #broken: (ProjectorCluster['violations'][number] & { severity: Severity })[] = []
   #nextFact = 0
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    this.#score = createScoreState(cluster.header.nodes)
-    this.#earned = watchEarned(cluster.mission, cluster.header)
-    this.#coverage = watchCoverage(cluster.mission, cluster.header)
   }
 
   /** Updates the results with the unprocessed facts before index `end`. */
@@ -60,9 +47,6 @@ class ClusterResults {
   }
 
   #fold(fact: Fact): void {
-    foldScore(this.#score, fact, this.#cluster.mission)
-    this.#earned.onFact(fact)
-    this.#coverage.onFact(fact)
     if (fact.kind === 'replied')
       this.#addRequest({
         request: fact.request,
@@ -77,7 +61,6 @@ class ClusterResults {
       ({ replied }) => replied !== null && (fact.before.includes(replied) || fact.because.includes(replied)),
     )
     if (wrongReply !== undefined) wrongReply.outcome = 'wrong'
-    this.#broken.push({ invariant: fact.invariant, severity: fact.severity, atMs: fact.atMs, values: fact.values })
   }
 
   #addRequest(recentRequest: RecentRequest): void {
@@ -85,45 +68,45 @@ class ClusterResults {
     if (this.#recentRequests.length > RECENT_REQUESTS_MAX) this.#recentRequests.shift()
   }
 
-  score(): Score {
-    this.foldTo()
-    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#coverage.isSafetyExercised())
+  result(): RoundResult {
+    return this.#cluster.summary().result
   }
 
   /** Returns the decision quality of a seat, or null if no student ever played it. */
   quality(seat: number): QualitySummary | null {
-    return qualitySummaryForSeat(this.#cluster.quality, seat)
+    return qualitySummaryForSeat(this.#cluster.results.quality, seat)
   }
 
   /**
-   * Returns the results for the projector view. Unless `open` is set, it hides the score and the violations, and
+   * Returns the results for the projector view. Unless `open` is set, it hides the result and the causes, and
    * reports wrong replies as answered, because they would reveal a safety violation.
    */
   projectorView(open: boolean): Omit<ProjectorResults, 'metrics'> {
-    const score = this.score()
+    this.foldTo()
+    const { result, causes } = this.#cluster.summary()
     return {
       play: {
-        onTimePercent: score.onTimePercent,
+        availability: result.availability,
         recentOutcomes: this.#recentRequests.map(({ outcome }) => (open || outcome !== 'wrong' ? outcome : 'answered')),
       },
-      score: open ? score : null,
-      violations: open ? sortWorstFirst(this.#broken) : [],
+      result: open ? result : null,
+      causes: open && this.#cluster.ended ? causes.map(({ violations: _listed, ...cause }) => cause) : [],
     }
   }
 }
 
-type Results = Pick<ClusterResults, 'score' | 'quality' | 'projectorView'>
+type Results = Pick<ClusterResults, 'result' | 'quality' | 'projectorView'>
 
 /** Returns a snapshot of a cluster's final results that holds no reference to the cluster. */
 function snapshotResults(tally: Results): Results {
-  const score = tally.score()
+  const result = tally.result()
   const open = tally.projectorView(true)
   const closed = tally.projectorView(false)
   const qualities: (QualitySummary | null)[] = []
   // A callback that captured `tally` would share its scope with the closures below and keep the cluster in memory.
   for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
   return {
-    score: () => score,
+    result: () => result,
     quality: seat => qualities[seat] ?? null,
     projectorView: isOpen => (isOpen ? open : closed),
   }
@@ -205,6 +188,7 @@ export class Scores {
       const { tally, metrics } = this.#foldsOf(cluster)
       tally.foldTo()
       metrics.foldTo()
+      cluster.results.causes()
     }
     this.#metrics.sendThrottled(wallMs)
     const { record } = this.#context
@@ -228,11 +212,11 @@ export class Scores {
     const tally = this.#tallies[place?.cluster ?? -1]
     if (tally === undefined || !this.arePublic) return
     const quality = record.phase === 'debrief' && place !== null ? tally.quality(place.seat) : null
-    const score = tally.score()
-    const text = JSON.stringify([score, quality])
+    const result = tally.result()
+    const text = JSON.stringify([result, quality])
     if (this.#lastSent.get(id) === text) return
     this.#lastSent.set(id, text)
-    connections.students.get(id)?.send('score', score)
+    connections.students.get(id)?.send('result', result)
     if (quality !== null) connections.students.get(id)?.send('quality', quality)
   }
 
@@ -243,7 +227,7 @@ export class Scores {
     this.#metrics.resendTo(id)
   }
 
-  /** Whether safety and p99 latency are public: in the debrief, or during a round if live scores are enabled. */
+  /** Whether stars and safety are public: in the debrief, or during a round if live scores are enabled. */
   get arePublic(): boolean {
     const { record } = this.#context
     return record.phase === 'debrief' || (record.phase === 'round' && record.scoresLive === true)
@@ -254,7 +238,7 @@ export class Scores {
     const { phase } = this.#context.record
     const tally = phase === 'round' || phase === 'debrief' ? this.#tallies[cluster] : undefined
     return tally === undefined
-      ? { play: null, score: null, metrics: null, violations: [] }
+      ? { play: null, result: null, metrics: null, causes: [] }
       : { ...tally.projectorView(this.arePublic), metrics: this.arePublic ? this.#metrics.valuesOf(cluster) : null }
   }
 }

@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
-import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, ActivePlan, ClusterSummary, MessagesToClient } from '#shared/wire/messages.ts'
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
@@ -38,6 +38,7 @@ interface Cursor {
   next: number
   plans: readonly ActivePlan[]
   bookmarks: readonly SimMs[]
+  summary: ClusterSummary
   /** The task that sends the next update. */
   readonly flush: () => void
 }
@@ -46,8 +47,8 @@ const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
   facts.map(fact => packer.pack(visibleTo(fact, { kind: 'all' })))
 
 /**
- * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans, and the
- * bookmarks. A page that opens late has its own position in the stream until it has caught up.
+ * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans, the
+ * bookmarks and the results. A page that opens late has its own position in the stream until it has caught up.
  */
 export class InstructorFeed {
   readonly #clusters: readonly Cluster[]
@@ -57,6 +58,8 @@ export class InstructorFeed {
   readonly #cursors: readonly Set<Cursor>[]
   readonly #share: LoopShare
   readonly #due = new Set<Cluster>()
+  /** The summary of each running cluster, which is reused until the next tick to bound its cost. */
+  readonly #summaries = new Map<Cluster, ClusterSummary>()
 
   constructor(clusters: readonly Cluster[], share: LoopShare, round: RoundInfo) {
     this.#cursors = clusters.map(() => new Set())
@@ -85,6 +88,7 @@ export class InstructorFeed {
         next: facts.length,
         plans: cluster.plans,
         bookmarks: cluster.bookmarks,
+        summary: this.#summaryOf(cluster),
         flush: () => this.#flush(cluster, cursor),
       }
       this.#cursors[cluster.index]?.add(cursor)
@@ -114,7 +118,16 @@ export class InstructorFeed {
       badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
       plans: cluster.plans,
       bookmarks: cluster.bookmarks,
+      ...this.#summaryOf(cluster),
     }
+  }
+
+  #summaryOf(cluster: Cluster): ClusterSummary {
+    // No tick follows while the cluster is paused or after it has ended.
+    const isReusable = cluster.pace.running && !cluster.ended
+    const summary = (isReusable ? this.#summaries.get(cluster) : undefined) ?? cluster.summary()
+    this.#summaries.set(cluster, summary)
+    return summary
   }
 
   /**
@@ -140,7 +153,11 @@ export class InstructorFeed {
     if (cursors?.has(cursor) !== true) return
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
-      const isLevel = other.next === cursor.next && other.plans === cursor.plans && other.bookmarks === cursor.bookmarks
+      const isLevel =
+        other.next === cursor.next &&
+        other.plans === cursor.plans &&
+        other.bookmarks === cursor.bookmarks &&
+        other.summary === cursor.summary
       if (other === cursor || !isLevel) continue
       for (const page of other.pages) cursor.pages.add(page)
       cursors.delete(other)
@@ -160,6 +177,11 @@ export class InstructorFeed {
       cursor.bookmarks = cluster.bookmarks
       send('marks', { cluster: cluster.index, marks: cluster.bookmarks })
     }
+    const summary = this.#summaryOf(cluster)
+    const { result, causes } = summary
+    if (causes !== cursor.summary.causes) send('clusterResult', { cluster: cluster.index, result, causes })
+    else if (result !== cursor.summary.result) send('clusterResult', { cluster: cluster.index, result })
+    cursor.summary = summary
     const facts = cluster.facts.slice(cursor.next, cursor.next + FACTS_PER_MESSAGE)
     const last = facts.at(-1)
     if (last === undefined) return
@@ -178,8 +200,10 @@ export class InstructorFeed {
     if (!isLast) this.flushSoon(cluster)
   }
 
-  /** Sends the pending updates and the current time of every cluster. */
+  /** Sends the pending updates, the changed results and the current time of every cluster. */
   tick(wallMs: number): void {
+    this.#summaries.clear()
+    for (const cluster of this.#clusters) this.#due.add(cluster)
     this.#flushDue()
     const nowMs = this.#clusters.map(cluster => cluster.displayMs(wallMs))
     for (const page of this.#subscriptions.keys()) page.send('times', { nowMs })

@@ -10,10 +10,23 @@ import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/t
 import { createMetricFold } from './mission-metrics.ts'
 import { isServed } from './score.ts'
 import { clusterInfoOf } from '../sim/create-world.ts'
-import type { EarnedBreakdown } from './public-results.ts'
 
 /** Number of recent replies that are remembered, so that a later violation can mark one of them as wrong. */
 const RECENT_REPLIES_MAX = 64
+
+/** The breakdown of a cluster's points. */
+interface EarnedBreakdown {
+  /** The number of clients served correctly, or the value of the mission's scoring metric. */
+  right: number
+  /** The number of wrong answers, plus severe violations that involve no answer. */
+  wrong: number
+  /** The penalty for each wrong answer. */
+  wrongCosts: number
+  /** The total penalty for refusals and other degraded answers. Absent if the mission does not penalise them. */
+  degraded?: number
+  /** The part of `right` attributed to bots that stood in for idle or absent students. */
+  forfeited: number
+}
 
 export interface Earned extends EarnedBreakdown {
   /** `right`, minus penalties and the forfeited share. */

@@ -55,8 +55,24 @@ export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boo
   violation.severity !== 'liveness' && !isExcused(violation)
 
 /** Orders causes for every list: those that cost a star first, and the earliest of them first. */
-export const compareCauses = (a: RootCause, b: RootCause): number =>
-  Number(b.violations.some(isUnsafe)) - Number(a.violations.some(isUnsafe)) || a.atMs - b.atMs
+export const compareCauses = (a: Pick<RootCause, 'atMs' | 'effect'>, b: Pick<RootCause, 'atMs' | 'effect'>): number =>
+  Number(isUnsafe(b.effect)) - Number(isUnsafe(a.effect)) || a.atMs - b.atMs
+
+/** The number of violations that are listed under a cause. The replay lists all. */
+const CONSEQUENCES_LISTED_MAX = 10
+
+/** A root cause of bounded size: `violations` holds only the first few. */
+export interface CauseSummary extends RootCause {
+  violationCount: number
+  lastViolationMs: SimMs
+}
+
+export const summarizeCause = (cause: RootCause): CauseSummary => ({
+  ...cause,
+  violations: cause.violations.slice(0, CONSEQUENCES_LISTED_MAX),
+  violationCount: cause.violations.length,
+  lastViolationMs: (cause.violations.at(-1) ?? cause.effect).atMs,
+})
 
 const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
 

@@ -8,7 +8,6 @@ import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
 import type { RequestDependency, Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
-import type { EarnedBreakdown, Score as PublicScore } from './public-results.ts'
 
 /**
  * Points deducted from a safety score of 100 for each violation. An invariant reports one violation per witness, the
@@ -235,24 +234,5 @@ export function scoreOf(state: ScoreState, isExercised: boolean): Score {
     missed,
     excused,
     violations: violations.severe + violations.minor + violations.liveness,
-  }
-}
-
-/** Returns the part of the score that students and the projector view may see. */
-export function publicScoreOf(
-  state: ScoreState,
-  { total, right, wrong, wrongCosts, degraded, forfeited }: EarnedBreakdown & { total: number },
-  isExercised: boolean,
-): PublicScore {
-  const { safety, onTimePercent, p99Ms, served } = scoreOf(state, isExercised)
-  return {
-    earned: total,
-    ...(total === right
-      ? {}
-      : { sum: { right, wrong, wrongCosts, forfeited, ...(degraded === undefined ? {} : { degraded }) } }),
-    safety,
-    onTimePercent,
-    p99Ms,
-    hasFewSamples: served < P99_SAMPLES_MIN,
   }
 }

@@ -2,13 +2,14 @@
 // are unchanged, so the clients send the same requests. Bots play the fork, because the students' actions do not apply
 // to the other design.
 
-import { watchEarned } from '../analysis/earned.ts'
-import { recordingEndMs, inputsOf } from '../recording/format.ts'
+import { isServed } from '../analysis/score.ts'
+import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { ReplyCounts } from '../sim/model/view/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { Settings } from '../sim/model/types.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { FactNo, Settings } from '../sim/model/types.ts'
 import { replayWithObservers } from './observed-replay.ts'
 
 const isEnvironmentInput = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
@@ -19,10 +20,17 @@ function* countServed(
   settings: Settings,
   inputs: readonly Input[],
 ): Generator<void, ReplyCounts, void> {
-  const earned = watchEarned(mission, recording.header)
-  yield* replayWithObservers(mission, recording, [earned], { settings, inputs })
-  const { right, wrong } = earned.result(recordingEndMs(recording))
-  return { right, wrong }
+  const served = new Set<FactNo>()
+  const wrong = new Set<FactNo>()
+  const onFact = (fact: Fact): void => {
+    if (fact.kind === 'replied' && isServed(mission, fact)) served.add(fact.n)
+    if (fact.kind !== 'violated' || fact.severity !== 'severe') return
+    // Of the replies that a violation cites, the latest is the wrong one.
+    const cited = [...fact.before, ...fact.because].filter(n => served.has(n))
+    if (cited.length > 0) wrong.add(Math.max(...cited))
+  }
+  yield* replayWithObservers(mission, recording, [{ onFact }], { settings, inputs })
+  return { right: served.size - wrong.size, wrong: wrong.size }
 }
 
 const sum = (a: ReplyCounts, b: ReplyCounts): ReplyCounts => ({ right: a.right + b.right, wrong: a.wrong + b.wrong })

@@ -1,20 +1,22 @@
 // Selects the one moment of a round that the whole class discusses. It identifies no cluster or student.
 
-import type { ClusterOutcome } from '../analysis/worst-first.ts'
+import type { ClusterOutcome } from '../analysis/pick-replay.ts'
+import type { RootCause } from '../analysis/root-cause.ts'
+import { computeResultInSteps } from '../analysis/stars.ts'
 import { recordingEndMs } from '../recording/format.ts'
-import type { Fact, FactKind, FactOf } from '../sim/model/facts.ts'
+import type { Fact, FactKind } from '../sim/model/facts.ts'
 import type { NodeId, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { BeliefSnapshot } from './belief-snapshot.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { ClusterMap } from './truth.ts'
-import { assert, fail } from '../sim/model/assert.ts'
+import { fail } from '../sim/model/assert.ts'
 import { clusterMapOf } from './truth.ts'
 import { replayWithObservers } from './observed-replay.ts'
 import { watchLeaderless } from '../chaos/leaderless.ts'
 import { watchBeliefs } from './belief-snapshot.ts'
-import { pickReplay } from '../analysis/worst-first.ts'
+import { pickReplay } from '../analysis/pick-replay.ts'
 
 /** A message involved in the moment, and the time at which it mattered. */
 interface Arrow {
@@ -26,7 +28,7 @@ interface Arrow {
 const ARROWS_MAX = 6
 
 export type Highlight = { map: ClusterMap } & (
-  | { why: 'violation'; violation: FactOf<'violated'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
+  | { why: 'violation'; cause: RootCause; arrows: readonly Arrow[]; witness: readonly Fact[] }
   | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
   /** No violation and no leaderless period: the node whose beliefs were furthest from the truth. */
   | { why: 'blind'; node: NodeId; snapshot: BeliefSnapshot }
@@ -76,8 +78,8 @@ function* findWorstBelief(mission: Mission, recording: Recording): Generator<voi
 }
 
 /**
- * Finds the highlight in the recordings of all clusters: the worst violation, else the longest period without a leader,
- * else the greatest belief error in the first cluster. Returns null if there are no recordings.
+ * Finds the highlight in the recordings of all clusters: the earliest root cause, else the longest period without a
+ * leader, else the greatest belief error in the first cluster. Returns null if there are no recordings.
  */
 export function* findHighlightInSteps(
   mission: Mission,
@@ -90,15 +92,17 @@ export function* findHighlightInSteps(
     for (const fact of facts) leaderless.observe(fact)
     outcomes.push({
       cluster,
-      violations: facts.filter(fact => fact.kind === 'violated'),
+      // Tracing needs a slower replay, which most clusters can skip.
+      causes: facts.some(({ kind }) => kind === 'violated')
+        ? (yield* computeResultInSteps(recording, mission)).causes()
+        : [],
       leaderless: leaderless.longest(recordingEndMs(recording)),
-      overPar: null,
     })
   }
   const pick = pickReplay(outcomes)
   const recording = recordings[pick?.cluster ?? 0]
   if (recording === undefined) return null
-  if (pick === null || pick.why === 'par') return yield* findWorstBelief(mission, recording)
+  if (pick === null) return yield* findWorstBelief(mission, recording)
   const facts = yield* factsOf(mission, recording)
   if (pick.why === 'leaderless') {
     const { atMs: fromMs, forMs } = pick
@@ -113,14 +117,13 @@ export function* findHighlightInSteps(
       map: yield* mapAt(mission, recording, fromMs + Math.floor(forMs / 2)),
     }
   }
-  const violation = facts[pick.n]
-  assert(violation?.kind === 'violated', 'facts are numbered by their place')
-  const witness = violation.because.flatMap(n => facts[n] ?? [])
+  const { cause } = pick
+  const witness = cause.effect.because.flatMap(n => facts[n] ?? [])
   return {
     why: 'violation',
-    violation,
+    cause,
     arrows: arrowsOf(witness, facts),
     witness,
-    map: yield* mapAt(mission, recording, violation.atMs),
+    map: yield* mapAt(mission, recording, cause.effect.atMs),
   }
 }

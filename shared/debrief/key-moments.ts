@@ -1,24 +1,17 @@
 import type { Moment } from './moments.ts'
 
-/** Number of moments on the debrief's timeline. */
+/** Number of moments in the debrief's summary. */
 const KEY_MOMENT_COUNT = 3
 
-/**
- * Ranks moments: those that cost points first, the student's own before the cluster's, then mistakes and risks, then
- * good play.
- */
+/** Ranks moments: those that violated an invariant first, then mistakes and risks, then good play. */
 function weightOf(moment: Moment): number {
   switch (moment.kind) {
     case 'decision':
       if (moment.isByRule) return moment.review.weight / 4
-      if (moment.violatedInvariant !== null) return 1_000 + moment.cost
+      if (moment.violatedInvariant !== null) return 1_000
       return moment.review.weight + { good: 0, unknowable: 5, luck: 100, mistake: 120 }[moment.verdict ?? 'good']
-    case 'violation':
-      return moment.cost > 0 ? 500 : 50
     case 'left':
-      return moment.buttonLabel !== null ? 200 : moment.price > 0 ? 110 : 8
-    case 'slump':
-      return 450
+      return moment.buttonLabel !== null ? 200 : 8
     case 'passed':
       return 80
   }
@@ -28,7 +21,7 @@ function weightOf(moment: Moment): number {
 function categoryOf(moment: Moment): string {
   if (moment.kind === 'decision')
     return moment.verdict === 'unknowable' ? moment.verdict : `${moment.action} ${moment.verdict}`
-  return 'buttonLabel' in moment ? `key ${moment.buttonLabel}` : moment.kind
+  return `key ${moment.buttonLabel}`
 }
 
 /**
@@ -41,7 +34,7 @@ export function selectKeyMoments(moments: readonly Moment[]): Moment[] {
     chosen.reduce(
       (weight, other) =>
         weight /
-        (categoryOf(other) === categoryOf(moment) ? (moment.kind === 'violation' ? 200 : 12) : 1) /
+        (categoryOf(other) === categoryOf(moment) ? 12 : 1) /
         (Math.abs(other.atMs - moment.atMs) < 15_000 ? 2 : 1),
       weightOf(moment),
     )

@@ -3,8 +3,11 @@
 // outcome from a mistake.
 
 import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
-import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { FactNo, Level, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
+import { countMoves } from '../analysis/decisions/decision-quality.ts'
+import type { MoveCounts, RoundResult } from '../analysis/public-results.ts'
+import type { RootCause } from '../analysis/root-cause.ts'
+import type { Fact } from '../sim/model/facts.ts'
+import type { FactNo, Level, NodeId, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { ReplayObserver } from './observed-replay.ts'
 import type { DecisionReview } from '../sim/model/view/screen.ts'
@@ -14,8 +17,7 @@ import { nodeEventOf } from '../analysis/decisions/offers.ts'
 import { pendingTasks } from '../analysis/decisions/pending-tasks.ts'
 import { groundTruthOf } from './truth.ts'
 import { pendingActions } from '../analysis/decisions/pending-rules.ts'
-import { watchEarned } from '../analysis/earned.ts'
-import { watchDecisionQuality } from '../analysis/decisions/decision-quality.ts'
+import { watchResult } from '../analysis/stars.ts'
 
 type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
 
@@ -23,8 +25,6 @@ export type Moment = {
   atMs: SimMs
   /** Null if the student did not cause it. */
   verdict: Verdict | null
-  /** The points that it cost the cluster. */
-  cost: number
 } & (
   | { kind: 'decision'; action: string; review: DecisionReview; violatedInvariant: string | null; isByRule: boolean }
   /**
@@ -32,16 +32,10 @@ export type Moment = {
    */
   | { kind: 'passed'; subject: string; buttonLabel: string }
   /**
-   * A client timed out at this node. `hold` is the request's last status text, or null if the node was paused. `price`
-   * is the mission's penalty. `isByRule` means that rules served the clients and the screen showed no requests.
+   * A client timed out at this node. `hold` is the request's last status text, or null if the node was paused.
+   * `isByRule` means that rules served the clients and the screen showed no requests.
    */
-  | { kind: 'left'; command: string; hold: string | null; buttonLabel: string | null; price: number; isByRule: boolean }
-  /**
-   * The cluster lost `points` against the reference score while `unserved` clients timed out, `unservedHere` of them at
-   * this node.
-   */
-  | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; unservedHere: number }
-  | { kind: 'violation'; violation: FactOf<'violated'> }
+  | { kind: 'left'; command: string; hold: string | null; buttonLabel: string | null; isByRule: boolean }
 )
 
 /** Returns true if correct rules would have acted differently. */
@@ -111,8 +105,6 @@ function watchUnserved(
         kind: 'left',
         atMs: fact.atMs,
         verdict: buttonLabel === null ? null : 'mistake',
-        cost: 0,
-        price: mission.scoring.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
         command: ticket.command,
         hold,
         isByRule: sim.world.nodes[seat]?.level === 'L3',
@@ -138,7 +130,6 @@ function watchRestraint({ debrief: { reviewer: debrief } }: Mission, seat: numbe
           kind: 'decision',
           atMs: sinceMs,
           verdict: 'good',
-          cost: 0,
           violatedInvariant: null,
           isByRule: false,
           ...tempting,
@@ -152,44 +143,57 @@ function watchRestraint({ debrief: { reviewer: debrief } }: Mission, seat: numbe
   }
 }
 
-/** Collects all moments of a seat. Call `result` once, at the end. It returns them in chronological order. */
+/** How a round went for a seat and for its cluster. */
+export interface SeatReview {
+  /** In chronological order. */
+  moments: readonly Moment[]
+  moves: MoveCounts
+  result: RoundResult
+  /** The root causes of the cluster's violations, in the order of `compareCauses`. */
+  causes: readonly RootCause[]
+}
+
+/** Collects all moments of a seat, and the results. Call `result` once, at the end. */
 export function watchMoments(
   mission: Mission,
   round: RoundStart,
   seat: number,
-): ReplayObserver & { result(): Moment[] } {
+): ReplayObserver & { result(): SeatReview } {
   let currentSim: Simulation
   let others: Moment[] = []
-  const quality = watchDecisionQuality(mission, () => currentSim)
-  const earned = watchEarned(mission, round)
+  const results = watchResult(mission, round, () => currentSim)
   const unserved = watchUnserved(mission, seat, moment => others.push(moment))
   const restraint = watchRestraint(mission, seat)
   const decisionMoments = new Map<FactNo, DecisionMoment>()
   /** The time of each of the node's facts, and the prompts of those that called for an action. */
   const timesMs = new Map<FactNo, SimMs>()
   const prompts = new Map<FactNo, { subject: string; buttonLabel: string }>()
-  const unsoundDecisions = (): Decision[] =>
-    quality
-      .result()
-      .find(item => item.seat === seat)
-      ?.decisions.filter(({ isSound }) => !isSound) ?? []
+  const decisions = (): readonly Decision[] =>
+    results.quality.result().find(item => item.seat === seat)?.decisions ?? []
+  const unsoundDecisions = (): Decision[] => decisions().filter(({ isSound }) => !isSound)
 
-  function onViolation(violation: FactOf<'violated'>, cost: number): void {
-    const witnessMs = [...violation.before, ...violation.because].flatMap(n => timesMs.get(n) ?? [])
-    const cause = unsoundDecisions()
-      .flatMap(({ fact }) => decisionMoments.get(fact) ?? [])
-      .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= CONSEQUENCE_WINDOW_MS))
-    if (cause === undefined) others.push({ kind: 'violation', atMs: violation.atMs, verdict: null, cost, violation })
-    else {
-      cause.cost += cost
-      cause.violatedInvariant ??= violation.invariant
+  /** Marks the seat's wrong moves behind a cause: the one that it names, and repetitions that a witness cites. */
+  function markViolations({ decision, effect, violations }: RootCause, node: NodeId | undefined): void {
+    if (decision.kind !== 'wrong-move' || decision.node !== node) return
+    const repetitions = unsoundDecisions().filter(({ choice }) => choice === decision.move.action.kind)
+    const mark = (move: FactNo | undefined, invariant: string): void => {
+      const moment = decisionMoments.get(move ?? -1)
+      if (moment !== undefined) moment.violatedInvariant ??= invariant
+    }
+    mark(decision.move.n, effect.invariant)
+    for (const { before, because, invariant } of violations) {
+      const witnessMs = [...before, ...because].flatMap(n => timesMs.get(n) ?? [])
+      const cited = repetitions.findLast(({ atMs }) =>
+        witnessMs.some(ms => ms >= atMs && ms - atMs <= CONSEQUENCE_WINDOW_MS),
+      )
+      mark(cited?.fact, invariant)
     }
   }
   function onOwnFact(fact: Fact, sim: Simulation, { level, playedBy }: NodeWorld): void {
     timesMs.set(fact.n, fact.atMs)
     if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') {
       decisionMoments.clear()
-      others = others.filter(({ kind }) => kind === 'violation')
+      others = []
     }
     if (playedBy !== 'student') return
     const self = sim.self(seat)
@@ -207,7 +211,6 @@ export function watchMoments(
               ? verdictOf(true, review)
               : null,
           isByRule: fact.rule !== null,
-          cost: 0,
           action: fact.action.kind,
           review,
           violatedInvariant: null,
@@ -220,29 +223,26 @@ export function watchMoments(
     onSample: unserved.onSample,
     onFact(fact, sim) {
       currentSim = sim
-      quality.onFact(fact)
+      results.onFact(fact)
       unserved.onFact(fact, sim)
-      const before = fact.kind === 'violated' ? earned.result(fact.atMs).wrong : 0
-      earned.onFact(fact)
-      if (fact.kind === 'violated') {
-        const { wrong, wrongCosts } = earned.result(fact.atMs)
-        onViolation(fact, (wrong - before) * wrongCosts)
-      }
       const node = sim.world.nodes[seat]
       if (node !== undefined && fact.node === node.self.id) onOwnFact(fact, sim, node)
     },
     result() {
+      const causes = results.causes()
+      for (const cause of causes) markViolations(cause, currentSim.ids[seat])
       for (const { fact, atMs, choice } of unsoundDecisions()) {
         const moment = decisionMoments.get(fact)
         const prompt = prompts.get(fact)
         if (moment !== undefined)
           moment.verdict = moment.violatedInvariant === null ? verdictOf(false, moment.review) : 'mistake'
         else if (choice === 'nothing' && prompt !== undefined && !isAlreadyReported(others, prompt.subject, atMs))
-          others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...prompt })
+          others.push({ kind: 'passed', atMs, verdict: 'mistake', ...prompt })
       }
-      return [...decisionMoments.values(), ...restraint.result(unsoundDecisions()), ...others].toSorted(
+      const moments = [...decisionMoments.values(), ...restraint.result(unsoundDecisions()), ...others].toSorted(
         (a, b) => a.atMs - b.atMs,
       )
+      return { moments, moves: countMoves(decisions()), result: results.result(), causes }
     },
   }
 }

@@ -28,6 +28,12 @@ export const spanish: ResultText = {
       ? 'sin jugadas'
       : `${right} de ${count(right + wrong, 'jugada correcta', 'jugadas correctas')}`) +
     (late === 0 ? '' : `, ${late} tarde`),
+  blame: blame =>
+    'node' in blame
+      ? `${blame.node} ${blame.kind === 'late' ? 'actuó demasiado tarde' : 'hizo una jugada incorrecta'}`
+      : blame.kind === 'assumption'
+        ? 'No se cumplió un supuesto'
+        : 'Invariante violado',
   chainSteps: ['Decisión', 'Fallo', 'Efecto'],
   consequences: violations => `${count(violations, 'violación', 'violaciones')} por esta causa`,
 }

@@ -1,6 +1,7 @@
 // The wording of a round's result, shared by all pages, reports and the command line.
 
 import type { MoveCounts, RoundResult } from '../analysis/public-results.ts'
+import type { Blame } from '../analysis/root-cause.ts'
 import type { Translation } from '../i18n/catalogue.ts'
 
 const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
@@ -31,6 +32,13 @@ export const english = {
   moves: ({ right, wrong, late }: MoveCounts): string =>
     (right + wrong === 0 ? 'no moves' : `${right} of ${count(right + wrong, 'move')} right`) +
     (late === 0 ? '' : `, ${late} late`),
+  /** The headline of a root cause. It names the node that erred, which may not be the one with the symptom. */
+  blame: (blame: Blame): string =>
+    'node' in blame
+      ? `${blame.node} ${blame.kind === 'late' ? 'acted too late' : 'made a wrong move'}`
+      : blame.kind === 'assumption'
+        ? 'An assumption did not hold'
+        : 'Invariant violated',
   /** The headings of the three steps of a chain. */
   chainSteps: ['Decision', 'Fault', 'Effect'],
   consequences: (violations: number): string => `${count(violations, 'violation')} from this cause`,

@@ -6,7 +6,6 @@ import { versionsOf } from '../recording/replay.ts'
 import type { ReplayResult } from '../recording/replay.ts'
 import { watchEarned } from '../analysis/earned.ts'
 import { foldScore, computeOnTimeShare, createScoreState, scoreOf } from '../analysis/score.ts'
-import { sortWorstFirst } from '../analysis/worst-first.ts'
 import { watchCoverage } from '../analysis/invariant-coverage.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { runToCompletion } from '../recording/run-to-completion.ts'
@@ -107,7 +106,7 @@ export function* buildReportInSteps(
       invariant,
       ...coverage.outcomeOf(invariant, endMs),
     })),
-    violations: sortWorstFirst(replayed.violations).map((violation): ReportedViolation => ({
+    violations: replayed.violations.map((violation): ReportedViolation => ({
       fact: violation.n,
       atMs: violation.atMs,
       invariant: violation.invariant,

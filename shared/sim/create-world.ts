@@ -11,7 +11,6 @@ import {
   NODES_MAX,
   TIME_MS_MAX,
   WRONG_ANSWER_PENALTY_KEY,
-  WRONG_ANSWER_PENALTY_MAX,
 } from './model/limits.ts'
 import { heapPush } from './engine/event-queue.ts'
 import type { Mission } from './model/mission.ts'
@@ -71,13 +70,15 @@ export const clockErrorMs = (timings: Timings): number =>
 /** Returns the allowed range of a cluster-wide parameter. The range is empty if the mission has no such parameter. */
 export function parameterRange(mission: Mission, nodes: number, name: string): [min: number, max: number] {
   const choice = Object.hasOwn(mission.setup.parameters ?? {}, name) ? mission.setup.parameters?.[name] : undefined
-  return name === WRONG_ANSWER_PENALTY_KEY ? [0, WRONG_ANSWER_PENALTY_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
+  return [choice?.min ?? 1, choice?.max(nodes) ?? 0]
 }
 
 /** Returns an error message if a cluster-wide parameter is unknown or out of range, otherwise null. */
 function validateParameters(mission: Mission, nodes: number, parameters: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(parameters)) {
     const [min, max] = parameterRange(mission, nodes, name)
+    // Older recordings of any mission may carry this parameter, and must remain replayable.
+    if (max < min && name === WRONG_ANSWER_PENALTY_KEY) continue
     if (max < min) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < min || value > max)
       return `${name} must be a whole number from ${min} to ${max}.`

@@ -3,7 +3,8 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
-import type { QualitySummary, Score } from '../analysis/public-results.ts'
+import type { QualitySummary, RoundResult } from '../analysis/public-results.ts'
+import type { CauseSummary } from '../analysis/root-cause.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
@@ -93,7 +94,7 @@ export type InstructorCommand =
       clusterSize: number
       minutes?: number | undefined
       sameSeed?: boolean | undefined
-      /** Cluster-wide parameters, including the penalty for a wrong answer. Omitted ones have their defaults. */
+      /** Cluster-wide parameters. Omitted ones have their defaults. */
       chosen?: { readonly [name: string]: number } | undefined
       /** A start position, which must allow `clusterSize` nodes. Defaults to the mission's initial state. */
       position?: string | undefined
@@ -161,7 +162,7 @@ export type InstructorCommand =
   | { kind: 'survey'; time: SurveyTime; open: boolean }
   /** Deletes all answers to that survey, so that it can be opened afresh. */
   | { kind: 'discard-survey'; time: SurveyTime }
-  /** Sets whether students and the projector view see safety and p99 during the round or only after it. */
+  /** Sets whether students and the projector view see stars and safety during the round or only after it. */
   | { kind: 'scores'; live: boolean }
   /** Ends the class permanently. */
   | { kind: 'close' }
@@ -208,6 +209,11 @@ export interface MessagesToClient extends SeatMessages {
   facts: { cluster: number; nowMs: SimMs; facts: PackedFact[]; badges: { [node: NodeId]: NodeBadge } }
   /** To instructors: the fault plans running in a cluster. Sent when a plan starts or the plans are cancelled. */
   plans: { cluster: number; plans: readonly ActivePlan[] }
+  /**
+   * To instructors, on change and at most twice a second while the round runs: a cluster's result so far. `causes` is
+   * absent if it has not changed.
+   */
+  clusterResult: { cluster: number; result: RoundResult; causes?: readonly CauseSummary[] }
   /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
   /** To instructors: all bookmarks of a cluster. Sent when one is added. */
@@ -230,8 +236,8 @@ export interface MessagesToClient extends SeatMessages {
   survey: { survey: StudentSurveyView | null }
   /** To instructors, at the same times as `survey`. */
   sittings: SurveySummaries
-  /** To a student, while scores are live and after a round: their cluster's score. */
-  score: Score
+  /** To a student, while scores are live and after a round: their cluster's result. */
+  result: RoundResult
   /**
    * To a student: the mission's metrics for their cluster. If the whole cluster plays at L3, it is sent about twice a
    * wall-clock second during the round. Metrics reveal what no node could know, which is intended at L3, where students
@@ -259,7 +265,13 @@ export interface IdleSeat {
   hasStandIn: boolean
 }
 
-export interface InstructorCluster {
+/** A cluster's result so far, and the root causes of its violations in the order of `compareCauses`. */
+export interface ClusterSummary {
+  result: RoundResult
+  causes: readonly CauseSummary[]
+}
+
+export interface InstructorCluster extends ClusterSummary {
   cluster: number
   name: string
   nodes: NodeId[]
@@ -343,25 +355,22 @@ export interface ProjectorView {
 export interface ProjectorCluster {
   name: string
   seats: readonly { node: NodeId; connected: boolean; bot: boolean }[]
-  /**
-   * The percentage of requests served in time, and the outcomes of the last ten, oldest first. Null if there is no
-   * round.
-   */
-  play: { onTimePercent: number | null; recentOutcomes: readonly ('answered' | 'ran-out' | 'wrong')[] } | null
-  /**
-   * The recording's id, once the round is over. The projector view computes the bots' reference score from it. The
-   * projector key gives no access to names.
-   */
+  /** The availability so far, and the outcomes of the last ten requests, oldest first. Null if there is no round. */
+  play: {
+    availability: RoundResult['availability']
+    recentOutcomes: readonly ('answered' | 'ran-out' | 'wrong')[]
+  } | null
+  /** The recording's id, once the round is over. The projector key gives no access to names. */
   recording: string | null
   /** Present while scores are live, and after the round. */
-  score: Score | null
+  result: RoundResult | null
   /** The mission's metrics, by id. Null if scores are hidden or nobody played. */
   metrics: MetricsUpdate['values'] | null
   /**
-   * Violated invariants, most severe first, with the values for their descriptions. The values name nodes and never
-   * students. Empty until the round is over, unless scores are live.
+   * The root causes of the violations, in the order of `compareCauses`. They name nodes and never students. Empty until
+   * the round is over.
    */
-  violations: readonly { invariant: string; atMs: SimMs; values: { readonly [name: string]: Json } }[]
+  causes: readonly Omit<CauseSummary, 'violations'>[]
 }
 /** `GET /api/recordings/ID` returns the recording as text. */
 

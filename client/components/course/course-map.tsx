@@ -7,6 +7,7 @@ import type { CourseProgress } from '../../model/course/built-in-courses.ts'
 import { texts } from '../../texts/course.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
+import { Stars } from '../stars.tsx'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
 import './course.css'
 
@@ -81,6 +82,7 @@ function MapTile({
   const status = getMissionStatus(entry, progress)
   const number = missionsInCourse(courseEntries, progress.course).indexOf(entry) + 1
   const { name, question } = getCourseEntryText(entry)
+  const stars = progress.bestStars?.get(entry.id) ?? null
   return (
     <label class={`course-stop is-${status}${entry.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
       <input
@@ -95,7 +97,11 @@ function MapTile({
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
           {number > 0 && <i>{number}</i>}{' '}
-          {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
+          {stars !== null ? (
+            <Stars stars={stars} />
+          ) : (
+            status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />
+          )}
           {status === 'played' ? texts.played : texts.minutes(minutesOf(entry))}
         </small>{' '}
         <small class="course-unseen">

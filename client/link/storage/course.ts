@@ -1,5 +1,6 @@
 // Stores the selected course and the missions that were practised in this browser.
 
+import type { RoundResult } from '#shared/analysis/public-results.ts'
 import { tryOr } from './safe-storage.ts'
 
 const courseKey = 'netsplit-course'
@@ -11,10 +12,24 @@ export function saveCourse(course: string): void {
   tryOr(() => localStorage.setItem(courseKey, course), undefined)
 }
 
-/** Returns the ids of the missions with a finished practice round in this browser. */
-export const loadPractisedMissions = (): Set<string> =>
-  new Set(tryOr(() => localStorage.getItem(practisedKey), null)?.split(' '))
+/**
+ * Returns the missions with a finished practice round in this browser: the most stars of each by id, or null if no round
+ * was played to its end.
+ */
+export function loadPractisedMissions(): Map<string, RoundResult['stars'] | null> {
+  const entries = tryOr(() => localStorage.getItem(practisedKey), null)?.split(' ') ?? []
+  return new Map(
+    entries.map(entry => {
+      const [id = '', digit] = entry.split(':')
+      return [id, ([0, 1, 2, 3] as const).find(stars => String(stars) === digit) ?? null]
+    }),
+  )
+}
 
-export function addPractisedMission(id: string): void {
-  tryOr(() => localStorage.setItem(practisedKey, [...loadPractisedMissions().add(id)].join(' ')), undefined)
+/** Records a finished practice round. `stars` replaces only a lower number. */
+export function addPractisedMission(id: string, stars: RoundResult['stars'] | null): void {
+  const practised = loadPractisedMissions()
+  if ((stars ?? -1) >= (practised.get(id) ?? -1)) practised.set(id, stars)
+  const entries = [...practised].map(([mission, best]) => (best === null ? mission : `${mission}:${best}`))
+  tryOr(() => localStorage.setItem(practisedKey, entries.join(' ')), undefined)
 }

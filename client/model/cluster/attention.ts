@@ -1,9 +1,10 @@
+import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import type { CauseSummary } from '#shared/analysis/root-cause.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ObservedCluster } from './instructor-model.ts'
-import type { ObservedViolation } from './observer.ts'
 
 /** How long a condition must last before it is reported, in simulated ms. */
 const SUSTAINED_MS = 10_000
@@ -28,7 +29,8 @@ export type AttentionItem = {
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
-  | { kind: 'violation'; violation: ObservedViolation }
+  /** `cause` is the earliest that has led to a recent violation. */
+  | { kind: 'violation'; cause: CauseSummary }
 )
 
 const PRIORITY_ORDER: readonly AttentionItem['kind'][] = [
@@ -74,11 +76,11 @@ export function findAttentionItems(
       }
       if (cluster.ended) return []
       const milestone = position === undefined ? null : cluster.awaitedMilestone(position, atMs)
-      const violation = cluster.observer.violations.findLast(
-        item => item.severity === 'severe' && item.atMs > atMs - RECENT_VIOLATION_MS,
+      const cause = cluster.causes.find(
+        ({ effect, lastViolationMs }) => isUnsafe(effect) && lastViolationMs > atMs - RECENT_VIOLATION_MS,
       )
       if (milestone !== null && base.idle.length > 0) return [{ ...base, kind: 'held-up', milestone }]
-      if (milestone !== null && violation === undefined) return [{ ...base, kind: 'awaits', milestone }]
+      if (milestone !== null && cause === undefined) return [{ ...base, kind: 'awaits', milestone }]
       if (
         cluster.hasLeaderRole &&
         leaders.length === 0 &&
@@ -88,7 +90,7 @@ export function findAttentionItems(
       if (base.idle.length > 1 || longestIdleMs(base.idle) >= SINGLE_IDLE_MS)
         return [{ ...base, idle: idleSeats, kind: 'idle' }]
       if (leaders.length > 1 && forMs >= SUSTAINED_MS) return [{ ...base, kind: 'leaders', leaders }]
-      if (violation !== undefined) return [{ ...base, kind: 'violation', violation }]
+      if (cause !== undefined) return [{ ...base, kind: 'violation', cause }]
       // Bots keep this cluster going, but its students learn nothing.
       const count = awayCounts[cluster.cluster] ?? 0
       if (count > 1) return [{ ...base, kind: 'away', count }]

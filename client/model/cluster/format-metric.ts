@@ -1,7 +1,6 @@
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '../../texts/common.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import type { EarnedBreakdown } from '#shared/analysis/public-results.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
 export function formatMetric(
@@ -27,12 +26,3 @@ export function formatOffset(ms: number): string {
   const tenthsMs = Math.round(ms / 100) * 100
   return `${tenthsMs < 0 ? '−' : '+'}${formatSecondsWithUnit(Math.abs(tenthsMs), 'tenths')}`
 }
-
-/** Formats a result as a sum, e.g. `11 right − 20 for a mistake − 3 by bots`. */
-export const formatEarnedSum = ({ right, wrong, wrongCosts, degraded = 0, forfeited }: EarnedBreakdown): string =>
-  [
-    texts.sum.right(right),
-    ...(wrong === 0 ? [] : [texts.sum.wrong(wrong * wrongCosts, wrong)]),
-    ...(degraded === 0 ? [] : [texts.sum.degraded(degraded)]),
-    ...(forfeited === 0 ? [] : [texts.sum.idle(forfeited)]),
-  ].join(' − ')

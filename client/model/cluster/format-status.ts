@@ -1,17 +1,11 @@
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
+import type { RoundResult } from '#shared/analysis/public-results.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 
-/**
- * Formats a safety score out of 100. Null means that no safety invariant was exercised, that is, nothing happened that
- * could have violated one.
- */
-export const formatSafety = (safety: number | null): string =>
-  safety === null ? texts.invariantStatus.untried : String(safety)
-
 /** Returns whether safety was exercised in any cluster. If not, the absence of violations proves nothing. */
-export const isSafetyExercisedInAnyCluster = (clusters: readonly { score(): { safety: number | null } }[]): boolean =>
-  clusters.some(cluster => cluster.score().safety !== null)
+export const isSafetyExercisedInAnyCluster = (clusters: readonly { result: RoundResult }[]): boolean =>
+  clusters.some(cluster => cluster.result.safety.isExercised)
 
 /** Formats an invariant's status. A deadline is shown relative to `nowMs`. */
 export function formatInvariantStatus(status: InvariantOutcome, nowMs: number): string {

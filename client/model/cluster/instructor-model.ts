@@ -9,10 +9,11 @@ import { foldMetrics, metricsOf, createMetricsState } from '#shared/analysis/met
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
-import { foldScore, createScoreState, scoreOf } from '#shared/analysis/score.ts'
-import type { Score, ScoreState } from '#shared/analysis/score.ts'
-import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
+import type { RoundResult } from '#shared/analysis/public-results.ts'
+import { compareCauses } from '#shared/analysis/root-cause.ts'
+import type { CauseSummary } from '#shared/analysis/root-cause.ts'
+import { isServed } from '#shared/analysis/score.ts'
+import { createHistogram, percentileMs, recordDuration } from '#shared/missions/kit/histogram.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
@@ -23,11 +24,10 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
 import { createClusterObserver } from './observer.ts'
-import type { ClusterObserver, ObservedViolation } from './observer.ts'
+import type { ClusterObserver } from './observer.ts'
 import { createClusterClock } from './cluster-clock.ts'
 import type { ClusterClock } from './cluster-clock.ts'
 import { missionHasClients } from './has-clients.ts'
-import type { Earned } from '#shared/analysis/earned.ts'
 
 /** How long packets are retained. The instructor view shows only the present. */
 const PACKET_RETENTION_MS = 60_000
@@ -51,12 +51,11 @@ export interface MetricReading {
   value: number | null
   objective: Metric['objective']
 }
-/** A violation and its cluster, for the class-wide feed. */
-export interface ViolationFeedItem extends ObservedViolation {
+/** A root cause and its cluster, for the class-wide feed. */
+export interface FeedItem {
   cluster: number
   clusterName: string
-  sentence: string
-  prevention: string
+  cause: CauseSummary
 }
 
 /** The instructor's view of one cluster, computed incrementally from its facts. */
@@ -90,8 +89,12 @@ export interface ObservedCluster {
   awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
   /** Times that instructors bookmarked. */
   readonly bookmarks: readonly SimMs[]
-  score(): Score
-  earned(nowMs: SimMs): Earned
+  /** The result so far. The server computes it, because that needs the state of every node. */
+  readonly result: RoundResult
+  /** The root causes of the violations, in the order of `compareCauses`. */
+  readonly causes: readonly CauseSummary[]
+  /** Returns the 99th percentile of the served requests' latency, or null if none was served. */
+  p99Ms(): SimMs | null
   invariantStatuses(nowMs: SimMs): InvariantStatusView[]
   missionMetrics(nowMs: SimMs): MetricReading[]
   /** Returns latency, errors, queue lengths and similar over the last few minutes. */
@@ -106,6 +109,8 @@ export interface ObservedCluster {
  */
 export interface InstructorModel {
   readonly version: ReadonlySignal<number>
+  /** The round's mission. During the debrief, the lobby may already name the next one. */
+  readonly mission: Mission
   readonly round: number
   readonly clusters: readonly ObservedCluster[]
   /** Replaces all state. */
@@ -114,10 +119,13 @@ export interface InstructorModel {
   applyFacts(message: MessagesToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: MessagesToClient['plans']): void
   bookmarks(message: MessagesToClient['marks']): void
+  applyResult(message: MessagesToClient['clusterResult']): void
   applyTimes(message: MessagesToClient['times'], wallMs: number): void
   setSpeed(speed: number, wallMs: number): void
-  /** Returns up to `limit` violations from all clusters, most severe first. */
-  feed(limit: number): ViolationFeedItem[]
+  /** Returns up to `limit` root causes from all clusters, in the order of `compareCauses`. */
+  feed(limit: number): FeedItem[]
+  /** Returns the number of violations in all clusters, including those that cost no star. */
+  violationCount(): number
   /** Cancels the pending refresh. */
   close(): void
 }
@@ -128,6 +136,8 @@ interface MutableCluster extends ObservedCluster {
   ended: boolean
   plans: readonly ActivePlan[]
   bookmarks: readonly SimMs[]
+  result: RoundResult
+  causes: readonly CauseSummary[]
   applyFacts(facts: readonly PackedFact[]): boolean
 }
 
@@ -145,6 +155,7 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
   }
   return {
     version,
+    mission,
     get round() {
       return round
     },
@@ -179,6 +190,13 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       if (cluster !== undefined) cluster.bookmarks = message.marks
       scheduleRefresh()
     },
+    applyResult(message) {
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster === undefined) return
+      cluster.result = message.result
+      cluster.causes = message.causes ?? cluster.causes
+      scheduleRefresh()
+    },
     applyTimes(message, wallMs) {
       message.nowMs.forEach((nowMs, index) => clusters[index]?.clock.sync(nowMs, wallMs))
     },
@@ -187,21 +205,13 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       for (const item of clusters) item.clock.setSpeed(next, wallMs)
       scheduleRefresh()
     },
-    feed(limit) {
-      const all = clusters.flatMap(({ cluster, name, observer: { violations } }) =>
-        violations.map(violation => ({ ...violation, cluster, clusterName: name })),
-      )
-      return sortWorstFirst(all)
-        .slice(0, limit)
-        .map((violation): ViolationFeedItem => {
-          const invariant = mission.scoring.invariants[violation.invariant]
-          return {
-            ...violation,
-            sentence: invariant?.sentence(violation.values) ?? violation.invariant,
-            prevention: invariant?.prevention ?? '',
-          }
-        })
-    },
+    feed: limit =>
+      clusters
+        .flatMap(({ cluster, name, causes }) => causes.map(cause => ({ cluster, clusterName: name, cause })))
+        .toSorted((a, b) => compareCauses(a.cause, b.cause))
+        .slice(0, limit),
+    violationCount: () =>
+      clusters.flatMap(({ causes }) => causes).reduce((sum, cause) => sum + cause.violationCount, 0),
     close() {
       if (timer !== null) clearTimeout(timer)
     },
@@ -211,8 +221,7 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
 function observeCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): MutableCluster {
   const { nodes, seed, clusterParams } = start
   const round = { seed, settings: { nodes: nodes.length, level, chosen: clusterParams } }
-  const score: ScoreState = createScoreState(nodes)
-  const earned = watchEarned(mission, round)
+  const latencies = createHistogram()
   const coverage = watchCoverage(mission, round)
   const missionMetrics = createMetricFolds(mission, round)
   const metrics = createMetricsState(nodes)
@@ -236,6 +245,8 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     awaitedMilestone: ({ milestones }, nowMs) =>
       awaitedMilestone(observed.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
     bookmarks: start.bookmarks,
+    result: start.result,
+    causes: start.causes,
     ended: false,
     hasClients: missionHasClients(mission, nodes.length),
     hasLeaderRole: mission.faults.leaderTracker !== undefined,
@@ -262,8 +273,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         previousLeaderCount = leaderCount
         if (fact.kind === 'acted' && fact.rule === null) lastActionByNode.set(fact.node, fact.atMs)
         if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
-        foldScore(score, fact, mission)
-        earned.onFact(fact)
+        if (fact.kind === 'replied' && isServed(mission, fact)) recordDuration(latencies, fact.tookMs)
         coverage.onFact(fact)
         foldMetrics(metrics, fact, mission)
         recentFacts[fact.n % RECENT_FACTS_MAX] = fact
@@ -272,8 +282,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
       }
       return true
     },
-    score: () => scoreOf(score, coverage.isSafetyExercised()),
-    earned: nowMs => earned.result(nowMs),
+    p99Ms: () => percentileMs(latencies, 99),
     metrics: () => metricsOf(metrics, mission),
     fact: n => {
       const fact = recentFacts[n % RECENT_FACTS_MAX]

@@ -128,7 +128,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
             oneWay: partition.oneWay,
             progress,
             // Only the first of a fault's partitions is labelled.
-            label: partition.isFirst ? texts.stage.partitionedSince(formatClock(fromMs, 'mm:ss')) : '',
+            label: partition.isFirst ? texts.stage.partitionAt(formatClock(fromMs, 'm:ss')) : '',
             sublabel: !partition.isFirst ? '' : partition.oneWay ? texts.stage.oneWay(healText) : healText,
           },
         ]

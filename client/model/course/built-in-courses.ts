@@ -1,3 +1,4 @@
+import type { RoundResult } from '#shared/analysis/public-results.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { presetPlans } from '#shared/lesson/sessions/presets.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
@@ -15,6 +16,8 @@ const CLASSES_MAX: Record<Course, number> = { hour: 1, weeks: 9, term: Infinity 
 export interface CourseProgress {
   course: Course
   played: ReadonlySet<string>
+  /** The most stars in a whole practice round, by mission id. Absent for a class, whose clusters differ. */
+  bestStars?: ReadonlyMap<string, RoundResult['stars'] | null>
 }
 
 export const missionsInCourse = (entries: readonly CourseEntry[], course: Course): CourseEntry[] =>

@@ -1,5 +1,8 @@
-import { describeViolation, describeFact } from '../../localized/fact-text.ts'
-import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
+import { describeChain, describeViolation, describeFact } from '../../localized/fact-text.ts'
+import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { Blame } from '#shared/analysis/root-cause.ts'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import type { Chain } from '#shared/describe/facts.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
@@ -29,13 +32,29 @@ export interface ViolationWalkthrough {
   steps: readonly { fact: Fact; description: string }[]
 }
 
+/** A root cause. `effect` and `violations` are indices into the round's violations. */
+export interface ReplayCause {
+  /** The time of the decision, or else of the first violation. */
+  atMs: SimMs
+  blame: Blame
+  /** Null for a round that is shown from stored facts, in which decisions cannot be evaluated. */
+  chain: Chain | null
+  effect: number
+  violations: readonly number[]
+}
+
 /** A replayed round that can be inspected at any time. */
 export interface ReplayRound {
   replayed: ReplayResult
   mission: Mission
   observer: ClusterObserver
   cursor: ReplayCursor
+  /** In time order. */
   violations: readonly ViolationWalkthrough[]
+  /** In the order of `compareCauses`. */
+  causes: readonly ReplayCause[]
+  /** Null for a round that is shown from stored facts. */
+  result: RoundResult | null
   /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
   isExercised: boolean
   bands: readonly TimeBand[]
@@ -60,8 +79,19 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     for (const fact of slice) coverage.onFact(fact)
     yield
   }
+  const results = replayed.fromCache ? null : yield* computeResultInSteps(replayed.recording, mission, replayed.endMs)
+  const indices = new Map(replayed.violations.map(({ n }, index) => [n, index]))
+  const causes = results?.causes().map((cause): ReplayCause => ({
+    atMs: cause.atMs,
+    blame: cause.decision,
+    chain: describeChain(cause, mission),
+    effect: indices.get(cause.effect.n) ?? 0,
+    violations: cause.violations.flatMap(({ n }) => indices.get(n) ?? []),
+  }))
   return {
     replayed,
+    causes: causes ?? groupByInvariant(replayed.violations),
+    result: results?.result() ?? null,
     mission,
     observer,
     isExercised: coverage.isSafetyExercised(),
@@ -72,6 +102,14 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     ticks: timelineTicks(replayed.endMs),
   }
 }
+
+/** Groups violations whose causes cannot be traced, earliest first. */
+const groupByInvariant = (violations: readonly FactOf<'violated'>[]): ReplayCause[] =>
+  [...new Set(violations.map(({ invariant }) => invariant))].map(invariant => {
+    const indices = violations.flatMap((violation, index) => (violation.invariant === invariant ? [index] : []))
+    const [effect = 0] = indices
+    return { atMs: violations[effect]?.atMs ?? 0, blame: { kind: 'unknown' }, chain: null, effect, violations: indices }
+  })
 
 /** Returns the leader at a time, for resolving the `leader` selector, or the first node if there was none. */
 export function leaderAt({ replayed, mission }: ReplayRound, atMs: SimMs): NodeId {
@@ -194,15 +232,19 @@ export function factsAround(
   return list
 }
 
-/** Returns indices into `violations`, most severe first. The list itself is in time order. */
-export const violationIndicesBySeverity = ({ violations }: Pick<ReplayRound, 'violations'>): number[] =>
-  sortWorstFirst(violations.map(({ severity, atMs }, index) => ({ severity, atMs, index }))).map(({ index }) => index)
-
-/** Returns the index of the next violation after a fact, wrapping around, or null if there are none. */
-export function nextViolation(round: Pick<ReplayRound, 'violations'>, afterFact: FactNo): number | null {
-  if (round.violations.length === 0) return null
-  const next = round.violations.findIndex(violation => violation.n > afterFact)
-  return next === -1 ? 0 : next
+/**
+ * Returns the index of the violation to go to from the fact at the cursor, or null if there are none. That is the
+ * selected violation until the cursor is on it. The order is the effect of each cause, then their other violations, and
+ * it wraps around.
+ */
+export function nextViolation(
+  { causes, violations }: Pick<ReplayRound, 'causes' | 'violations'>,
+  selected: number | null,
+  cursor: FactNo,
+): number | null {
+  if (selected !== null && violations[selected]?.n !== cursor) return selected
+  const order = [...new Set([...causes.map(({ effect }) => effect), ...causes.flatMap(cause => cause.violations)])]
+  return order[(order.indexOf(selected ?? -1) + 1) % order.length] ?? null
 }
 
 /**

@@ -1,12 +1,14 @@
 import { buildReportInSteps } from '#shared/report/index.ts'
-import { totalQuality, formatMetricValue } from '#shared/report/metric-rows.ts'
+import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
-import { P99_SAMPLES_MIN, toOnTimePercent } from '#shared/analysis/score.ts'
+import type { RoundResult } from '#shared/analysis/public-results.ts'
+import { P99_SAMPLES_MIN } from '#shared/analysis/score.ts'
 import { describeViolation } from '../../localized/fact-text.ts'
+import { resultText } from '../../localized/result-text.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/format-metric.ts'
-import type { ViolationWalkthrough, ReplayRound } from './replay.ts'
+import type { ReplayRound } from './replay.ts'
 
 const texts = all.compare
 
@@ -17,13 +19,6 @@ export function distinctClusterNames(round: ReplayRound, other: ReplayRound): re
   return name === otherName ? [texts.here(name), texts.there(otherName)] : [name, otherName]
 }
 
-/** Returns the first violation of each invariant, in time order. */
-export function firstViolations({ violations }: Pick<ReplayRound, 'violations'>): ViolationWalkthrough[] {
-  return violations.filter(
-    ({ invariant }, index) => violations.findIndex(item => item.invariant === invariant) === index,
-  )
-}
-
 /** One metric's formatted values in two rounds; null where a round has none. */
 export interface MetricComparison {
   key: string
@@ -31,10 +26,7 @@ export interface MetricComparison {
   values: readonly [string | null, string | null]
 }
 
-/**
- * Compares two rounds of one mission by violations, client latency, mission metrics and decision quality. Yields
- * periodically.
- */
+/** Compares two rounds of one mission by result, client latency, mission metrics and moves. Yields periodically. */
 export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generator<void, MetricComparison[], void> {
   const reports = [
     yield* buildReportInSteps(round.replayed, round.mission, { describeViolation }),
@@ -51,10 +43,18 @@ export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generat
     valueOf: (report: Report) => number | null | undefined,
   ): MetricComparison =>
     row(key, texts.metrics[key], report => formatMetricValue({ value: valueOf(report) ?? null, unit }))
+  const resultRow = (key: string, label: string, format: (result: RoundResult) => string | null): MetricComparison => ({
+    key,
+    label,
+    values: [round.result && format(round.result), other.result && format(other.result)],
+  })
   const hasFewSamples = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_SAMPLES_MIN)
   return [
-    numericRow('broke', 'count', ({ violations }) => violations.length),
-    numericRow('inTime', 'percent', ({ metrics }) => toOnTimePercent(metrics.clients?.onTimeShare ?? null)),
+    resultRow('stars', texts.metrics.stars, ({ stars }) => resultText.stars(stars)),
+    resultRow('safety', resultText.safetyLabel, ({ safety }) => resultText.safety(safety)),
+    resultRow('availability', resultText.availabilityLabel, ({ availability }) =>
+      availability.ended === 0 ? null : resultText.availability(availability),
+    ),
     hasFewSamples
       ? numericRow('slowest', 'ms', ({ metrics }) => metrics.clients?.sortedLatenciesMs.at(-1))
       : numericRow('p99', 'ms', ({ metrics }) => metrics.clients?.latencyMs['99']),
@@ -64,9 +64,8 @@ export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generat
         return metric === undefined || metric.value === null ? null : formatMetric(metric, '')
       }),
     ),
-    numericRow('quality', 'percent', report => {
-      const quality = totalQuality([report])
-      return quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount
-    }),
+    resultRow('moves', resultText.movesLabel, ({ moves }) =>
+      moves.right + moves.wrong + moves.late === 0 ? null : resultText.moves(moves),
+    ),
   ].filter(({ values }) => values.some(value => value !== null))
 }

@@ -1,5 +1,5 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
+import type { QualitySummary, RoundResult } from '#shared/analysis/public-results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
@@ -61,8 +61,8 @@ export interface StudentModel {
   readonly question: ReadonlySignal<QuestionView | null>
   /** The pre- or post-course survey, if there is one to answer or view. */
   readonly survey: ReadonlySignal<MessagesToClient['survey']['survey']>
-  /** The cluster's score, if the student may see it. */
-  readonly score: ReadonlySignal<Score | null>
+  /** The cluster's result, if the student may see it. */
+  readonly result: ReadonlySignal<RoundResult | null>
   /** The cluster's mission metrics over the whole round, shown when it ends. */
   readonly metrics: ReadonlySignal<MetricsUpdate['values'] | null>
   /** The same metrics over the last few minutes, shown at help level L3. */
@@ -85,7 +85,7 @@ export interface StudentModel {
         | 'notice'
         | 'question'
         | 'survey'
-        | 'score'
+        | 'result'
         | 'metrics'
         | 'quality'
     ]: (message: MessagesToClient[K]) => void

@@ -1,4 +1,4 @@
-import type { QualitySummary, Score } from '#shared/analysis/public-results.ts'
+import type { QualitySummary, RoundResult } from '#shared/analysis/public-results.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -50,7 +50,7 @@ export function createStudentModel(
   const announcement = signal<{ key: number; text: string } | null>(null)
   const question = signal<QuestionView | null>(null)
   const survey = signal<StudentSurveyView | null>(null)
-  const score = signal<Score | null>(null)
+  const result = signal<RoundResult | null>(null)
   const metrics = signal<MetricsUpdate['values'] | null>(null)
   const chart = signal<MetricsUpdate['chart']>(undefined)
   const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
@@ -144,7 +144,7 @@ export function createStudentModel(
     if (previous === null || previous.round !== snapshot.round || previous.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
-      score.value = metrics.value = recentMetrics.value = quality.value = null
+      result.value = metrics.value = recentMetrics.value = quality.value = null
       chart.value = undefined
     }
     operations.clear()
@@ -220,8 +220,8 @@ export function createStudentModel(
     survey: message => {
       survey.value = message.survey
     },
-    score: message => {
-      score.value = message
+    result: message => {
+      result.value = message
     },
     quality: message => {
       quality.value = message
@@ -247,7 +247,7 @@ export function createStudentModel(
     announcement,
     question,
     survey,
-    score,
+    result,
     metrics,
     recentMetrics,
     chart,

@@ -8,28 +8,20 @@ import { usePreloadStage } from './lobby.tsx'
 import { ClusterRoster } from './cluster-roster.tsx'
 import { ScreenGuide, RuleList } from './round/rule-card.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
-import { missionHasClients, nodeHasClients } from '../../model/cluster/has-clients.ts'
+import { nodeHasClients } from '../../model/cluster/has-clients.ts'
 import { missionForRole } from '#shared/missions/resolve-text.ts'
-import { missionSpecificParameters } from '../../model/cluster/mission-parameters.ts'
 import { initialTimings } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '../../texts/common.ts'
-import { wrongAnswerPenaltyOf } from '#shared/analysis/earned.ts'
+import { WRONG_ANSWER_PENALTY_KEY } from '#shared/sim/model/limits.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
-/**
- * For a mission in which the points for a response depend on the round's parameters, shows those parameters and the
- * resulting points.
- */
+/** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
-  if (mission.scoring.pay.priceOf === undefined) return null
+  const { parameters = {} } = mission.setup
+  if (!Object.hasOwn(parameters, WRONG_ANSWER_PENALTY_KEY)) return null
   const round = initialTimings(mission, level, clusterSize, chosen)
-  return (
-    <p class="quiet">
-      {missionSpecificParameters(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
-      {common.leaving(mission.scoring.pay.priceOf(null, round))}
-    </p>
-  )
+  return <p class="quiet">{Object.entries(parameters).map(([name, { label }]) => `${label} ${round[name]}. `)}</p>
 }
 
 /** The screen before a round: the mission's summary, its rules and how to use the controls. */
@@ -59,11 +51,7 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
               </p>
             </GlossaryRegion>
           )}
-          {mission && (
-            <p class="quiet">
-              {common.pays(missionHasClients(mission, lobby.clusterSize), wrongAnswerPenaltyOf(mission, lobby))}
-            </p>
-          )}
+          <p class="quiet">{common.starRule}</p>
           {mission && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <div class="briefing-you">

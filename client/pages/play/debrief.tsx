@@ -14,12 +14,11 @@ import { MissionMetrics } from './round/policy.tsx'
 import { StandaloneQuestion } from './round/question.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from './own-rounds.tsx'
-import { ScoreMeters } from './round/scores.tsx'
+import { ResultMeters } from './round/result-meters.tsx'
+import { describeShortfall } from '../../components/stars.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
-import { usePars } from '../../components/hooks/use-pars.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
-import { ParComparison } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { getDebriefModule } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -38,20 +37,15 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
   const place = game.seating.value
   const work = useOwnWork(game)
   const quality = game.student.quality.value
-  const score = game.student.score.value
+  const result = game.student.result.value
   const debriefModule = getDebriefModule()
   const cards = useCardLinks()
   const hasQuestion = game.student.question.value !== null
   // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = seat?.round === lobby.round ? seat.self.id : recording === null ? undefined : place?.node
   const [rematch, setRematch] = useState<SoloChoice | null>(null)
-  const [summaryState, setSummaryState] = useState<'coming' | 'shown' | 'failed'>('coming')
-  const hasSummary = debriefModule !== null && node !== undefined && !hasQuestion && summaryState !== 'failed'
-  // Computing par occupies a core for seconds, so wait until the summary has rendered.
-  const par =
-    usePars(recording === null || (hasSummary && summaryState === 'coming') ? [] : [recording.id]).get(
-      recording?.id ?? '',
-    ) ?? null
+  const [hasSummaryFailed, setSummaryFailed] = useState(false)
+  const hasSummary = debriefModule !== null && node !== undefined && !hasQuestion && !hasSummaryFailed
   useEffect(() => setRematch(null), [hasQuestion])
   if (hasSummary && rematch !== null)
     return <debriefModule.RetryWithBots choice={rematch} onBack={() => setRematch(null)} />
@@ -67,9 +61,8 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
           <debriefModule.ClassDebrief
             id={recording?.id ?? null}
             node={node}
-            par={par}
             metrics={game.student.metrics.value}
-            onDone={setSummaryState}
+            onFailed={() => setSummaryFailed(true)}
             onAgain={setRematch}
           />
         )}
@@ -83,20 +76,18 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
                 <b>{texts.youWere(place.node, place.cluster)}</b>
               </div>
             )}
-            {score === null && lobby.loadState !== '' && (
+            {result === null && lobby.loadState !== '' && (
               <p role="status">{describeLoadState(lobby.loadState, lobby.simVersions)}</p>
             )}
-            {score !== null && (
+            {result !== null && (
               <>
                 <p>
-                  <ScoreMeters
-                    par={par}
-                    score={score}
+                  <ResultMeters
+                    result={result}
                     hasClients={mission === undefined || missionHasClients(mission, lobby.clusterSize)}
-                    isFinal
                   />
                 </p>
-                <ParComparison score={score} par={par} />
+                <p>{describeShortfall(result)}</p>
               </>
             )}
             {recording === null ? (

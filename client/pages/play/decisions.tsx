@@ -2,6 +2,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveText } from '#shared/missions/resolve-text.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
+import { resultText } from '../../localized/result-text.ts'
 import { texts } from '../../texts/play.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -19,11 +20,11 @@ function describeTrigger(mission: Mission, about: string): string {
 }
 
 /**
- * Shows the student's decision quality and the first questionable decisions, each with a rule that applied. `selfAt`
+ * Shows the student's move counts and the first questionable decisions, each with a rule that applied. `selfAt`
  * returns the node's state at that time, or its last known state.
  */
 export function DecisionReview({
-  quality: { decisionCount, soundCount, mistakes },
+  quality: { moves, mistakes },
   mission,
   level,
   selfAt,
@@ -36,7 +37,7 @@ export function DecisionReview({
   return (
     <section class="decisions">
       <h2>{texts.decisions}</h2>
-      <p>{decisionCount === 0 ? texts.noDecisions : texts.decisionsOf(soundCount, decisionCount)}</p>
+      <p>{moves.right + moves.wrong + moves.late === 0 ? texts.noDecisions : resultText.moves(moves)}</p>
       {mistakes.length > 0 && (
         <>
           <h3>{texts.lookAgain}</h3>

@@ -6,13 +6,13 @@ import { allMissions } from '../../localized/all-missions.ts'
 import { Logo } from '../../components/stage/brand.tsx'
 import { describeHighlight, HighlightPicture } from './highlight.tsx'
 import { Icon } from '../../components/icon.tsx'
-import type { Par } from '#shared/report/par.ts'
+import { CauseChain } from '../../components/cause.tsx'
+import { Stars } from '../../components/stars.tsx'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
-import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
@@ -22,57 +22,21 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
 import { readKey } from '../../model/read-key.ts'
 
-/** Clusters closer than this percentage of the axis are stacked. */
-const STACK_DISTANCE_PERCENT = 4
-
-/**
- * Plots all clusters on one axis relative to the bots' score, without names or ranks. The dotted band is the range of
- * correct bots across seeds.
- */
-function ParAxis({ count, results }: { count: number; results: readonly { earned: number; par: Par }[] }) {
-  const differences = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b)
-  const meanOf = (edge: 'low' | 'high'): number =>
-    results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0)
-  const botRange = { low: Math.floor(meanOf('low')) - 0.5, high: Math.ceil(meanOf('high')) + 0.5 }
-  const unit = Math.max(5, botRange.high - botRange.low)
-  // One wrong answer can cost more than a whole round earns, so compress the axis far from zero.
-  const scaled = (points: number): number => Math.asinh(points / unit)
-  const min = scaled(Math.min(-unit, ...differences))
-  const max = scaled(Math.max(unit, ...differences))
-  const xOf = (points: number): number => 4 + (92 * (scaled(points) - min)) / (max - min)
-  const columns: number[][] = []
-  for (const points of differences) {
-    const last = columns.at(-1)
-    if (last !== undefined && xOf(points) - xOf(last[0] ?? 0) < STACK_DISTANCE_PERCENT) last.push(points)
-    else columns.push([points])
-  }
-  const signed = (points: number): string => (points > 0 ? `+${points}` : String(points))
+/** Shows how many clusters earned each number of stars, best first and without names. Equal stars tie. */
+function StarTally({ clusters }: Pick<ProjectorView, 'clusters'>) {
   return (
-    <section class="par-axis">
-      <h2>
-        {texts.projector.against(count)}{' '}
-        <span>{results.length === 0 ? texts.projector.parComes : texts.projector.luck}</span>
-      </h2>
-      <div role="img" aria-label={`${texts.projector.against(count)}: ${differences.map(signed).join(', ')}`}>
-        <i class="par-luck" style={{ left: `${xOf(botRange.low)}%`, right: `${100 - xOf(botRange.high)}%` }} />
-        <span class="par-column par-line" style={{ left: `${xOf(0)}%` }}>
-          <b>{texts.projector.par}</b>
-        </span>
-        {columns.map(([points = 0, ...rest]) => (
-          <span class="par-column" style={{ left: `${xOf(points)}%` }}>
-            {[points, ...rest].map(() => (
-              <svg class="par-cluster" viewBox="-24 -24 48 48">
-                <circle r="24" fill="var(--stage)" />
-                {[0, 1, 2, 3, 4].map(n => (
-                  <circle cy="-15" r="6.5" transform={`rotate(${n * 72})`} />
-                ))}
-              </svg>
-            ))}
-            {Math.abs(xOf(points) - xOf(0)) >= STACK_DISTANCE_PERCENT && <b>{signed(points)}</b>}
-          </span>
-        ))}
-      </div>
-    </section>
+    <ul class="star-tally">
+      {([3, 2, 1, 0] as const).map(stars => {
+        const count = clusters.filter(({ result }) => result?.stars === stars).length
+        return (
+          count > 0 && (
+            <li>
+              <Stars stars={stars} /> {texts.projector.clusters(count)}
+            </li>
+          )
+        )
+      })}
+    </ul>
   )
 }
 
@@ -129,7 +93,7 @@ export function ProjectorDebrief({
   view: ProjectorView
   /** The step selected in the instructor view. The projector's own keys continue from there. */
   part: ResultPart | null
-  renderClusters: (pars: ReadonlyMap<string, Par>, nextButton: ComponentChildren) => JSX.Element
+  renderClusters: (nextButton: ComponentChildren) => JSX.Element
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = allMissions[view.mission]
@@ -142,7 +106,6 @@ export function ProjectorDebrief({
         : findHighlightInSteps(mission, recordings),
     [recordings],
   )
-  const pars = usePars(ids)
   const [step, setStep] = useState(0)
   useLayoutEffect(() => {
     if (part !== null) setStep(RESULT_PARTS.indexOf(part))
@@ -162,8 +125,8 @@ export function ProjectorDebrief({
       {texts.projector[nextKey]} <small>{texts.projector.space}</small>
     </button>
   )
-  if (mission === undefined || recordings?.length === 0) return renderClusters(pars, null)
-  if (nextKey === 'toMoment') return renderClusters(pars, nextButton)
+  if (mission === undefined || recordings?.length === 0) return renderClusters(null)
+  if (nextKey === 'toMoment') return renderClusters(nextButton)
   if (position !== undefined)
     return (
       <main class="projector projector-summary">
@@ -185,10 +148,6 @@ export function ProjectorDebrief({
       </main>
     )
   const caption = highlight === null ? null : describeHighlight(highlight, mission)
-  const results = view.clusters.flatMap(({ recording, score }) => {
-    const par = pars.get(recording ?? '')
-    return par === undefined || score === null ? [] : [{ earned: score.earned, par }]
-  })
   return (
     <main class="projector projector-summary">
       <header class="projector-head">
@@ -198,8 +157,8 @@ export function ProjectorDebrief({
       </header>
       {caption?.invariantText !== undefined && <p class="projector-promise">{caption.invariantText}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
-      {/* Show all results at once: their order of arrival would identify the clusters. */}
-      <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
+      {nextKey !== 'toAnswer' && caption?.chain !== undefined && <CauseChain chain={caption.chain} />}
+      <StarTally clusters={view.clusters} />
       <footer class="projector-foot">
         <Icon name={nextKey === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
         <b role="status">{nextKey === 'toAnswer' ? caption?.question : caption?.answer}</b>

@@ -1,15 +1,16 @@
-import { InvariantStatusIcon } from '../../components/panels.tsx'
-import { describeViolation } from '../../localized/fact-text.ts'
+import { describeShortfall, Stars } from '../../components/stars.tsx'
+import { describeChain } from '../../localized/fact-text.ts'
+import { resultText } from '../../localized/result-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/projector.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { Icon } from '../../components/icon.tsx'
-import { formatMetric, formatObjective, formatEarnedSum } from '../../model/cluster/format-metric.ts'
+import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
-import { formatSeconds } from '#shared/i18n/format.ts'
-import { hasRoomForDetails, countFittingSentences, fontSizePx, layOutArc, cellScale } from './layout.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { countFittingSentences, fontSizePx, layOutArc, cellScale } from './layout.ts'
 import type { GridCell } from './layout.ts'
 
 type ClientRequestOutcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
@@ -27,23 +28,25 @@ export function OutcomeIcon({ outcome }: { outcome: ClientRequestOutcome }) {
 }
 
 interface Problem {
-  kind: 'is-violation' | 'is-missed'
+  kind: 'is-shortfall' | 'is-violation' | 'is-missed'
   text: string
 }
 
 /**
- * Lists a cluster's problems by importance: the first violation of each invariant, then missed objectives, then
- * repeated violations.
+ * Lists a cluster's problems by importance: why a star is missing unless a cause says so, the decision and the effect
+ * of each root cause, earliest first, and missed objectives.
  */
 export function listProblems(
-  { violations: violated, metrics }: Pick<ProjectorCluster, 'violations' | 'metrics'>,
+  { result, causes, metrics }: Pick<ProjectorCluster, 'result' | 'causes' | 'metrics'>,
   mission: Mission | undefined,
 ): Problem[] {
-  const violations = violated.map((violation, index) => ({
-    kind: 'is-violation' as const,
-    text: mission === undefined ? violation.invariant : describeViolation(violation, mission),
-    again: violated.findIndex(({ invariant }) => invariant === violation.invariant) < index,
-  }))
+  const violations = causes.flatMap((cause): Problem[] => {
+    if (mission === undefined) return [{ kind: 'is-violation', text: cause.effect.invariant }]
+    const [decision, , effect] = describeChain(cause, mission)
+    return [decision, effect].flatMap(({ atMs, sentence }) =>
+      atMs === null ? [] : [{ kind: 'is-violation', text: `${formatClock(atMs, 'm:ss')} ${sentence}` }],
+    )
+  })
   const missed = Object.entries(mission?.scoring.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
     const value = metrics?.[id] ?? null
     return meetsObjective(metric, value) === false
@@ -55,11 +58,11 @@ export function listProblems(
         ]
       : []
   })
-  return [
-    ...violations.filter(({ again: isRepeat }) => !isRepeat),
-    ...missed,
-    ...violations.filter(({ again: isRepeat }) => isRepeat),
-  ]
+  const shortfall: Problem[] =
+    result === null || result.shortfall === 'violation'
+      ? []
+      : [{ kind: 'is-shortfall', text: describeShortfall(result) }]
+  return [...shortfall, ...violations, ...missed]
 }
 
 /** Shows as many problems as fit, and the number omitted. */
@@ -79,7 +82,6 @@ export function ProblemList({
   )
   return (
     <div class="island-broken">
-      {cluster.violations.length === 0 && <p>{cluster.score?.safety === null ? texts.untried : texts.nothingBroke}</p>}
       {problems.slice(0, visibleCount).map(({ kind, text }) => (
         <p class={kind}>
           {kind === 'is-missed' && <Icon name="cross" sizePx={16} label={common.missed} />} {text}
@@ -94,22 +96,16 @@ export function ProblemList({
 export function ClusterCard({
   cluster,
   cell,
-  showsScore,
   isOver,
-  par,
   mission,
 }: {
   cluster: ProjectorCluster
   cell: GridCell
-  showsScore: boolean
   isOver: boolean
-  /** Score of correct bots. Absent until the round is over and it has been computed. */
-  par?: number | undefined
   mission: Mission | undefined
 }) {
-  const { play, score, violations } = cluster
+  const { play, result } = cluster
   const arc = layOutArc(cluster.seats.length, cell)
-  const showsDetails = isOver && hasRoomForDetails(cell)
   return (
     <section
       class={isOver ? 'island is-over' : 'island'}
@@ -142,24 +138,20 @@ export function ClusterCard({
         </ul>
       )}
       <h2>{cluster.name}</h2>
-      {score !== null && showsScore && (
-        <p class="island-metric">
-          {violations.length > 0 && <InvariantStatusIcon state="broken" sizePx={Math.round(40 * cellScale(cell))} />}
-          <b>{score.earned}</b> <span>{par === undefined ? texts.earned : texts.earnedBesidePar(par)}</span>
+      {result !== null && (
+        <p class="island-metric" title={describeShortfall(result)}>
+          <Stars stars={result.stars} />
         </p>
       )}
-      {play !== null &&
-        (mission === undefined || missionHasClients(mission, cluster.seats.length)) &&
-        (play.onTimePercent === null ? (
-          <p>{texts.noneAnswered}</p>
-        ) : (
-          <p class={score !== null && showsScore ? '' : 'island-metric'}>
-            <b>{play.onTimePercent}%</b> <span>{texts.inTime}</span>
-          </p>
-        ))}
-      {showsDetails && score?.sum !== undefined && <p>{formatEarnedSum(score.sum)}</p>}
-      {showsDetails && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
-        <p>{(score.hasFewSamples ? texts.slowest : texts.p99)(formatSeconds(score.p99Ms, 'tenths'))}</p>
+      {play !== null && (mission === undefined || missionHasClients(mission, cluster.seats.length)) && (
+        <p>
+          {resultText.availabilityLabel}: <b>{resultText.availability(play.availability)}</b>
+        </p>
+      )}
+      {result !== null && (
+        <p>
+          {resultText.safetyLabel}: <b>{resultText.safety(result.safety)}</b>
+        </p>
       )}
       {play !== null && !isOver && play.recentOutcomes.length > 0 && (
         <p class="island-tickets" role="group" aria-label={texts.lastClients}>

@@ -1,6 +1,8 @@
 import { useRef } from 'preact/hooks'
 import { texts } from '../../texts/debrief.ts'
-import { describeViolation, describeFact } from '../../localized/fact-text.ts'
+import { describeChain, describeFact } from '../../localized/fact-text.ts'
+import { resultText } from '../../localized/result-text.ts'
+import type { Chain } from '#shared/describe/facts.ts'
 import type { Highlight } from '#shared/debrief/highlight.ts'
 import { ClusterMapPicture } from '../../components/stage/cluster-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -14,20 +16,21 @@ import { useSize } from '../../components/hooks/use-size.ts'
 import type { NodePosition } from '../../stage/scene.ts'
 import { pointBetween } from '../../stage/layout.ts'
 
-/** Returns the title, question and answer for the highlighted moment of a round. */
+/** Returns the title, question and answer for the highlighted moment of a round. A `chain` explains the answer. */
 export function describeHighlight(
   highlight: Highlight,
   mission: Mission,
-): { title: string; invariantText?: string; question: string; answer: string } {
+): { title: string; invariantText?: string; question: string; answer: string; chain?: Chain } {
   const t = texts.projector
   switch (highlight.why) {
     case 'violation': {
-      const { violation } = highlight
+      const { cause } = highlight
       return {
         title: t.broke,
-        invariantText: mission.scoring.invariants[violation.invariant]?.statement ?? violation.invariant,
+        invariantText: mission.scoring.invariants[cause.effect.invariant]?.statement ?? cause.effect.invariant,
         question: t.violationQuestion,
-        answer: describeViolation(violation, mission),
+        answer: `${resultText.blame(cause.decision)}. ${resultText.consequences(cause.violations.length)}.`,
+        chain: describeChain(cause, mission),
       }
     }
     case 'leaderless': {
@@ -70,9 +73,12 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
   const { width, height } = useSize(containerRef)
   const { map } = highlight
   const spots = layOutNodes(map, width, height)
-  const violation = highlight.why === 'violation' ? highlight.violation : undefined
+  const cause = highlight.why === 'violation' ? highlight.cause : undefined
+  const violation = cause?.effect
   const witness = highlight.why === 'violation' ? highlight.witness : []
-  const highlightedNodes = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
+  const blamed = cause !== undefined && 'node' in cause.decision ? [cause.decision.node] : []
+  const highlightedNodes =
+    highlight.why === 'blind' ? [highlight.node] : [...blamed, ...witness.flatMap(({ node }) => node ?? [])]
   return (
     <div class="highlight" ref={containerRef}>
       <ClusterMapPicture map={map} positions={spots} width={width} height={height} highlighted={highlightedNodes}>

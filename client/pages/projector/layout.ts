@@ -83,7 +83,7 @@ export function layOutRing(nodes: number, cell: Size): { radiusPx: number; point
 }
 
 /** Font sizes by role: at scale 1, and the smallest that a class can read. */
-export const FONT_SIZES = { name: [28, 18], metric: [64, 32], text: [18, 15] } as const
+export const FONT_SIZES = { name: [28, 18], metric: [44, 24], text: [18, 15] } as const
 /** Line heights relative to the font size. These and the gaps below must match the projector's stylesheet. */
 const LINE_HEIGHTS = { name: 1.2, metric: 1.1, text: 1.35, sentence: 1.25 }
 const SENTENCE_GAP_PX = 4
@@ -95,11 +95,6 @@ const CHAR_ASPECT_RATIO = 0.5
 export const fontSizePx = (role: keyof typeof FONT_SIZES, cell: Size): number =>
   Math.max(FONT_SIZES[role][1], FONT_SIZES[role][0] * cellScale(cell))
 
-/** A shorter cell shows only the main metrics. */
-const DETAILS_HEIGHT_PX_MIN = 220
-
-export const hasRoomForDetails = (cell: Size): boolean => cell.height >= DETAILS_HEIGHT_PX_MIN
-
 /**
  * Estimates how many sentences fit below the metrics, reserving a line for the number omitted. The first sentence
  * always counts as fitting.
@@ -107,13 +102,12 @@ export const hasRoomForDetails = (cell: Size): boolean => cell.height >= DETAILS
 export function countFittingSentences(sentences: readonly string[], cell: Size): number {
   const textPx = fontSizePx('text', cell)
   const scale = cellScale(cell)
-  // The first line of text contains a larger number.
+  // The name, the stars, and a line each for availability and safety.
   const headerPx =
     LINE_HEIGHTS.name * fontSizePx('name', cell) +
     LINE_HEIGHTS.metric * fontSizePx('metric', cell) +
-    1.2 * LINE_HEIGHTS.text * textPx
-  const detailsPx = hasRoomForDetails(cell) ? LINE_HEIGHTS.text * textPx : 0
-  const availablePx = cell.height - PADDING_TOP_PX - headerPx - detailsPx - 8 * scale
+    2 * LINE_HEIGHTS.text * textPx
+  const availablePx = cell.height - PADDING_TOP_PX - headerPx - 8 * scale
   const charsPerLine = (0.9 * cell.width - 14) / (CHAR_ASPECT_RATIO * textPx)
   const heightPx = (lines: number): number => lines * LINE_HEIGHTS.sentence * textPx + SENTENCE_GAP_PX
   const heightOfFirst = (count: number): number =>

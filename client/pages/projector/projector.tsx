@@ -18,7 +18,6 @@ import { ClusterGrid } from './cluster-grid.tsx'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { ProjectorPoll } from './poll.tsx'
 import { ProjectorDebrief } from './after-round.tsx'
-import type { Par } from '#shared/report/par.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 const BLANK = { kind: 'blank' } as const
@@ -82,9 +81,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
           key={view.round}
           part={slide?.part ?? null}
           view={view}
-          renderClusters={(pars, nextButton) => (
-            <ClusterOverview view={view} link={link} pars={pars} nextButton={nextButton} />
-          )}
+          renderClusters={nextButton => <ClusterOverview view={view} link={link} nextButton={nextButton} />}
         />
       ) : (
         <ClusterOverview view={view} link={link} />
@@ -174,12 +171,10 @@ function useElapsedMs(view: ProjectorView, link: ProjectorConnection): number {
 function ClusterOverview({
   view,
   link,
-  pars,
   nextButton,
 }: {
   view: ProjectorView
   link: ProjectorConnection
-  pars?: ReadonlyMap<string, Par>
   nextButton?: preact.ComponentChildren
 }) {
   const elapsedMs = useElapsedMs(view, link)
@@ -198,17 +193,7 @@ function ClusterOverview({
           view.clusters.map((cluster, index) => {
             const cell = cells[index]
             return (
-              cell && (
-                <ClusterCard
-                  key={cluster.name}
-                  cluster={cluster}
-                  cell={cell}
-                  showsScore={showsScore}
-                  isOver={isOver}
-                  par={pars?.get(cluster.recording ?? '')?.total}
-                  mission={mission}
-                />
-              )
+              cell && <ClusterCard key={cluster.name} cluster={cluster} cell={cell} isOver={isOver} mission={mission} />
             )
           })
         }
@@ -216,7 +201,7 @@ function ClusterOverview({
       <footer class="projector-foot">
         <Icon name="eye" sizePx={34} />
         <b>{isOver ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
-        {isOver && <span>{hasRequests ? texts.howEarned : texts.howEarnedAlone}</span>}
+        {isOver && <span>{common.starRule}</span>}
         {hasRequests && !isOver && (
           <>
             <span>{texts.lastTen}</span>

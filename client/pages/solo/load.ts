@@ -20,7 +20,10 @@ export async function loadRoundModule(): Promise<void> {
 }
 
 /** Returns the course progress stored in this browser. */
-export const localProgress = (): CourseProgress => ({ course: selectedCourse.value, played: loadPractisedMissions() })
+export function localProgress(): CourseProgress {
+  const bestStars = loadPractisedMissions()
+  return { course: selectedCourse.value, played: new Set(bestStars.keys()), bestStars }
+}
 
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadInitialMission(): Promise<Mission> {

@@ -1,11 +1,9 @@
 import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { MissionCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
-import { describeViolation } from '../../localized/fact-text.ts'
 import { handOverRecording } from '../../link/storage/hand-over.ts'
 import { openReplay } from '../../link/page/open-replay.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
@@ -13,14 +11,13 @@ import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { DecisionReview } from '../play/decisions.tsx'
-import { ScoreMeters } from '../play/round/scores.tsx'
-import { ParComparison } from '../play/against-par.tsx'
-import { computeRecordingParInSteps } from '#shared/report/par.ts'
+import { ResultMeters } from '../play/round/result-meters.tsx'
+import { describeShortfall } from '../../components/stars.tsx'
+import { CauseList } from '../play/debrief/cause-list.tsx'
 import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/debrief/round-summary.tsx'
 import { MisconceptionHunt } from './misconception-hunt.tsx'
 import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -47,9 +44,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
   const [hasFailed, setFailed] = useState(false)
   const debrief = useDebrief(mission, recording, solo.seat, () => setFailed(true))
   const metrics = solo.game.student.metrics.value
-  // Computed on the main thread, because a worker's script would need the network.
-  const par = useTimeSliced(() => (debrief === null ? null : computeRecordingParInSteps(mission, recording)), [debrief])
-  const [isGuessed, setGuessed] = useState(solo.choice.previousScore !== undefined)
+  const [isGuessed, setGuessed] = useState(solo.choice.previousStars !== undefined)
   const [errorText, setErrorText] = useState<string | null>(null)
   const watchReplay = async (hash: string): Promise<void> => {
     const errorCode = await openReplay(recordingText(), hash)
@@ -57,8 +52,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
   }
   const save = (): void =>
     saveFile(`${fileStem('', [mission.id, String(solo.choice.seed)])}.jsonl`, [recordingText()], 'application/jsonl')
-  const violations = sortWorstFirst(solo.violations)
-  const violatedInvariants = [...new Set(violations.map(({ invariant }) => invariant))]
+  const result = solo.result()
   return (
     <div class="play solo-over">
       <header class="topbar">
@@ -83,10 +77,9 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
                 mission={mission}
                 recording={recording}
                 debrief={debrief}
-                par={par}
                 metrics={metrics}
-                previousScore={solo.choice.previousScore}
-                onAgain={() => onAgain({ ...solo.choice, previousScore: debrief.earned.total })}
+                previousStars={solo.choice.previousStars}
+                onAgain={() => onAgain({ ...solo.choice, previousStars: debrief.result.stars })}
                 onReplay={hash => {
                   void watchReplay(hash)
                 }}
@@ -94,29 +87,15 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
             )}
             <div class="solo-after">
               <section>
-                <h2>{texts.broke}</h2>
-                {violatedInvariants.length === 0 && (
-                  <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>
-                )}
-                <ul class="solo-broke">
-                  {violatedInvariants.map(invariant => {
-                    const occurrences = violations.filter(violation => violation.invariant === invariant)
-                    const violation = occurrences[0]
-                    return violation === undefined ? null : (
-                      <li key={invariant}>
-                        <b>{mission.scoring.invariants[invariant]?.statement}</b>{' '}
-                        <span class="quiet">{texts.times(occurrences.length)}</span>
-                        <p>{describeViolation(violation, mission)}</p>
-                        <p class="quiet">{mission.scoring.invariants[invariant]?.prevention}</p>
-                      </li>
-                    )
-                  })}
-                </ul>
-                <ParComparison score={solo.score()} par={par} />
+                <p>
+                  <ResultMeters result={result} hasClients={missionHasClients(mission, nodes)} />
+                </p>
+                <p>{describeShortfall(result)}</p>
+                {!result.safety.isExercised && <p>{texts.untried}</p>}
+                {debrief === null && <CauseList causes={solo.causes()} mission={mission} />}
                 <MissionCardLinks mission={mission.id} />
               </section>
               <section class="solo-next">
-                <ScoreMeters score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} isFinal />
                 {quality !== null && seat !== null && (
                   <DecisionReview
                     quality={{ ...quality, mistakes: [] }}

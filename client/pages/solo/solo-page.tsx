@@ -29,10 +29,13 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
   const module = roundModule.value
   const [screen, setScreen] = useState(initialScreen)
   const [choice, setChoice] = useState<SoloChoice | null>(null)
-  const finishedMissionId = screen.kind === 'solo' && screen.solo.isOver.value ? screen.solo.choice.mission.id : null
+  const finished = screen.kind === 'solo' && screen.solo.isOver.value ? screen.solo : null
   useEffect(() => {
-    if (finishedMissionId !== null) addPractisedMission(finishedMissionId)
-  }, [finishedMissionId])
+    if (finished === null) return
+    // A round that was ended early may not have reached its faults, so its stars are not kept.
+    const { nowMs, settings } = finished.link.sim.world
+    addPractisedMission(finished.choice.mission.id, nowMs >= settings.durationMs ? finished.result().stars : null)
+  }, [finished])
   const play = (requested: SoloChoice): void => {
     if (module === null) return setScreen({ kind: 'choose', pendingChoice: requested })
     const next = findPlayableChoice(requested)
@@ -45,7 +48,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
     if (module !== null && screen.kind === 'choose' && screen.pendingChoice !== undefined) play(screen.pendingChoice)
   }, [module, screen])
   const playAnother = (previous: SoloChoice): void =>
-    play({ ...previous, previousScore: undefined, seed: randomSeed() })
+    play({ ...previous, previousStars: undefined, seed: randomSeed() })
   const showSetup = (): void => {
     if (location.hash !== '') replaceUrl(location.pathname + location.search)
     module?.deleteSavedRound()
@@ -58,7 +61,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
           <SoloSetup
             defaultMission={defaultMission}
             previousChoice={choice}
-            onStart={requested => play({ ...requested, previousScore: undefined })}
+            onStart={requested => play({ ...requested, previousStars: undefined })}
             onTutorial={() => setScreen({ kind: 'practice' })}
           />
           {screen.hasDealFailed === true && (

@@ -6,15 +6,7 @@ const timesText = (times: number): string => (times === 1 ? 'una vez' : `${times
 export const texts: Translation<typeof english> = {
   onDisk: 'en el disco',
   inMemory: 'en la memoria',
-  sum: {
-    right: right => `${right} ${right === 1 ? 'punto' : 'puntos'}`,
-    wrong: (cost, count) => `${cost} por ${count === 1 ? 'una violación' : `${count} violaciones`}`,
-    degraded: cost => `${cost} por respuestas peores`,
-    idle: cost => `${cost} de los bots`,
-  },
-  pays: (hasClients, costs) =>
-    `${hasClients ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. Mientras un bot te sustituye, tu parte no cuenta.`,
-  leaving: cost => `Un cliente que se va sin respuesta cuesta ${cost}.`,
+  starRule: 'Una estrella por atender a los clientes, otra por no violar ningún invariante y otra por no jugar mal.',
   degraded: cost => `Rechazar, marcar o no responder costó ${cost}.`,
   forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
   otherSimVersion: ({ recorded, current }) =>

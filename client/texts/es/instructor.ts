@@ -84,8 +84,6 @@ export const texts: Translation<typeof english> = {
   },
   setup: {
     numbers: 'Números de la ronda',
-    wrongCosts: 'Un error grave cuesta',
-    wrongCostsNote: 'Tantos clientes bien atendidos. Con el precio habitual no compensa ni arriesgar ni negarse.',
     sameSeed: 'Misma semilla',
     sameSeedNote: 'Una sola semilla para todos los clústeres, para poder comparar sus repeticiones.',
     title: 'Próxima ronda',
@@ -119,20 +117,10 @@ export const texts: Translation<typeof english> = {
     broken: 'Violaciones',
     show: (cluster, clock) => `Enseñar ${cluster} desde ${clock}`,
     noLeader: length => `Durante ${length} no hubo líder.`,
-    offPar: over =>
-      over < 0
-        ? `Ganó ${-over} menos que unos bots que juegan bien.`
-        : `Ganó ${over} más que unos bots que juegan bien.`,
-    par: total => `par de ${total}`,
-    parNote: (low, high) =>
-      `El par es lo que ganan unos bots que juegan bien con los mismos fallos; por suerte, de ${low} a ${high}.`,
     watchIt: 'Ver cómo pasó',
     questions: 'Preguntas',
     askClass: 'Pregunta a la clase',
     cluster: 'Clúster',
-    earned: 'Ganado',
-    safety: 'Seguridad',
-    inTime: 'A tiempo',
     p99: 'p99',
     replay: 'Repetición',
     none: 'nada',

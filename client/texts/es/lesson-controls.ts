@@ -103,10 +103,10 @@ export const texts: Translation<typeof english> = {
     onlyInstructor: 'Solo quien abrió la clase reparte los demás enlaces.',
   },
   scores: {
-    label: 'Seguridad y p99 en las pantallas y en el proyector',
+    label: 'Estrellas y seguridad en las pantallas y en el proyector',
     after: 'Tras la ronda',
     live: 'En directo',
-    description: 'Una puntuación en directo dice a un nodo lo que no puede saber.',
+    description: 'Un resultado en directo dice a un nodo lo que no puede saber.',
   },
   minutes: { label: 'Duración', option: minutes => `${minutes} min` },
 }

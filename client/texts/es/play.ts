@@ -194,36 +194,16 @@ export const texts: Translation<typeof english> = {
   putAway: 'Quitar',
   standIn: {
     title: 'Tu nodo juega según sus reglas.',
-    how: 'Tu clúster pierde tu parte. Pulsa cualquier número para jugarlo tú.',
+    how: 'Pulsa cualquier número para jugarlo tú.',
     button: 'Lo juego yo',
   },
-  // Score
-  earned: 'Ganado',
-  earnedNote: 'Uno por cada cliente bien atendido, menos muchos por cada error grave.',
-  par: 'El par',
+  // Bets
   bet: {
     title: 'Una apuesta',
     when: ago => `Una apuesta. Piensa en hace ${ago}:`,
-    note: 'Sin puntos. Verás la verdad tras la ronda.',
+    note: 'No afecta a tus estrellas. Verás la verdad tras la ronda.',
     placed: answer => `Tu apuesta: «${answer}». Verás la verdad tras la ronda.`,
   },
-  againstPar: {
-    below: by => `Tu clúster está ${by} por debajo del par.`,
-    above: by => `Tu clúster está ${by} por encima del par.`,
-    stoodIn: 'Unos bots sustituyeron a estudiantes inactivos o ausentes.',
-    level: 'Tu clúster está cerca del par. La diferencia puede ser suerte.',
-    what: (total, low, high) =>
-      `Unos bots que juegan bien ganan ${total} con los mismos fallos: ${low} con mala suerte, ${high} con buena.`,
-  },
-  safety: 'Seguridad',
-  safetyNote: '100, menos por cada violación. No hay valor hasta que se pone a prueba un invariante.',
-  inTime: 'A tiempo',
-  inTimeNote:
-    'Clientes de tu clúster que tuvieron respuesta antes de irse. No cuentan aquellos a quienes nadie podía atender.',
-  p99: '99% en',
-  p99Note: 'El percentil 99, p99: 99 de cada 100 respuestas llegaron en este tiempo.',
-  slowest: 'Más lenta',
-  slowestNote: 'Lo que tardó la respuesta más lenta.',
   none: 'aún nada',
   noneAtAll: 'nada',
   // L3: parameters and metrics
@@ -254,7 +234,6 @@ export const texts: Translation<typeof english> = {
   report: 'Tu informe',
   notYet: 'Se está cerrando la grabación.',
   decisions: 'Tus decisiones',
-  decisionsOf: (agreed, offered) => `${agreed} de tus ${offered} decisiones fueron buenas, con lo que tu nodo sabía.`,
   noDecisions: 'No te quedó nada por decidir.',
   lookAgain: 'Merece otra mirada',
   didNothing: 'lo dejaste pasar',

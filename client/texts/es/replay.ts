@@ -202,11 +202,9 @@ export const texts: Translation<typeof english> = {
     here: cluster => `${cluster}, este`,
     there: cluster => `${cluster}, el otro`,
     metrics: {
-      broke: 'Violaciones',
-      inTime: 'Respondidas a tiempo',
+      stars: 'Resultado',
       p99: '99 de 100 respuestas en',
       slowest: 'Respuesta más lenta',
-      quality: 'Buenas decisiones',
     },
     counting: 'Calculando las métricas ...',
     nothing: 'nada',

@@ -1,9 +1,12 @@
+import { isDeepStrictEqual } from 'node:util'
 import { faults } from '#shared/faults/index.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import type { LeaderWatcher } from '#shared/chaos/leaders.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'
-import { watchDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
-import type { DecisionQualityWatcher } from '#shared/analysis/decisions/decision-quality.ts'
+import { summarizeCause } from '#shared/analysis/root-cause.ts'
+import type { RootCause } from '#shared/analysis/root-cause.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
+import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -14,7 +17,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { ActivePlan } from '#shared/wire/messages.ts'
+import type { ActivePlan, ClusterSummary } from '#shared/wire/messages.ts'
 import type { InitialFaultPlan } from './cluster-plans.ts'
 import { LoggedDigests } from './digests.ts'
 import { HeapFootprint } from './footprint.ts'
@@ -87,8 +90,10 @@ export class Cluster {
   readonly #leaders: LeaderWatcher
   /** The times of the bookmarks, in order. The array is replaced on each change, so it can be compared by identity. */
   bookmarks: readonly SimMs[] = []
-  /** The students' decision quality, updated with each fact. */
-  readonly quality: DecisionQualityWatcher
+  /** The result, the root causes and the students' decisions, updated with each fact. */
+  readonly results: ResultWatcher
+  /** The last value of `summary`, and what it was computed from. */
+  #summarized: { factCount: number; causes: readonly RootCause[]; summary: ClusterSummary } | null = null
   /** The number of student actions, by seat. */
   readonly #actionCounts: number[]
   readonly #delays = new ArrivalDelays()
@@ -124,7 +129,7 @@ export class Cluster {
     )
     this.#digests = new LoggedDigests(entries)
     this.#leaders = watchLeaders(mission)
-    this.quality = watchDecisionQuality(mission, () => this.sim)
+    this.results = watchResult(mission, header, () => this.sim)
     this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
@@ -158,9 +163,12 @@ export class Cluster {
 
   /** Advances the simulation in steps until `atMs` is at most one step away. */
   *#approach(atMs: SimMs): Generator<void, void, void> {
+    // Trace the violations as they come. Otherwise the first reader would trace those of the whole round at once.
+    this.results.causes()
     yield
     while (!this.ended && this.nowMs + REPLAY_STEP_MS < atMs) {
       this.sim.runUntil(this.nowMs + REPLAY_STEP_MS)
+      this.results.causes()
       yield
     }
   }
@@ -194,6 +202,23 @@ export class Cluster {
     )
   }
 
+  /**
+   * Returns the result so far and its root causes. It is computed at most once per fact, and a part that has not changed
+   * keeps its identity.
+   */
+  summary(): ClusterSummary {
+    const before = this.#summarized
+    if (before?.factCount === this.facts.length) return before.summary
+    const result = this.results.result()
+    const causes = this.results.causes()
+    const summary = {
+      result: before !== null && isDeepStrictEqual(result, before.summary.result) ? before.summary.result : result,
+      causes: before?.causes === causes ? before.summary.causes : causes.map(summarizeCause),
+    }
+    this.#summarized = { factCount: this.facts.length, causes, summary }
+    return summary
+  }
+
   /** Returns whether this seat's actions must be refused to keep the round within the replay's limit on facts. */
   isOverBudget(seat: number): boolean {
     const leftMs = this.durationMs - this.nowMs
@@ -220,7 +245,7 @@ export class Cluster {
     this.facts.push(fact)
     this.footprint.take(fact)
     this.#leaders.onFact(fact)
-    this.quality.onFact(fact)
+    this.results.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)
     this.#digests.check(fact.n, () => this.sim.digest())
     if (this.#digests.isDue(fact.n)) this.#events.entry({ t: 'digest', fact: fact.n, digest: this.sim.digest() })

@@ -3,8 +3,9 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 
 /**
  * Heap size of a fact and the state derived from it. Measured in V8: 300 to 320 bytes with seven bots at help level L3.
+ * Tracing root causes adds a reference and a vector clock, about 50 bytes.
  */
-const FACT_BYTES = 350
+const FACT_BYTES = 400
 const POINTER_BYTES = 8
 
 /**

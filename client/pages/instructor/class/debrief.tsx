@@ -1,11 +1,14 @@
-import { findFirstCause, pickReplay } from '#shared/analysis/worst-first.ts'
-import type { Par } from '#shared/report/par.ts'
-import { ViolationItem, Button, Icon, ObjectiveVerdict } from '../../../components/index.ts'
+import { pickReplay } from '#shared/analysis/pick-replay.ts'
+import { Button, Icon, ObjectiveVerdict } from '../../../components/index.ts'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { describeCause } from '../../../localized/cause-text.ts'
+import { resultText } from '../../../localized/result-text.ts'
+import { CauseItem } from '../round/cause-item.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { describeEvidence } from '../../../model/replay/evidence.ts'
-import { formatMetric, formatObjective, formatEarnedSum } from '../../../model/cluster/format-metric.ts'
-import { isSafetyExercisedInAnyCluster, formatSafety } from '../../../model/cluster/format-status.ts'
+import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
+import { isSafetyExercisedInAnyCluster } from '../../../model/cluster/format-status.ts'
 import { texts } from '../../../texts/instructor-view.ts'
 import { describeLoadState } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
@@ -19,7 +22,6 @@ import { texts as instructorTexts } from '../../../texts/instructor.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
@@ -27,8 +29,8 @@ import { getMissionIfLoaded } from '../../../localized/missions.ts'
 
 const t = instructorTexts.debrief
 const questionText = directTexts.poll
-/** Maximum number of violations listed. The replay has all of them. */
-const VIOLATIONS_MAX = 60
+/** Maximum number of causes listed. The replays have all of them. */
+const CAUSES_MAX = 30
 
 /** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
 export function Debrief({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
@@ -40,7 +42,6 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
   const ids = (session.recordings.value?.round === lobby.round ? session.recordings.value.recordings : []).map(
     ({ id }) => id,
   )
-  const pars = usePars(ids)
   const mission = session.mission()
   // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
   const roundRecordings = session.recordings.value
@@ -61,8 +62,8 @@ export function Debrief({ session, lobby }: { session: InstructorSession; lobby:
             <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>
           ) : (
             <>
-              <SuggestedReplay session={session} recordingIdOf={recordingIdOf} pars={pars} />
-              <MetricsTable session={session} recordingIdOf={recordingIdOf} pars={pars} />
+              <SuggestedReplay session={session} recordingIdOf={recordingIdOf} />
+              <MetricsTable session={session} recordingIdOf={recordingIdOf} />
               {mission?.debrief.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
               <ViolationList session={session} recordingIdOf={recordingIdOf} />
             </>
@@ -171,14 +172,14 @@ interface ResultProps {
   session: InstructorSession
   /** Returns the id of a cluster's recording, or null while it is being saved. */
   recordingIdOf: (cluster: number) => string | null
-  /** Score of correct bots under the same faults, by recording id. */
-  pars: ReadonlyMap<string, Par>
 }
 
-function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
+function ViolationList({ session, recordingIdOf }: ResultProps) {
   const classView = session.classView.value
-  const feed = classView?.feed(VIOLATIONS_MAX) ?? []
-  const violationCount = classView?.clusters.reduce((sum, cluster) => sum + cluster.score().violations, 0) ?? 0
+  if (classView === null) return null
+  const { mission } = classView
+  const feed = classView.feed(CAUSES_MAX)
+  const violationCount = classView.violationCount()
   return (
     <>
       <h2>
@@ -187,30 +188,27 @@ function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
       <div class="debrief-feed">
         {feed.length === 0 && (
           <p class="quiet">
-            {isSafetyExercisedInAnyCluster(classView?.clusters ?? [])
-              ? texts.checker.empty
-              : texts.checker.notExercised}
+            {isSafetyExercisedInAnyCluster(classView.clusters) ? texts.checker.empty : texts.checker.notExercised}
           </p>
         )}
         {feed.map(item => {
           const id = recordingIdOf(item.cluster)
           return (
-            <div key={`${item.cluster} ${item.n}`} class="debrief-violation">
-              <ViolationItem
-                invariant={item.invariant}
-                severity={texts.checker.severities[item.severity]}
-                time={`${item.clusterName} ${formatClock(item.atMs)}`}
-                sentence={item.sentence}
-              />
-              <p class="quiet">
-                {item.prevention}{' '}
-                {id !== null && (
-                  <a href={pathTo(`/replay/${id}#violation=${item.n}`)} target="_blank" rel="noreferrer">
-                    {t.watchIt}
-                  </a>
-                )}
-              </p>
-            </div>
+            <CauseItem
+              key={`${item.cluster} ${item.cause.effect.n}`}
+              item={item}
+              mission={mission}
+              renderLink={({ n, invariant }) => (
+                <p class="quiet">
+                  {n === item.cause.effect.n && mission.scoring.invariants[invariant]?.prevention}{' '}
+                  {id !== null && (
+                    <a href={pathTo(`/replay/${id}#violation=${n}`)} target="_blank" rel="noreferrer">
+                      {t.watchIt}
+                    </a>
+                  )}
+                </p>
+              )}
+            />
           )
         })}
       </div>
@@ -219,48 +217,33 @@ function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
 }
 
 /** Links to the most instructive moment of any cluster's replay, with the reason for choosing it. */
-function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
+function SuggestedReplay({ session, recordingIdOf }: ResultProps) {
   const classView = session.classView.value
   const nowMs = (candidate: ObservedCluster): number => candidate.clock.at(performance.now())
   const isAtPosition = session.recordings.value?.position !== undefined
   const highlight = pickReplay(
     (classView?.clusters ?? []).map(candidate => {
-      const par = pars.get(recordingIdOf(candidate.cluster) ?? '')
       const leaderless = candidate.leaderless(nowMs(candidate))
       return {
         cluster: candidate.cluster,
-        violations: candidate.observer.violations,
+        causes: candidate.causes,
         // At a start position, a leader may already be in office although no fact records its election, so ignore a
         // leaderless period that begins at time 0.
         leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
-        overPar: par === undefined ? null : candidate.earned(nowMs(candidate)).total - par.total,
       }
     }),
   )
   const cluster = classView?.clusters.find(candidate => candidate.cluster === highlight?.cluster)
   const id = highlight === null ? null : recordingIdOf(highlight.cluster)
-  if (highlight === null || cluster === undefined || id === null) return null
-  const cause = isAtPosition ? findFirstCause(cluster.observer.violations, n => cluster.fact(n)) : null
-  const { atMs } = cause ?? highlight
-  const violation =
-    cause?.violation ??
-    (highlight.why === 'violation' ? cluster.observer.violations.find(({ n }) => n === highlight.n) : undefined)
+  if (classView === null || highlight === null || cluster === undefined || id === null) return null
+  const { atMs } = highlight
   const reason =
     highlight.why === 'violation'
-      ? (session.mission()?.scoring.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
-      : highlight.why === 'leaderless'
-        ? t.noLeader(formatSecondsWithUnit(highlight.forMs, 'running'))
-        : t.offPar(highlight.overPar)
+      ? describeCause(highlight.cause, classView.mission)
+      : t.noLeader(formatSecondsWithUnit(highlight.forMs, 'running'))
   return (
     <p class="debrief-show">
-      <a
-        class="button"
-        href={pathTo(
-          `/replay/${id}#${highlight.why === 'violation' && cause === null ? `violation=${highlight.n}` : `t=${atMs}`}`,
-        )}
-        target="_blank"
-        rel="noreferrer"
-      >
+      <a class="button" href={pathTo(`/replay/${id}#t=${atMs}`)} target="_blank" rel="noreferrer">
         <Icon name="play" /> <span>{t.show(cluster.name, formatClock(atMs, 'm:ss'))}</span>
       </a>{' '}
       {reason}
@@ -268,15 +251,21 @@ function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
   )
 }
 
-function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
-  const clusters = session.classView.value?.clusters ?? []
+function MetricsTable({ session, recordingIdOf }: ResultProps) {
+  // Clusters with equal stars tie, and stay in their usual order.
+  const clusters = (session.classView.value?.clusters ?? []).toSorted((a, b) => b.result.stars - a.result.stars)
   const hasRequests = clusters.some(cluster => cluster.hasClients)
   const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (
     <table class="debrief-metrics">
       <thead>
         <tr>
-          {[t.cluster, t.earned, t.safety, ...(hasRequests ? [t.inTime, t.p99] : [])].map(title => (
+          {[
+            t.cluster,
+            texts.metrics.result,
+            resultText.safetyLabel,
+            ...(hasRequests ? [resultText.availabilityLabel, t.p99] : []),
+          ].map(title => (
             <th scope="col" key={title}>
               {title}
             </th>
@@ -293,23 +282,21 @@ function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
       </thead>
       <tbody>
         {clusters.map(cluster => {
-          const score = cluster.score()
-          const earned = cluster.earned(cluster.clock.at(performance.now()))
+          const { result } = cluster
+          const p99Ms = cluster.p99Ms()
           const id = recordingIdOf(cluster.cluster)
-          const par = pars.get(id ?? '')
           return (
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>
               <td>
-                {earned.total}
-                {par !== undefined && <small title={t.parNote(par.low, par.high)}> {t.par(par.total)}</small>}
-                {earned.total !== earned.right && <small class="debrief-sum">{formatEarnedSum(earned)}</small>}
+                <Stars stars={result.stars} />
+                {result.shortfall !== null && <small class="debrief-shortfall">{describeShortfall(result)}</small>}
               </td>
-              <td>{formatSafety(score.safety)}</td>
+              <td>{resultText.safety(result.safety)}</td>
               {hasRequests && (
                 <>
-                  <td>{score.onTimePercent === null ? t.none : `${score.onTimePercent}%`}</td>
-                  <td>{score.p99Ms === null ? t.none : formatSecondsWithUnit(score.p99Ms, 'tenths')}</td>
+                  <td>{resultText.availability(result.availability)}</td>
+                  <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>
                 </>
               )}
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (

@@ -1,7 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ViolationItem, InvariantStatus } from '../../../components/index.ts'
+import { InvariantStatus } from '../../../components/index.ts'
 import type {
-  ViolationFeedItem,
   InvariantStatusView as InvariantStatusSeen,
   ObservedCluster,
 } from '../../../model/cluster/instructor-model.ts'
@@ -11,30 +10,32 @@ import { texts as all } from '../../../texts/instructor-view.ts'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
+import { CauseItem } from './cause-item.tsx'
 import { WitnessPanel, witnessFactNumbers } from './witness.tsx'
-import { formatClock } from '#shared/i18n/format.ts'
+import type { ClusterViolation } from './witness.tsx'
 
 const texts = all.checker
-/** Maximum number of violations shown at once. The heading has the total, and the debrief lists more. */
+/** Maximum number of causes shown at once. The debrief lists more. */
 const FEED_ITEMS_MAX = 8
 
 /**
- * Side panel with the invariant statuses of the selected cluster, the violations of all clusters with their witnesses
+ * Side panel with the invariant statuses of the selected cluster, the root causes in all clusters with their witnesses
  * (the logged events that demonstrate them), and the current entry of the instructor's runbook.
  */
 export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster | null }) {
   const classView = session.classView.value
   subscribeToFacts(session)
-  const [openItem, setOpenItem] = useState<ViolationFeedItem | null>(null)
+  const [openItem, setOpenItem] = useState<ClusterViolation | null>(null)
   const panelRef = useRef<HTMLElement>(null)
   const feed = classView?.feed(FEED_ITEMS_MAX) ?? []
-  const total = classView?.clusters.reduce((sum, candidate) => sum + candidate.score().violations, 0) ?? 0
+  const total = classView?.violationCount() ?? 0
+  const mission = session.mission()
   const previousTotal = useRef(total)
   useEffect(() => {
     if (total > previousTotal.current) playSound('glass')
     previousTotal.current = total
   }, [total])
-  const open = (item: ViolationFeedItem): void => {
+  const open = (item: ClusterViolation): void => {
     const index = classView?.clusters.findIndex(candidate => candidate.cluster === item.cluster) ?? -1
     if (index >= 0) session.selected.value = index
     setOpenItem(item)
@@ -42,9 +43,7 @@ export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cl
   const close = (): void => {
     const key = openItem === null ? '' : keyOf(openItem)
     setOpenItem(null)
-    requestAnimationFrame(() =>
-      panelRef.current?.querySelector<HTMLElement>(`[data-violation="${key}"] button`)?.focus(),
-    )
+    requestAnimationFrame(() => panelRef.current?.querySelector<HTMLElement>(`[data-violation="${key}"]`)?.focus())
   }
   return (
     <section class="instructor-view-judge" aria-label={texts.label} ref={panelRef}>
@@ -64,20 +63,30 @@ export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cl
               {isSafetyExercisedInAnyCluster(classView?.clusters ?? []) ? texts.empty : texts.notExercised}
             </p>
           )}
-          {feed.map(item => {
-            const factCount = witnessFactNumbers(session, item).length
-            return (
-              <div key={keyOf(item)} data-violation={keyOf(item)}>
-                <ViolationItem
-                  invariant={item.invariant}
-                  severity={texts.severities[item.severity]}
-                  time={`${item.clusterName} ${formatClock(item.atMs)}`}
-                  sentence={item.sentence}
-                  {...(factCount === 0 ? {} : { witnessLabel: texts.witness(factCount), onWitness: () => open(item) })}
-                />
-              </div>
-            )
-          })}
+          {mission !== null &&
+            feed.map(item => (
+              <CauseItem
+                key={keyOf({ cluster: item.cluster, violation: item.cause.violations[0] ?? item.cause.effect })}
+                item={item}
+                mission={mission}
+                renderLink={violation => {
+                  const witnessed = { cluster: item.cluster, violation }
+                  const factCount = witnessFactNumbers(violation).length
+                  return (
+                    factCount > 0 && (
+                      <button
+                        type="button"
+                        class="link"
+                        data-violation={keyOf(witnessed)}
+                        onClick={() => open(witnessed)}
+                      >
+                        {texts.witness(factCount)}
+                      </button>
+                    )
+                  )
+                }}
+              />
+            ))}
         </div>
         <RunbookPanel session={session} lobby={lobby} cluster={cluster} />
       </div>
@@ -86,7 +95,7 @@ export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cl
   )
 }
 
-const keyOf = (item: ViolationFeedItem): string => `${item.cluster} ${item.n}`
+const keyOf = (item: ClusterViolation): string => `${item.cluster} ${item.violation.n}`
 
 /**
  * Invariants that only a contested election exercises. They get their own note, because "not exercised" would suggest

@@ -1,9 +1,9 @@
-import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { ObjectiveVerdict } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
-import { formatSafety } from '../../../model/cluster/format-status.ts'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { resultText } from '../../../localized/result-text.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
 import { ClusterCharts } from './charts/charts.tsx'
 import { FaultTimeline } from '../faults/timeline.tsx'
@@ -38,40 +38,36 @@ export function MetricsPanel({ session, lobby, cluster }: SessionProps & { clust
 function MetricValues({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
   subscribeToTicks(session)
   subscribeToFacts(session)
-  const score = cluster.score()
-  const rows: { label: string; value: string; note: string | null; verdict?: ComponentChildren }[] = [
-    {
-      label: texts.safety,
-      value: formatSafety(score.safety),
-      note: score.violations === 0 ? null : texts.broken(score.violations),
-    },
-    ...(!cluster.hasClients
-      ? []
-      : [
-          {
-            label: texts.inTime,
-            value: score.onTimePercent === null ? all.none : `${score.onTimePercent}%`,
-            note: texts.of(score.served, score.served + score.missed),
-          },
-        ]),
-    ...cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => ({
-      label: metric.title,
-      value: formatMetric(metric, all.none),
-      note: formatObjective(metric),
-      verdict: <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />,
-    })),
+  const { result } = cluster
+  const resultRows = [
+    { label: texts.result, value: <Stars stars={result.stars} />, note: describeShortfall(result) },
+    ...(cluster.hasClients
+      ? [{ label: resultText.availabilityLabel, value: resultText.availability(result.availability) }]
+      : []),
+    { label: resultText.safetyLabel, value: resultText.safety(result.safety) },
   ]
   return (
     <dl class="metric-list">
-      {rows.map(({ label, value, note, verdict }) => (
-        <div key={label} title={note === null ? label : `${label}: ${note}`}>
+      {resultRows.map(({ label, value, note }) => (
+        <div key={label} class="is-result" title={note}>
           <dt>{label}</dt>
           <dd>
-            <b class={value === all.none || value === formatSafety(null) ? 'metric-none' : undefined}>{value}</b>{' '}
-            {verdict}
+            <b>{value}</b>
           </dd>
         </div>
       ))}
+      {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => {
+        const objective = formatObjective(metric)
+        return (
+          <div key={metric.id} title={objective === null ? metric.title : `${metric.title}: ${objective}`}>
+            <dt>{metric.title}</dt>
+            <dd>
+              <b class={metric.value === null ? 'metric-none' : undefined}>{formatMetric(metric, all.none)}</b>{' '}
+              <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />
+            </dd>
+          </div>
+        )
+      })}
     </dl>
   )
 }

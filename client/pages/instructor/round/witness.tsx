@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { describeFact } from '../../../localized/fact-text.ts'
+import { describeFact, describeViolation } from '../../../localized/fact-text.ts'
 import { Button, Icon } from '../../../components/index.ts'
-import type { ViolationFeedItem } from '../../../model/cluster/instructor-model.ts'
+import type { FactOf } from '#shared/sim/model/facts.ts'
 import { locateFact } from '../../../model/replay/fact-location.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
 import { stageHighlight } from '../faults/fault-commands.ts'
@@ -10,6 +10,11 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { readKey } from '../../../model/read-key.ts'
 
 const texts = all.checker
+
+export interface ClusterViolation {
+  cluster: number
+  violation: FactOf<'violated'>
+}
 
 /**
  * Steps through a violation's witness: the facts (logged events) that demonstrate it. Highlights each on the stage, and
@@ -21,14 +26,14 @@ export function WitnessPanel({
   onClose,
 }: {
   session: InstructorSession
-  item: ViolationFeedItem
+  item: ClusterViolation
   onClose: () => void
 }) {
   const cluster = session.classView.value?.clusters.find(candidate => candidate.cluster === item.cluster)
   const mission = session.mission()
-  const factNumbers = witnessFactNumbers(session, item)
+  const { violation } = item
+  const factNumbers = witnessFactNumbers(violation)
   const list = useRef<HTMLOListElement>(null)
-  const violation = cluster?.fact(item.n)
   const [currentIndex, setCurrentIndex] = useState(0)
   const currentFact = cluster?.fact(factNumbers[currentIndex] ?? -1) ?? null
   useEffect(() => {
@@ -48,7 +53,7 @@ export function WitnessPanel({
   return (
     <section
       class="witness-panel"
-      aria-label={texts.witnessTitle(item.invariant)}
+      aria-label={texts.witnessTitle(violation.invariant)}
       onKeyDown={event => {
         const key = readKey(event)
         const direction =
@@ -61,13 +66,13 @@ export function WitnessPanel({
       }}
     >
       <header>
-        <h2>{texts.witnessTitle(item.invariant)}</h2>
+        <h2>{texts.witnessTitle(violation.invariant)}</h2>
         <button type="button" class="chip-stop" aria-label={all.close} onClick={onClose}>
           <Icon name="cross" sizePx={14} />
         </button>
       </header>
       <div class="witness-scroll">
-        <p>{item.sentence}</p>
+        <p>{mission !== null && describeViolation(violation, mission)}</p>
         <p class="quiet">
           {texts.walk} {texts.pausedHint}
         </p>
@@ -82,7 +87,7 @@ export function WitnessPanel({
                   ) : (
                     <>
                       <time class="mono">{formatClock(fact.atMs)}</time>
-                      <span>{describeFact(fact, mission, violation?.kind === 'violated' ? violation : undefined)}</span>
+                      <span>{describeFact(fact, mission, violation)}</span>
                     </>
                   )}
                 </button>
@@ -91,7 +96,7 @@ export function WitnessPanel({
           })}
         </ol>
         <p class="witness-rule">
-          <b>{texts.prevention}</b> <span>{item.prevention}</span>
+          <b>{texts.prevention}</b> <span>{mission?.scoring.invariants[violation.invariant]?.prevention}</span>
         </p>
       </div>
       <footer>
@@ -120,8 +125,5 @@ export function WitnessPanel({
 }
 
 /** Returns the numbers of the facts that a violation cites, in ascending order. */
-export function witnessFactNumbers(session: InstructorSession, item: ViolationFeedItem): number[] {
-  const violation =
-    session.classView.value?.clusters.find(candidate => candidate.cluster === item.cluster)?.fact(item.n) ?? null
-  return violation === null ? [] : [...new Set([...violation.because, ...violation.before])].toSorted((a, b) => a - b)
-}
+export const witnessFactNumbers = ({ because, before }: FactOf<'violated'>): number[] =>
+  [...new Set([...because, ...before])].toSorted((a, b) => a - b)

@@ -134,12 +134,12 @@ function CueLink({
   )
   if (kind === 'lab') return link('/lab', texts.presenter.openLab)
   if (kind !== 'replay') return null
-  const worst = session.classView.value?.feed(1)[0]
-  const recording = session.recordings.value?.recordings.find(({ cluster }) => cluster === (worst?.cluster ?? 0))
+  const first = session.classView.value?.feed(1)[0]
+  const recording = session.recordings.value?.recordings.find(({ cluster }) => cluster === (first?.cluster ?? 0))
   return recording === undefined
     ? null
     : link(
-        `/replay/${recording.id}${worst === undefined ? '' : `#violation=${worst.n}`}`,
+        `/replay/${recording.id}${first === undefined ? '' : `#violation=${first.cause.effect.n}`}`,
         texts.presenter.openReplay(recording.name),
       )
 }

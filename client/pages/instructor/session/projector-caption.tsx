@@ -2,6 +2,7 @@ import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { CauseChain } from '../../../components/cause.tsx'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { texts as debrief } from '../../../texts/debrief.ts'
@@ -23,7 +24,7 @@ export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) 
     [recordings],
   )
   if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{debrief.lifting}</p>
-  const { title, invariantText, question, answer } = describeHighlight(highlight, mission)
+  const { title, invariantText, question, answer, chain } = describeHighlight(highlight, mission)
   return (
     <dl class="session-moment">
       <dt>{texts.presenter.now}</dt>
@@ -35,7 +36,10 @@ export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) 
         <b>{question}</b>
       </dd>
       <dt>{texts.moment[part]}</dt>
-      <dd>{answer}</dd>
+      <dd>
+        {answer}
+        {chain !== undefined && <CauseChain chain={chain} />}
+      </dd>
     </dl>
   )
 }

@@ -110,6 +110,10 @@ export function openInstructorSession(code: string, secret: string): InstructorS
       if (classView.value === null) resync()
       else classView.value.bookmarks(message)
     },
+    clusterResult: message => {
+      if (classView.value === null) resync()
+      else classView.value.applyResult(message)
+    },
     times: message => classView.value?.applyTimes(message, performance.now()),
     recordings: message => {
       recordings.value = message

@@ -10,7 +10,6 @@ import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { RoundSummary, SummaryPlaceholder, useDebrief } from './round-summary.tsx'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { Par } from '#shared/report/par.ts'
 import type { SoloChoice } from '../../../solo/solo-game.ts'
 import { startSolo } from '../../../solo/solo-game.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
@@ -25,33 +24,28 @@ import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
-/**
- * Shows a seat's debrief from the recording `id`. Calls `onDone('failed')` if the recording cannot be replayed here.
- */
+/** Shows a seat's debrief from the recording `id`. Calls `onFailed` if the recording cannot be replayed here. */
 export function ClassDebrief({
   id,
   node,
-  par,
   metrics,
-  onDone,
+  onFailed,
   onAgain,
 }: {
   id: string | null
   node: NodeId
-  par: Par | null
   metrics: MetricsUpdate['values'] | null
-  onDone: (outcome: 'shown' | 'failed') => void
+  onFailed: () => void
   onAgain: (choice: SoloChoice) => void
 }) {
   const recordings = useRecordings(id === null ? [] : [id])
   const recording = recordings?.[0] ?? null
   const seat = NODE_IDS.indexOf(node)
   const mission = recording === null ? null : getMissionIfLoaded(recording.header.missionId)
-  const debrief = useDebrief(mission, recording, seat, () => onDone('failed'))
+  const debrief = useDebrief(mission, recording, seat, onFailed)
   useEffect(() => {
-    if (debrief !== null) onDone('shown')
-    else if (id !== null && recordings?.length === 0) onDone('failed')
-  }, [debrief, recordings])
+    if (id !== null && recordings?.length === 0) onFailed()
+  }, [recordings])
   if (recording === null || mission === null || debrief === null) return <SummaryPlaceholder />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
@@ -66,7 +60,7 @@ export function ClassDebrief({
       chaos: true,
       hidden: false,
       position: settings.position,
-      previousScore: debrief.earned.total,
+      previousStars: debrief.result.stars,
       again: { seat, settings: { ...settings, durationMs: Math.max(1_000, debrief.endMs) }, steps },
     })
   return (
@@ -74,7 +68,6 @@ export function ClassDebrief({
       mission={mission}
       recording={recording}
       debrief={debrief}
-      par={par}
       metrics={metrics}
       onAgain={retry}
       onReplay={hash => window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')}

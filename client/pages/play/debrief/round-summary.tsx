@@ -3,7 +3,11 @@ import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { replayIncrementally } from '#shared/recording/replay.ts'
 import { texts } from '../../../texts/debrief.ts'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
-import { ScoreTimeline } from './score-timeline.tsx'
+import { CauseChain } from '../../../components/cause.tsx'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { describeChain } from '../../../localized/fact-text.ts'
+import { resultText } from '../../../localized/result-text.ts'
+import { CauseList } from './cause-list.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import type { Moment } from '#shared/debrief/moments.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -15,10 +19,8 @@ import { isUnsound } from '#shared/debrief/moments.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { ShortcutButton } from '../../../components/controls.tsx'
 import { BeliefMap } from './belief-map.tsx'
-import type { Par } from '#shared/report/par.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
-import { texts as common } from '../../../texts/common.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { SHORTCUT_GUARD_MS } from '../../../model/student/input-controller.ts'
 import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
@@ -26,7 +28,6 @@ import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
-import { findSlumps } from '#shared/debrief/slump.ts'
 import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { OwnPositionSummary } from '../../../components/position/closing.tsx'
@@ -36,10 +37,7 @@ import { digitOf } from '../../../model/read-key.ts'
 const LEAD_IN_MS = 3_000
 const replayStartMs = (atMs: SimMs): SimMs => Math.max(0, atMs - LEAD_IN_MS)
 
-/**
- * Lists notable moments of the round, such as decisions and violations, with their explanations. Each one opens the
- * replay at that time.
- */
+/** Lists notable moments of the round with their explanations. Each one opens the replay at that time. */
 function MomentList({
   moments,
   mission,
@@ -49,13 +47,13 @@ function MomentList({
   moments: readonly Moment[]
   mission: Mission
   onReplay: (hash: string) => void
-  /** Numbers the items to match the timeline. Only one list may do so, or a moment would have two numbers. */
+  /** Numbers the items. Only one list may do so, or a moment would have two numbers. */
   isNumbered?: boolean
 }) {
   return (
     <ol class="moment-list">
       {moments.map((moment, index) => {
-        const [what, why] = describeMoment(moment, mission)
+        const [what, why] = describeMoment(moment)
         const time = formatClock(moment.atMs, 'm:ss')
         const violatedInvariant =
           moment.kind === 'decision' ? mission.scoring.invariants[moment.violatedInvariant ?? ''] : undefined
@@ -82,31 +80,16 @@ function MomentList({
 }
 
 /**
- * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's
+ * Shows the cluster's result, the student's moves and the previous attempt's stars. `metrics` is null if the mission's
  * metrics are unavailable.
  */
-function ScoreSummary({
+function ResultSummary({
   mission,
-  debrief: {
-    node,
-    moments,
-    earned: { total, right, wrong, wrongCosts, degraded = 0, forfeited },
-  },
-  par,
-  previousScore,
+  debrief: { result, moves },
+  previousStars,
   metrics,
-}: {
-  mission: Mission
-  debrief: Debrief
-  par: Par | null
-  previousScore: number | undefined
-  metrics: MetricsUpdate['values'] | null
-}) {
+}: Pick<Props, 'mission' | 'debrief' | 'previousStars' | 'metrics'>) {
   const t = texts.number
-  const scoredMetric = mission.scoring.metrics[mission.scoring.pay.metric ?? '']
-  const ownCost = moments
-    .filter(moment => moment.kind !== 'violation' || mission.scoring.pay.payer?.(moment.violation) === node)
-    .reduce((sum, { cost }) => sum + cost, 0)
   const missedObjectives = Object.entries(mission.scoring.metrics).flatMap(([id, metric]) =>
     meetsObjective(metric, metrics?.[id] ?? null) === false
       ? [
@@ -120,16 +103,23 @@ function ScoreSummary({
   )
   return (
     <div class="result">
-      <p class="result-par" aria-live="polite">
-        <b>{par === null ? t.computing : t.par(par.total)}</b>{' '}
-        {previousScore !== undefined && <b>{t.before(previousScore)}</b>}
-      </p>
-      <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
+      <strong>
+        <Stars stars={result.stars} />
+      </strong>
       <p>
-        {scoredMetric === undefined ? t.served(right) : t.metric(scoredMetric.title, right)}{' '}
-        {wrong * wrongCosts > 0 && `${t.wrong(wrong, wrongCosts)} ${t.own(ownCost / wrongCosts)}`}{' '}
-        {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && t.forfeited(forfeited)} {t.parIs}{' '}
-        {missedObjectives.length > 0 && <b>{t.missed(missedObjectives)}</b>}
+        <b>{describeShortfall(result)}</b> {previousStars !== undefined && t.before(resultText.stars(previousStars))}{' '}
+        {missedObjectives.length > 0 && t.missed(missedObjectives)}
+      </p>
+      {result.availability.ended > 0 && (
+        <p>
+          {resultText.availabilityLabel}: <b>{resultText.availability(result.availability)}</b>
+        </p>
+      )}
+      <p>
+        {resultText.safetyLabel}: <b>{resultText.safety(result.safety)}</b>
+      </p>
+      <p>
+        {t.ownMoves}: <b>{resultText.moves(moves)}</b>
       </p>
     </div>
   )
@@ -137,9 +127,9 @@ function ScoreSummary({
 
 const DOUBTFUL_DECISIONS_MAX = 12
 
-/** Lists the outcome of each bet and the doubtful decisions with their reasons. */
+/** Lists the root causes, the outcome of each bet, and the doubtful decisions with their reasons. */
 function DebriefDetails({
-  debrief: { bets, moments },
+  debrief: { bets, moments, causes },
   mission,
   onReplay,
 }: {
@@ -151,6 +141,12 @@ function DebriefDetails({
   const t = texts.bets
   return (
     <>
+      {causes.length > 0 && (
+        <section>
+          <h2>{texts.violations}</h2>
+          <CauseList causes={causes} mission={mission} />
+        </section>
+      )}
       {bets.length > 0 && (
         <section class="settled-bets">
           <h2>{t.title}</h2>
@@ -236,17 +232,16 @@ interface Props {
   mission: Mission
   recording: Recording
   debrief: Debrief
-  par: Par | null
   metrics: MetricsUpdate['values'] | null
-  /** Score of the previous attempt with the same seed and faults. */
-  previousScore?: number | undefined
+  /** Stars of the previous attempt with the same seed and faults. */
+  previousStars?: number | undefined
   onAgain: () => void
   /** Opens the replay at the URL fragment `hash`. */
   onReplay: (hash: string) => void
 }
 
-/** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
-export function RoundSummary({ mission, recording, debrief, par, metrics, previousScore, onAgain, onReplay }: Props) {
+/** Summarises a round: the student's beliefs against the true state, the key moments, the result and the next steps. */
+export function RoundSummary({ mission, recording, debrief, metrics, previousStars, onAgain, onReplay }: Props) {
   const [isLifting, setLifting] = useState(true)
   const detailsRef = useRef<HTMLDivElement>(null)
   const mountedAtMs = useMemo(() => performance.now(), [])
@@ -254,25 +249,23 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
     const timer = setTimeout(() => setLifting(false), FOG_ANIMATION_MS)
     return () => clearTimeout(timer)
   }, [])
-  const ownMoments = useMemo(() => selectKeyMoments(debrief.moments), [debrief])
-  const moments = useMemo(
-    () => (par === null ? ownMoments : selectKeyMoments([...ownMoments, ...findSlumps(debrief, par)])),
-    [ownMoments, par],
-  )
+  const moments = useMemo(() => selectKeyMoments(debrief.moments), [debrief])
+  const [firstCause] = debrief.causes
   const recordings = useMemo(() => [recording], [recording])
   const position = findStartPosition(mission, recording.header.settings.position)
   const t = texts.keys
-  const doubtful = ownMoments.find(moment => isUnsound(moment) && moment.cost > 0) ?? ownMoments.find(isUnsound)
-  const forkMs = replayStartMs((doubtful ?? ownMoments[0])?.atMs ?? 0)
-  // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
-  const shouldCountFutures = par !== null && doubtful !== undefined
+  const blamedMs = debrief.causes.find(({ decision }) => 'node' in decision)?.atMs
+  const doubtfulMs = blamedMs ?? moments.find(isUnsound)?.atMs
+  const forkMs = replayStartMs(doubtfulMs ?? moments[0]?.atMs ?? 0)
+  // Skip the count if there was no doubtful decision, since no future would then have a violation.
+  const shouldCountFutures = doubtfulMs !== undefined
   const violatingCount = useTimeSliced(
     () => (shouldCountFutures ? countViolatingFutures(mission, recording, forkMs) : null),
     [debrief, shouldCountFutures],
   )
   const settledBets = debrief.bets.flatMap(({ outcome }) => outcome ?? [])
   const nextSteps = [
-    { label: t.again, note: t.scoreToBeat(debrief.earned.total), run: onAgain },
+    { label: t.again, note: t.withBots, run: onAgain },
     { label: t.above, note: t.whole, run: () => onReplay('#above') },
     {
       label: t.whatIf(formatClock(forkMs, 'm:ss')),
@@ -306,7 +299,12 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
           <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
         )}
         <div class="summary-story">
-          <ScoreTimeline debrief={debrief} par={par} moments={moments} />
+          {firstCause !== undefined && (
+            <div class="summary-cause">
+              <h3>{resultText.blame(firstCause.decision)}</h3>
+              <CauseChain chain={describeChain(firstCause, mission)} />
+            </div>
+          )}
           <h3 class="sr-only">{texts.moment.title}</h3>
           {moments.length === 0 ? (
             <p>{texts.moment.none}</p>
@@ -327,7 +325,7 @@ export function RoundSummary({ mission, recording, debrief, par, metrics, previo
             ))}
           </div>
         </div>
-        <ScoreSummary mission={mission} debrief={debrief} par={par} previousScore={previousScore} metrics={metrics} />
+        <ResultSummary mission={mission} debrief={debrief} previousStars={previousStars} metrics={metrics} />
       </section>
       <div class="summary-details" ref={detailsRef} tabIndex={-1}>
         <DebriefDetails debrief={debrief} mission={mission} onReplay={onReplay} />

@@ -22,7 +22,7 @@ import { answerQuestionByDigit, QuestionSheet } from './question.tsx'
 import { hasMetricsAside, MetricsAside, PastSettingsAside } from './policy.tsx'
 import { RequestsPanel } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
-import { ScoreMeters } from './scores.tsx'
+import { ResultMeters } from './result-meters.tsx'
 import { playSound } from '../../../sound/index.ts'
 import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
@@ -297,8 +297,8 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
         {game.seating.value !== null && !game.isSolo && (
           <span class="wide-only">{texts.cluster(game.seating.value.cluster)}</span>
         )}
-        {student.score.value !== null && (
-          <ScoreMeters score={student.score.value} hasClients={missionHasClients(seat.mission, nodes)} />
+        {student.result.value !== null && (
+          <ResultMeters result={student.result.value} hasClients={missionHasClients(seat.mission, nodes)} />
         )}
         {lobby.paused && !game.isSolo && student.question.value === null && (
           <span class="stopped" role="status">

@@ -1,8 +1,11 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import type { FactNo } from '#shared/sim/model/types.ts'
+import { CauseChain, Consequences } from '../../../components/cause.tsx'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { resultText } from '../../../localized/result-text.ts'
 import { Button, Icon, InvariantStatusIcon } from '../../../components/index.ts'
-import { violationIndicesBySeverity, adjacentWitnessStep } from '../../../model/replay/replay.ts'
+import { adjacentWitnessStep } from '../../../model/replay/replay.ts'
 import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -18,7 +21,10 @@ export interface WalkthroughPanelProps {
   children?: ComponentChildren
 }
 
-/** Lists the round's violations, and steps through the witness of the selected one: the facts that demonstrate it. */
+/**
+ * Lists the round's violations under their root causes, and steps through the witness of the selected one: the facts
+ * that demonstrate it.
+ */
 export function WalkthroughPanel({
   round,
   selectedIndex,
@@ -28,26 +34,55 @@ export function WalkthroughPanel({
   onTryRule,
   children,
 }: WalkthroughPanelProps) {
-  const { violations } = round
+  const { violations, causes, result } = round
   const walkthrough = selectedIndex === null ? undefined : violations[selectedIndex]
   // Memoised because there may be hundreds, and the panel re-renders ten times a second during playback.
   const choose = useRef(onChoose)
   choose.current = onChoose
   const list = useMemo(
     () =>
-      violationIndicesBySeverity(round).map(position => {
-        const violation = violations[position]
-        return violation === undefined ? null : (
-          <li key={violation.n}>
-            <button type="button" aria-current={position === selectedIndex} onClick={() => choose.current(position)}>
-              <time class="mono">{formatClock(violation.atMs)}</time>
-              <b class="mono">{violation.invariant}</b>
-              <span>{violation.sentence}</span>
-            </button>
-          </li>
-        )
-      }),
+      causes.map(cause => (
+        <li key={cause.effect}>
+          <button
+            type="button"
+            aria-current={cause.violations.includes(selectedIndex ?? -1)}
+            onClick={() => choose.current(cause.effect)}
+          >
+            <time class="mono">{formatClock(cause.atMs, 'm:ss')}</time>
+            <b>{resultText.blame(cause.blame)}</b>
+            <span class="mono">{violations[cause.effect]?.invariant}</span>
+          </button>
+          {cause.chain !== null && <CauseChain chain={cause.chain} />}
+          <Consequences count={cause.violations.length}>
+            {cause.violations.map(position => {
+              const violation = violations[position]
+              return (
+                violation !== undefined && (
+                  <button
+                    key={violation.n}
+                    type="button"
+                    aria-current={position === selectedIndex}
+                    onClick={() => choose.current(position)}
+                  >
+                    <time class="mono">{formatClock(violation.atMs, 'm:ss')}</time>
+                    <b class="mono">{violation.invariant}</b>
+                    <span>{violation.sentence}</span>
+                  </button>
+                )
+              )
+            })}
+          </Consequences>
+        </li>
+      )),
     [violations, selectedIndex],
+  )
+  const resultLine = result !== null && (
+    <p class="walk-result">
+      <Stars stars={result.stars} /> {describeShortfall(result)}{' '}
+      {result.availability.ended > 0 &&
+        `${resultText.availabilityLabel}: ${resultText.availability(result.availability)}. `}
+      {resultText.safetyLabel}: {resultText.safety(result.safety)}.
+    </p>
   )
   return (
     <aside class="walk" aria-label={texts.walk.label}>
@@ -60,6 +95,7 @@ export function WalkthroughPanel({
               <p class="quiet">{texts.noViolationHint}</p>
             </div>
           </div>
+          {resultLine}
           <div class="walk-rule">
             <span>{texts.askClass}</span>
             <ul>
@@ -73,9 +109,13 @@ export function WalkthroughPanel({
         <>
           <h2 class="walk-head">
             {texts.walk.head(violations.length)}
+            {result !== null && <Stars stars={result.stars} />}
             <span>{texts.walk.key}</span>
           </h2>
-          <ul class="walk-list">{list}</ul>
+          <ul class="walk-list">
+            {list}
+            {resultLine && <li>{resultLine}</li>}
+          </ul>
           <WitnessSteps walkthrough={walkthrough} index={index} onFact={onFact} onTryRule={onTryRule} />
         </>
       )}

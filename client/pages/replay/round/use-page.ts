@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { violationIndicesBySeverity, nextViolation, adjacentWitnessStep } from '../../../model/replay/replay.ts'
+import { nextViolation, adjacentWitnessStep } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { ALL_CORRECT_BOTS_KEY } from '../../../model/what-if/alternatives.ts'
 import { useBranches } from '../what-if/use-branches.ts'
@@ -20,9 +20,7 @@ export function useReplayPageState(round: ReplayRound) {
   const [selectedNode, setSelectedNode] = useState<NodeId | null>(null)
   const cursor = usePageCursor(round, selectedNode)
   const { nowMs, index, seek, goTo } = cursor
-  const [walkthroughIndex, setWalkthroughIndex] = useState<number | null>(
-    () => violationIndicesBySeverity(round)[0] ?? null,
-  )
+  const [walkthroughIndex, setWalkthroughIndex] = useState<number | null>(round.causes[0]?.effect ?? null)
   const walkthrough = walkthroughIndex === null ? null : (violations[walkthroughIndex] ?? null)
   const [bottomTab, setBottomTab] = useState<'facts' | 'whatIf'>('facts')
   const [view, setView] = useState<MainViewKind>(location.hash === '#above' ? 'stage' : 'diagram')
@@ -83,7 +81,7 @@ export function useReplayPageState(round: ReplayRound) {
     home: () => seek(0),
     end: () => seek(round.endMs),
     nextViolation: () => {
-      const next = nextViolation(round, index)
+      const next = nextViolation(round, walkthroughIndex, index)
       if (next !== null) selectViolation(next)
     },
     stepWitness: direction => {

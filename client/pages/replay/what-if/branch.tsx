@@ -6,7 +6,9 @@ import { saveFile } from '../../../link/storage/save-file.ts'
 import type { RoundComparison } from '../../../model/what-if/round-comparison.ts'
 import { factIndexAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { firstViolations, distinctClusterNames } from '../../../model/replay/side-by-side.ts'
+import { CauseChain } from '../../../components/cause.tsx'
+import { resultText } from '../../../localized/result-text.ts'
+import { distinctClusterNames } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -102,7 +104,7 @@ export function BranchPanel({
               </button>
             )}
           </p>
-          <FirstViolations round={branch.round} name={null} onSeek={onSeek} />
+          <RootCauses round={branch.round} name={null} onSeek={onSeek} />
           {fork.takenOverNodes.length > 0 && (
             <p>
               {texts.taken(fork.takenOverNodes.join(' '))} {texts.kept(fork.replayedCount)}
@@ -127,8 +129,8 @@ export function BranchPanel({
   )
 }
 
-/** Lists the first violation of each invariant, as links. `name` is the cluster's, or null for a fork. */
-export function FirstViolations({
+/** Lists the root causes of a round's violations, as links. `name` is the cluster's, or null for a fork. */
+export function RootCauses({
   round,
   name,
   onSeek,
@@ -137,16 +139,18 @@ export function FirstViolations({
   name: string | null
   onSeek: (ms: SimMs) => void
 }) {
-  const first = firstViolations(round)
+  const { causes, violations } = round
   return (
     <section class="branch-violations">
-      <h3>{first.length === 0 ? texts.breaksNone(name) : texts.breaks(name)}</h3>
+      <h3>{causes.length === 0 ? texts.breaksNone(name) : texts.breaks(name)}</h3>
       <ul>
-        {first.map(({ n, atMs, invariant, sentence }) => (
-          <li key={n}>
-            <button type="button" onClick={() => onSeek(atMs)}>
-              <time class="mono">{formatClock(atMs)}</time> <b>{invariant}</b> {sentence}
+        {causes.map(cause => (
+          <li key={cause.effect}>
+            <button type="button" onClick={() => onSeek(cause.atMs)}>
+              <time class="mono">{formatClock(cause.atMs, 'm:ss')}</time> <b>{violations[cause.effect]?.invariant}</b>{' '}
+              {resultText.blame(cause.blame)}. {resultText.consequences(cause.violations.length)}.
             </button>
+            {cause.chain !== null && <CauseChain chain={cause.chain} />}
           </li>
         ))}
       </ul>

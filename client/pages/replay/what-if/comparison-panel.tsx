@@ -7,7 +7,7 @@ import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { compareMetrics, distinctClusterNames } from '../../../model/replay/side-by-side.ts'
 import type { MetricComparison } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { FirstViolations } from './branch.tsx'
+import { RootCauses } from './branch.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compare
@@ -50,8 +50,8 @@ export function ComparisonPanel({ round, branch, onSeek, onGoToDivergence, onClo
         </p>
       )}
       <MetricsTable round={round} other={branch.round} names={names} />
-      <FirstViolations round={round} name={names[0]} onSeek={onSeek} />
-      <FirstViolations round={branch.round} name={names[1]} onSeek={onSeek} />
+      <RootCauses round={round} name={names[0]} onSeek={onSeek} />
+      <RootCauses round={branch.round} name={names[1]} onSeek={onSeek} />
     </section>
   )
 }

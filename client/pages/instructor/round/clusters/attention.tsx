@@ -3,6 +3,8 @@ import { resolveText } from '#shared/missions/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
+import { describeCause } from '../../../../localized/cause-text.ts'
+import { resultText } from '../../../../localized/result-text.ts'
 import { findAttentionItems } from '../../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../../model/cluster/attention.ts'
 import { texts as all } from '../../../../texts/instructor-view.ts'
@@ -82,7 +84,7 @@ function formatHeadline(alert: AttentionItem): string {
     case 'leaders':
       return texts.leaders(alert.name, alert.leaders.length)
     case 'violation':
-      return texts.violation(alert.name)
+      return `${alert.name}: ${resultText.blame(alert.cause.decision)}`
   }
 }
 
@@ -105,8 +107,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   if (alert.kind === 'away') return texts.awayAdvice
   if (alert.kind === 'stood-in') return texts.stoodIn(idleNames)
   if (alert.kind === 'leaders') return texts.leadersAdvice(formatList(alert.leaders))
-  if (alert.kind === 'violation')
-    return mission.scoring.invariants[alert.violation.invariant]?.sentence(alert.violation.values) ?? ''
+  if (alert.kind === 'violation') return describeCause(alert.cause, mission)
   const rule = mission.protocol.rules[idle.find(item => item.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : resolveText(rule.sentence, mission, level)
   if (sum('messages') > 0) return texts.suggestion(texts.lookLeft(name, sum('messages')))

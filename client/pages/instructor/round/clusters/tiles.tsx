@@ -1,5 +1,7 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { MiniTopology, ObjectiveVerdict } from '../../../../components/index.ts'
+import { Stars } from '../../../../components/stars.tsx'
+import { resultText } from '../../../../localized/result-text.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
 import type { ObservedCluster, MetricReading } from '../../../../model/cluster/instructor-model.ts'
 import { formatMetric, formatObjective } from '../../../../model/cluster/format-metric.ts'
@@ -56,7 +58,7 @@ export function ClusterTiles({
             <span class="tile-head">
               <b>{cluster.name}</b>
               <MissedObjectiveIcon metrics={cluster.missionMetrics(atMs)} />
-              <small>{texts.tiles.earned(cluster.earned(atMs).total)}</small>
+              <Stars stars={cluster.result.stars} />
             </span>
             <MiniTopology nodes={nodes} partitionIndex={partitionIndex(cluster, atMs)} />
             <small class={state.isBad ? 'is-bad' : ''}>{state.text}</small>
@@ -83,8 +85,8 @@ function summarizeCluster(
   nowMs: number,
   idleCount: number,
 ): { text: string; isBad: boolean } {
-  const { violations } = cluster.score()
-  if (violations > 0) return { text: texts.tiles.violations(violations), isBad: true }
+  const { safety } = cluster.result
+  if (safety.violations > 0) return { text: resultText.safety(safety), isBad: true }
   if (idleCount > 0 && cluster.leaders().length < 2) return { text: texts.tiles.idle(idleCount), isBad: false }
   // In a round that begins at a start position, no fact records the initial leader's election, so fall back to the
   // nodes' badges.

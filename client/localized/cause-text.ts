@@ -1,0 +1,9 @@
+import type { RootCause } from '#shared/analysis/root-cause.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { describeChain } from './fact-text.ts'
+
+/** Describes a root cause in one sentence: the decision that is to blame or, if there is none, the violation. */
+export function describeCause(cause: Omit<RootCause, 'violations'>, mission: Mission): string {
+  const [decision, , effect] = describeChain(cause, mission)
+  return (decision.atMs === null ? effect : decision).sentence
+}
