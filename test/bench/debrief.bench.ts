@@ -29,7 +29,7 @@ function measureDebrief(mission: Mission, seed: number, mistakes: number) {
   const moments = selectKeyMoments(debrief.moments)
   const text = [
     `${getDebriefHeadline(sight).join(' ')} ${getDebriefCaption(sight, debrief)}`,
-    ...moments.map(moment => `  ${formatClock(moment.atMs, 'm:ss')} ${describeMoment(moment, mission).join(' ')}`),
+    ...moments.map(moment => `  ${formatClock(moment.atMs, 'm:ss')} ${describeMoment(moment).join(' ')}`),
   ].join('\n')
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
 }

@@ -88,7 +88,7 @@ describe.skipIf(isMissing('chromium'))('page latency', () => {
     await page.locator('.stage-label').nth(4).waitFor()
     await expectOk(students[0]!.act({ kind: 'start-election' }))
     const violationSeenAt = page
-      .locator('.feed .violation', { hasText: 'quorum-to-lead' })
+      .locator('.feed .cause', { hasText: 'quorum-to-lead' })
       .waitFor()
       .then(() => performance.now())
     const startedAtMs = performance.now()

@@ -138,10 +138,7 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
 }
 
 async function reviewRound({ instructor }: Classroom, recording: string): Promise<void> {
-  await instructor
-    .getByText(/par \d/)
-    .nth(2)
-    .waitFor()
+  await instructor.locator('.debrief-metrics a[href*="/replay/"]').nth(2).waitFor()
   await capture('debrief', instructor)
   const replay = await open(`/replay/${recording}`)
   await replay.locator('.diagram').waitFor()

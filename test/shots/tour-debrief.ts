@@ -57,7 +57,7 @@ async function tourSoloDebrief({ visit, capture }: TourContext, mission: Mission
   await capture(`bet-${mission.id}`, betPage, true)
   await betPage.close()
   await resumeSoloRound(page, mission, recording, 300_000)
-  await page.getByText(/^par \d/).waitFor()
+  await page.locator('.summary:not(.is-lifting) .result').waitFor()
   await capture(`summary-${mission.id}`, page, true)
   await page.close()
 }
@@ -95,8 +95,8 @@ async function tourClassDebrief({ url, visit, capture }: TourContext, { id }: Mi
     await student.waitForTimeout(700)
     await student.keyboard.press(key)
   }
-  await projector.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
-  await student.getByText(/^par \d/).waitFor()
+  await projector.locator('.highlight .true-map').waitFor({ timeout: 180_000 })
+  await student.locator('.summary:not(.is-lifting) .result').waitFor()
   await capture(`summary-class-${id}`, student, true)
   await projector.keyboard.press('Space')
   await capture(`projector-summary-${id}`, projector, true)

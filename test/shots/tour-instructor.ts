@@ -90,7 +90,7 @@ export async function tourInstructorDialogs({
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('dialog').waitFor({ state: 'hidden' })
   await expectOk(instructor.command({ kind: 'scores', live: true }))
-  await projector.getByText('earned').first().waitFor()
+  await projector.locator('.stars').first().waitFor()
   await capture('projector-scores', projector)
   await expectOk(instructor.command({ kind: 'pause' }))
   await instructorView.getByText('All clusters stand still.').waitFor()

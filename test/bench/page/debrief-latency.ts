@@ -12,8 +12,8 @@ const SLOWDOWN = 4
 /** Time after which a page in a round has preloaded the debrief. */
 const LOADED_MS = 17_000
 
-/** Measures, on a throttled CPU, the time from `end` until the debrief is drawn and until the bots' score appears. */
-async function timeDebrief(page: Page, end: () => Promise<unknown>): Promise<{ debriefMs: number; parMs: number }> {
+/** Measures, on a throttled CPU, the time from `end` until the debrief is drawn. */
+async function timeDebrief(page: Page, end: () => Promise<unknown>): Promise<number> {
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN })
   const renderedAtMs = (selector: string): Promise<number> =>
     page.evaluate(
@@ -28,13 +28,12 @@ async function timeDebrief(page: Page, end: () => Promise<unknown>): Promise<{ d
       selector,
     )
   const debrief = renderedAtMs('.lifted')
-  const par = renderedAtMs('.course-own')
   await page.waitForTimeout(500)
   const endedMs = Date.now()
   await end()
-  const times = { debriefMs: (await debrief) - endedMs, parMs: (await par) - endedMs }
+  const debriefMs = (await debrief) - endedMs
   await page.close()
-  return times
+  return debriefMs
 }
 
 /** Measures how soon the debrief appears after five minutes of each mission, in a class and in solo practice. */
@@ -49,8 +48,8 @@ export async function measureDebriefLatency(missions: readonly Mission[]): Promi
     await page.goto(server.url + path)
     return page
   }
-  const note = (what: string, { debriefMs, parMs }: { debriefMs: number; parMs: number }): unknown =>
-    lines.push(`${what}, ${SLOWDOWN} times slower: the debrief after ${debriefMs} ms, par after ${parMs} ms`)
+  const note = (what: string, debriefMs: number): unknown =>
+    lines.push(`${what}, ${SLOWDOWN} times slower: the debrief after ${debriefMs} ms`)
   try {
     const classes = await Promise.all(
       missions.map(async ({ id }) => {

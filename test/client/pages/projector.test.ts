@@ -1,20 +1,14 @@
 import { expect, test } from 'vitest'
 import { initialView } from '#client/pages/report/document.tsx'
 import { ClusterCard, ProblemList, listProblems } from '#client/pages/projector/cluster-card.tsx'
-import { ScoreMeters } from '#client/pages/play/round/scores.tsx'
+import { ResultMeters } from '#client/pages/play/round/result-meters.tsx'
 import type { VisibleSeat } from '#shared/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
+import { causeAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 }
 const seats = [{ node: 'A', connected: true, bot: false }]
-const scoreWith = (hasFewSamples: boolean, safety: number | null = 100) => ({
-  earned: 27,
-  safety,
-  onTimePercent: 90,
-  p99Ms: 2_500,
-  hasFewSamples,
-})
 /** Renders a cluster's card after the round, as JSON. */
 const rendered = (overrides: Partial<ProjectorCluster>): string => {
   const cluster = {
@@ -22,57 +16,43 @@ const rendered = (overrides: Partial<ProjectorCluster>): string => {
     seats,
     recording: null,
     play: null,
-    score: null,
+    result: null,
     metrics: null,
-    violations: [],
+    causes: [],
     ...overrides,
   }
   const props = { cluster, cell: place, mission: undefined }
-  return JSON.stringify([ClusterCard({ ...props, showsScore: true, isOver: true }), ProblemList(props)])
+  return JSON.stringify([ClusterCard({ ...props, isOver: true }), ProblemList(props)])
 }
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
-  expect(rendered({ score: scoreWith(false) })).toContain('No invariant violated.')
-  expect(rendered({ score: scoreWith(false, null) })).toContain('No invariant exercised.')
-  expect(rendered({ score: scoreWith(false, null) })).not.toContain('No invariant violated.')
-  expect(JSON.stringify(ScoreMeters({ score: scoreWith(false, null), hasClients: true }))).toContain('not exercised')
+  const exercised = { ...INITIAL_RESULT, safety: { causes: 0, violations: 0, isExercised: true } }
+  expect(rendered({ result: exercised })).not.toContain('not exercised')
+  expect(rendered({ result: INITIAL_RESULT })).toContain('not exercised')
+  expect(JSON.stringify(ResultMeters({ result: INITIAL_RESULT, hasClients: true }))).toContain('not exercised')
 })
 
-test('shows the p99 with enough responses, and the slowest response otherwise', () => {
-  expect(rendered({ score: scoreWith(false) })).toContain('99 of 100 answers came within 2.5 s')
-  expect(rendered({ score: scoreWith(true) })).toContain('The slowest answer took 2.5 s')
-  expect(rendered({ score: scoreWith(true) })).not.toContain('99 of 100')
-  const meters = (hasFewSamples: boolean): string =>
-    JSON.stringify(ScoreMeters({ score: scoreWith(hasFewSamples), hasClients: true }))
-  expect(
-    [meters(false), meters(true)].map(text => [text.includes('"99% within"'), text.includes('"Slowest"')]),
-  ).toEqual([
-    [true, false],
-    [false, true],
-  ])
+test('shows availability but no safety while the result is hidden', () => {
+  const card = rendered({ play: { availability: { served: 0, ended: 3 }, recentOutcomes: ['ran-out'] } })
+  expect(card).toContain('0 of 3 requests')
+  expect(card).not.toContain('Safety')
 })
 
-test('says that no client was answered when all requests timed out', () => {
-  expect(rendered({ play: { onTimePercent: null, recentOutcomes: ['ran-out'] } })).toContain(
-    'No client has been answered.',
-  )
-})
-
-test('lists each violated invariant and missed objective before repeated violations', () => {
-  const violation = (invariant: string, atMs: number) => ({
-    invariant,
-    atMs,
-    values: { node: 'B', term: 1, nodes: ['A', 'C'] },
-  })
-  const rendered = listProblems(
+test('lists why a star is missing, then the causes with their times, then missed objectives', () => {
+  const problems = listProblems(
     {
-      violations: [violation('one-vote', 90), violation('one-vote', 80), violation('election-safety', 70)],
+      result: { ...INITIAL_RESULT, stars: 0, shortfall: 'few-served' },
+      causes: [causeAt(70_000), causeAt(80_000)],
       metrics: { leaderless: 85, 'split-votes': 9 },
     },
     missions['election']!,
   )
-  expect(rendered.map(({ kind }) => kind)).toEqual(['is-violation', 'is-violation', 'is-missed', 'is-violation'])
-  expect(rendered[2]?.text).toBe('Without a leader: 85%, at most 80%')
+  expect(problems.map(({ text }) => text)).toEqual([
+    'Fewer than a quarter of the requests were served.',
+    expect.stringMatching(/^1:10 B voted/),
+    expect.stringMatching(/^1:20 B voted/),
+    'Without a leader: 85%, at most 80%',
+  ])
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {

@@ -35,5 +35,5 @@ test.each([
   const timeoutMoment = runToCompletion(buildDebriefInSteps(shortDeadlineMission, recording, 0)).moments.find(
     ({ kind }) => kind === 'left',
   )
-  expect(describeMoment(timeoutMoment!, shortDeadlineMission)[1]).toContain(expectedText)
+  expect(describeMoment(timeoutMoment!)[1]).toContain(expectedText)
 })

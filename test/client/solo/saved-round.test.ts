@@ -65,7 +65,7 @@ test.each(Object.keys(engineMissions))('%s: reloads do not change a round', asyn
     }
     expect(solo.isOver.value).toBe(true)
     expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
-    return [solo.link.inputs, solo.link.sim.digest(), solo.score(), solo.quality()]
+    return [solo.link.inputs, solo.link.sim.digest(), solo.result(), solo.quality()]
   }
   expect(await play(reload)).toEqual(await play(async solo => solo))
 })

@@ -48,7 +48,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
     await expect.poll(() => attentionBar.textContent()).toBe('Nobody needs you.')
   })
 
-  test('tells a student that a bot plays, returns the node on a key press, and shows par afterwards', async () => {
+  test('tells a student that a bot plays, returns the node on a key press, and shows stars afterwards', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
     const page = await app.visit(`/?code=${opened.code}`)
     const standInNotice = page.getByText('Your node plays by its rules.')
@@ -64,14 +64,17 @@ describe.skipIf(isMissing('chromium'))("the instructor view's attention bar", ()
     await page.keyboard.press('9')
     await standInNotice.waitFor({ state: 'detached' })
     await expectOk(instructor.command({ kind: 'end' }))
-    await page.getByText('Your cluster is near par.').waitFor()
+    await page
+      .locator('.result')
+      .getByRole('img', { name: /^\d of 3 stars$/ })
+      .waitFor()
     await page.goto(
       `${app.served.url}/projector#${opened.code}.${(await instructor.first('instructorWelcome')).links?.projector}`,
     )
-    await page.locator('.par-cluster').first().waitFor()
+    await page.locator('.star-tally', { hasText: '1 cluster' }).waitFor()
     await page.getByRole('button', { name: 'The answer' }).click()
     await page.keyboard.press('ArrowRight')
-    await page.getByText('earned, par 0').waitFor()
+    await page.locator('.island .stars').waitFor()
   })
 
   test('catches a message with M, keeps it while pausing with Space, and confirms what is done to it', async () => {

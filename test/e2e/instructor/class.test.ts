@@ -95,9 +95,9 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     // Two presses in quick succession count as one.
     await candidate.page.waitForTimeout(CONFIRM_MS_MIN)
     await lead.click()
-    await instructor.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
+    await instructor.locator('.feed .cause', { hasText: 'quorum-to-lead' }).waitFor()
     const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. A majority is 3.`
-    expect(await instructor.locator('.feed .violation').first().textContent()).toContain(sentence)
+    expect(await instructor.locator('.feed .cause').first().textContent()).toContain(sentence)
     await instructor.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()
     // The students do not see the violation during the round.
     for (const { page } of players) expect(await page.getByText('A majority is 3').count()).toBe(0)

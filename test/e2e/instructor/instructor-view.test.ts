@@ -94,8 +94,10 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     // Both start an election before hearing from the other, so both lead the same term.
     await Promise.all(students.map(student => expectOk(student.act({ kind: 'start-election' }))))
     await Promise.all(students.map(student => expectOk(student.act({ kind: 'become-leader' }))))
-    const open = page
-      .locator('.violation', { hasText: 'election-safety' })
+    const cause = page.locator('.cause', { hasText: 'election-safety' })
+    await cause.locator('summary').press('Enter')
+    const open = cause
+      .locator('.consequences > div', { hasText: 'election-safety' })
       .getByRole('button', { name: /^Show the witness/ })
     await open.focus()
     await page.keyboard.press('Enter')

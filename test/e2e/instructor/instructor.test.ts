@@ -100,9 +100,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await page.locator('.fault-chip', { hasText: 'Partition' }).waitFor()
     const partitionText = await page.locator('.stage-twin li', { hasText: 'Partition:' }).textContent()
     // Two nodes are left of the line and three are right of it.
-    expect(partitionText).toMatch(
-      /^Partition: (A E from B C D|B C D from A E), partitioned since \d\d:\d\d, heals in 0:\d\d$/,
-    )
+    expect(partitionText).toMatch(/^Partition: (A E from B C D|B C D from A E), partition at \d:\d\d, heals in 0:\d\d$/)
     await page.getByRole('button', { name: /^Heron.*1 fault/ }).waitFor()
     await page.getByRole('button', { name: 'Stop: Partition' }).click()
     await page.getByText('Baseline restored').waitFor()
@@ -162,8 +160,8 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     await expect.poll(async () => (await clock(page)) > '00:02', { timeout: WAIT_MS }).toBe(true)
     await first.act({ kind: 'start-election' })
     await first.act({ kind: 'become-leader' })
-    await page.locator('.feed .violation', { hasText: 'quorum-to-lead' }).waitFor()
-    expect(await page.locator('.feed .violation').first().textContent()).toMatch(
+    await page.locator('.feed .cause', { hasText: 'quorum-to-lead' }).waitFor()
+    expect(await page.locator('.feed .cause').first().textContent()).toMatch(
       /[A-E] led term 1 with 1 of 5 votes: only its own\. A majority is 3\./,
     )
     await page.locator('.invariant-status-broken', { hasText: 'quorum-to-lead' }).waitFor()

@@ -42,14 +42,14 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
       expect.stringMatching(/^Otter, with the same seed/),
     ])
     const both = page.getByRole('region', { name: 'Heron and Otter' })
-    await both.getByRole('row', { name: /^Violations 0 [1-9]/ }).waitFor()
+    await both.getByRole('row', { name: /^Safety no violation [1-9] cause/ }).waitFor()
     expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
     await both.getByText('Heron violates no invariant.').waitFor()
-    const violation = both.getByRole('button', { name: /one-vote A voted for/ })
+    const violation = both.getByRole('button', { name: /A made a wrong move/ })
     const clock = await violation.locator('time').innerText()
     await violation.focus()
     await keyboard.press('Enter')
-    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
+    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toContain(`${clock}.`)
     await page
       .getByRole('heading', { name: /with the same seed/ })
       .first()

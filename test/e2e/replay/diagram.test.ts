@@ -6,7 +6,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { createSpaceTimeChart, NO_FILTER } from '#client/model/diagram/chart.ts'
 import { searchFacts, buildSearchIndex } from '#client/model/diagram/search.ts'
 import { defaultRange, pageToPosition, fullRange, clampRange, zoomRange } from '#client/model/diagram/axis-range.ts'
-import { violationIndicesBySeverity, buildReplayRound } from '#client/model/replay/replay.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -32,9 +32,8 @@ const round = runToCompletion(
 )
 const chart = createSpaceTimeChart(round, 'true')
 const logical = createSpaceTimeChart(round, 'logical')
-/** The B key jumps to the first violation, whereas the page opens at the worst. */
-const firstViolation = round.violations[0]!
-const worst = round.violations[violationIndicesBySeverity(round)[0]!]!
+/** The page opens at the effect of the earliest cause, and the B key jumps to it. */
+const firstViolation = round.violations[round.causes[0]!.effect]!
 
 describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
   const app = setUpApp('diagram')
@@ -114,7 +113,7 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
 
   test('filters by node and message type, and searches, by keyboard', async () => {
     const page = await openReplay()
-    const view = defaultRange(chart.axis, worst, 0)
+    const view = defaultRange(chart.axis, firstViolation, 0)
     await expect.poll(() => visibleRange(page)).toBe(formatRange(view))
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('Tab')
@@ -154,7 +153,7 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
 
   test('zooms at the pointer, pans by dragging, and shows and selects a fact with the mouse', async () => {
     const page = await openReplay()
-    const view = defaultRange(chart.axis, worst, 0)
+    const view = defaultRange(chart.axis, firstViolation, 0)
     await expect.poll(() => visibleRange(page)).toBe(formatRange(view))
     const box = (await page.locator('.diagram-plot').boundingBox())!
     const left = 52
@@ -222,7 +221,7 @@ describe.skipIf(isMissing('chromium'))('the space-time diagram', () => {
 
   test('describes the visible range for screen readers', async () => {
     const page = await openReplay()
-    const view = defaultRange(chart.axis, worst, 0)
+    const view = defaultRange(chart.axis, firstViolation, 0)
     const lines = chart.lines(view, NO_FILTER, Infinity) ?? []
     const count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size
     await expect

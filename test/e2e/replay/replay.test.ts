@@ -5,7 +5,6 @@ import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -141,8 +140,8 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     expect(await digest.textContent()).toContain('replayed to the same digest')
     expect(cliReport.digestOk).toBe(true)
     await expect
-      .poll(() => page.locator('.walk-list span').allTextContents())
-      .toEqual(sortWorstFirst(cliReport.violations).map(violation => violation.sentence))
+      .poll(async () => (await page.locator('.walk-list .consequences span').allTextContents()).toSorted())
+      .toEqual(cliReport.violations.map(violation => violation.sentence).toSorted())
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {

@@ -156,7 +156,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
           ?.reduce((sum, count) => sum + Number(count), 0),
       )
       .toBe(100)
-    // The initial selection is the inspected violation's invariant, which is the worst.
+    // The initial selection is the inspected violation's invariant, which is that of the earliest cause.
     const inspectedInvariant = await page.locator('.walk-steps code').innerText()
     await expect.poll(selectedText).toBe(`${inspectedInvariant}: ${await violatingCount()}%`)
     const invariantCount = await violatingCount()
@@ -235,7 +235,7 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     const clock = await first.locator('time').innerText()
     await first.focus()
     await keyboard.press('Enter')
-    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
+    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toContain(`${clock}.`)
   })
 
   test("matches the simulation's hundred futures, completes the curve and shows the point of no return", async () => {

@@ -53,7 +53,7 @@ export async function playFullRound(
   await expectText('.slip')
   if (endsEarly) await expectOk(instructor.command({ kind: 'end' }))
   await until('the end of the round', () => instructor.lobby.phase === 'debrief', 180_000)
-  await expectText('.summary:not(.is-lifting) .result', /par\D*\d/i)
+  await expectText('.summary:not(.is-lifting) .result', /Safety: /)
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   await browser.goto(`${url}/replay/${id}#t=1000`)
@@ -63,7 +63,7 @@ export async function playFullRound(
   await browser.goto(`${url}/report/${id}`)
   await expectText('main table')
   await browser.goto(`${url}/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`)
-  await expectText('.true-map, .par-cluster')
+  await expectText('.true-map, .star-tally')
   await startRound(instructor, 3)
   await browser.goto(`${url}/instructor#${code}.${secret}`)
   await expectText('.stage-container canvas')

@@ -181,18 +181,13 @@ describe('idle students', () => {
     expect(players()).toBe('student student student bot bot')
   })
 
-  test.each(['stay', 'leave'])(
-    'gives five students who %s and do nothing no credit for what their stand-ins serve',
-    async behaviour => {
-      const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
-      if (behaviour === 'leave') for (const student of five) student.leave()
-      await advanceSeconds(302)
-      const { earned = 0, sum } = session.scores.projectorView(0).score ?? {}
-      const forfeited = sum?.forfeited ?? 0
-      expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
-      expect(forfeited).toBeGreaterThan(2 * earned)
-    },
-  )
+  test('gives five students who do nothing no star for what their stand-ins serve', async () => {
+    await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
+    await advanceSeconds(302)
+    const { result } = session.scores.projectorView(0)
+    expect(result).toMatchObject({ stars: 0, moves: { right: 0 } })
+    expect(result?.availability.served).toBeGreaterThan(5)
+  })
 
   test('applies two actions in order when they arrive together with the stand-in', async () => {
     const [ann] = await play(['Ann'])

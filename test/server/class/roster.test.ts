@@ -100,13 +100,34 @@ describe('roster commands', () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     await startRound(instructor, 3)
     await until('some time', () => instructor.all('times').length > 3)
-    expect(students[0]!.all('score')).toEqual([])
+    expect(students[0]!.all('result')).toEqual([])
     await expectOk(instructor.command({ kind: 'scores', live: true }))
-    expect(await students[0]!.first('score')).toHaveProperty('safety')
+    expect(await students[0]!.first('result')).toHaveProperty('safety')
     await expectOk(instructor.command({ kind: 'scores', live: false }))
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    expect(students[0]!.all('score').length).toBeGreaterThan(0)
+    expect(students[0]!.all('result').length).toBeGreaterThan(0)
+  })
+
+  test('sends instructors the result and its causes, throttled and only on change', async () => {
+    const { instructor, students } = await createTestClass(server.url, 1)
+    await startRound(instructor, 3, false, { level: 'L2' })
+    await expectOk(students[0]!.act({ kind: 'start-election' }))
+    await expectOk(students[0]!.act({ kind: 'become-leader' }))
+    const update = await until('the cause', () => instructor.all('clusterResult').find(({ causes }) => causes?.length))
+    expect(update.causes?.[0]?.decision).toMatchObject({
+      kind: 'wrong-move',
+      node: 'A',
+      move: { action: { kind: 'become-leader' } },
+    })
+    expect(update.result).toMatchObject({ safety: { causes: 1 }, moves: { wrong: 1 } })
+    const timeUpdates = instructor.all('times').length
+    await until('more time updates', () => instructor.all('times').length > timeUpdates + 2)
+    const updates = instructor.all('clusterResult')
+    expect(updates.length).toBeLessThanOrEqual(instructor.all('times').length)
+    expect(new Set(updates.map(item => JSON.stringify(item))).size).toBe(updates.length)
+    expect(updates.filter(({ causes }) => causes !== undefined)).toEqual([update])
+    expect(students[0]!.all('clusterResult')).toEqual([])
   })
 
   test('sends a student their decision quality only after the round, and again on a rejoin', async () => {
@@ -118,7 +139,7 @@ describe('roster commands', () => {
     if (ann === undefined || bob === undefined) throw new Error('two students')
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'scores', live: true }))
-    await ann.first('score')
+    await ann.first('result')
     // Starting an election is correct here; leading without any votes is not.
     await expectOk(ann.act({ kind: 'start-election' }))
     await expectOk(ann.act({ kind: 'become-leader' }))

@@ -18,7 +18,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
   await expectOk(ana.act({ kind: 'become-leader' }))
   await until('the violation', () => factsOf(instructor, 0).some(({ kind }) => kind === 'violated'))
   await expectOk(instructor.command({ kind: 'end' }))
-  const score = await ana.first('score')
+  const result = await ana.first('result')
   const { token } = await ana.first('welcome')
   await expectOk(instructor.command({ kind: 'set-up', missionId: 'heartbeat', level: 'L2', clusterSize: 5 }))
   const fetchRecording = async (encoding: string): Promise<string> => {
@@ -41,9 +41,9 @@ test("restores a debrief's results after a restart, even if the next mission is 
     headers: { authorization: `Bearer ${secret}` },
   })
   const projector = (await response.json()) as ProjectorView
-  expect(projector.clusters[0]?.violations.map(({ invariant }) => invariant)).toContain('quorum-to-lead')
+  expect(projector.clusters[0]?.causes.map(({ effect }) => effect.invariant)).toContain('quorum-to-lead')
   expect([projector.mission, (await instructorView.first('instructorView')).mission]).toEqual(['election', 'election'])
   expect(factsOf(instructorView, 0)).toEqual(factsOf(instructor, 0))
-  expect(await rejoined.first('score')).toEqual(score)
+  expect(await rejoined.first('result')).toEqual(result)
   expect(await fetchRecording('identity')).toBe(text)
 })

@@ -43,7 +43,7 @@ async function startRunningClass(disk = createDiskLimits()) {
     end: async (): Promise<void> => {
       await instructor.command({ kind: 'pause' })
       await instructor.command({ kind: 'end' })
-      await until('the scores', () => ana.received.score)
+      await until('the scores', () => ana.received.result)
     },
     restart: async (): Promise<ClassSession> => {
       await session.dispose()
@@ -93,7 +93,7 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
     null,
     null,
   ])
-  expect(ana.received.score).toEqual([projector[0]!.score, projector[0]!.score])
+  expect(ana.received.result).toEqual([projector[0]!.result, projector[0]!.result])
   const instructorView = await FakePage.instructor(session)
   await session.roundLoader.loading
   expect([factsIn(session), instructorView.received.instructorView?.length]).toEqual([facts, 1])
@@ -168,7 +168,7 @@ test('warns near the disk quota, then ends the round and refuses new ones, even 
   const { session, instructor, ana, restart } = await startRunningClass(createDiskLimits(100_000))
   await instructor.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
-  await until('the debrief', () => ana.received.score)
+  await until('the debrief', () => ana.received.result)
   expect(instructor.received.notice?.map(textOf)).toEqual([
     expect.stringMatching(/most of its/),
     textOf(session.quota.refusal),

@@ -100,6 +100,8 @@ const FORBIDDEN = [
   'times',
   'metrics',
   'quality',
+  'clusterResult',
+  'shortfall',
   'secret',
 ]
 

@@ -2,47 +2,41 @@ import { describe, expect, test } from 'vitest'
 import { watchLeaderless } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { pickReplay } from '#shared/analysis/worst-first.ts'
-import type { ClusterOutcome } from '#shared/analysis/worst-first.ts'
+import { pickReplay } from '#shared/analysis/pick-replay.ts'
+import type { ClusterOutcome } from '#shared/analysis/pick-replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import { causeAt } from './results.ts'
 
 const outcome = (cluster: number, rest: Partial<ClusterOutcome> = {}): ClusterOutcome => ({
   cluster,
-  violations: [],
+  causes: [],
   leaderless: null,
-  overPar: null,
   ...rest,
 })
 
 describe('pickReplay', () => {
-  test('prefers the most severe violation to newer or more numerous ones', () => {
-    const minor = { n: 9, atMs: 200_000, severity: 'minor' } as const
+  test('prefers the earliest cause that cost a star to later, more severe or harmless ones', () => {
+    const earliest = causeAt(151_000, 'minor')
     expect(
       pickReplay([
-        outcome(0, { violations: [minor, minor, minor], overPar: -90 }),
-        outcome(1, { violations: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
+        outcome(0, { causes: [causeAt(200_000), causeAt(9_000, 'liveness')] }),
+        outcome(1, { causes: [earliest] }),
         outcome(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
       ]),
-    ).toEqual({ cluster: 1, atMs: 151_000, why: 'violation', n: 412 })
+    ).toEqual({ cluster: 1, atMs: 151_000, why: 'violation', cause: earliest })
   })
 
   test('otherwise picks the start of the longest leaderless period', () => {
     expect(
       pickReplay([
-        outcome(0, { leaderless: { fromMs: 0, toMs: 30_000 }, overPar: -90 }),
+        outcome(0, { leaderless: { fromMs: 0, toMs: 30_000 } }),
         outcome(3, { leaderless: { fromMs: 70_000, toMs: 134_000 } }),
       ]),
     ).toEqual({ cluster: 3, atMs: 70_000, why: 'leaderless', forMs: 64_000 })
   })
 
-  test('otherwise picks the cluster furthest from the reference score, or null', () => {
-    expect(pickReplay([outcome(0, { overPar: 4 }), outcome(1, { overPar: -9 }), outcome(2)])).toEqual({
-      cluster: 1,
-      atMs: 0,
-      why: 'par',
-      overPar: -9,
-    })
+  test('otherwise picks nothing', () => {
     expect(pickReplay([outcome(0), outcome(1)])).toBeNull()
   })
 })

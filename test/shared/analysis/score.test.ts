@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { foldScore, createScoreState, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
+import { foldScore, createScoreState, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
 import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { RequestDependency, Mission } from '#shared/sim/model/mission.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -201,14 +201,6 @@ describe('latency', () => {
     const { p99Ms } = score(...latenciesMs.map((ms, n) => replied(n, ms, `c0/${n}`)))
     expect(p99Ms).toBeGreaterThanOrEqual(expected)
     expect((p99Ms ?? 0) - expected).toBeLessThan(BUCKET_MS)
-  })
-  test('flags a p99 of fewer than 100 replies', () => {
-    const hasFewSamplesWith = (answers: number): boolean => {
-      const state = createScoreState(ids)
-      for (let n = 0; n < answers; n++) foldScore(state, replied(n, n + 1, `c0/${n}`), mission)
-      return publicScoreOf(state, { total: 0, right: 0, wrong: 0, wrongCosts: 0, forfeited: 0 }, true).hasFewSamples
-    }
-    expect([hasFewSamplesWith(10), hasFewSamplesWith(99), hasFewSamplesWith(100)]).toEqual([true, true, false])
   })
   test('is null before the first reply', () => expect(score().p99Ms).toBeNull())
 })

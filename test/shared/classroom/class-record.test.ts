@@ -267,16 +267,15 @@ describe('ClassRecord', () => {
     expect(rejectionOf(configureRound(lobby, { ...store, chosen: { lease: 6 } }))).toBe(
       'quorum-store has no lease to choose.',
     )
-    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
+    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { wrongCosts: 9 } }))).toBe(
+      'quorum-store has no wrongCosts to choose.',
+    )
     const briefing = unwrap(
-      startBriefing(
-        unwrap(configureRound(lobby, { ...store, chosen: { readQuorum: 1, writeQuorum: 5, wrongCosts: 9 } })),
-        ids(lobby),
-      ),
+      startBriefing(unwrap(configureRound(lobby, { ...store, chosen: { readQuorum: 1, writeQuorum: 5 } })), ids(lobby)),
     )
     const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
     expect(playing === null ? [] : recordingHeadersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
-      { readQuorum: 1, writeQuorum: 5, wrongCosts: 9 },
+      { readQuorum: 1, writeQuorum: 5 },
     ])
   })
 

@@ -22,7 +22,6 @@ import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
-import { findSlumps } from '#shared/debrief/slump.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { engineMissions, thresholds } from '../../missions.ts'
 
@@ -100,14 +99,16 @@ describe('debrief', () => {
     expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
   })
 
-  test('evaluates a decision by knowledge and by truth, and charges it for its violation', () => {
+  test('evaluates a decision by knowledge and by truth, and links it to its violation', () => {
     const decided = (...round: Parameters<typeof recorded>) =>
       debriefOf(...round).moments.find(({ kind }) => kind === 'decision')
-    expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({ verdict: 'good', cost: 0 })
+    expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({
+      verdict: 'good',
+      violatedInvariant: null,
+    })
     expect(decided(heartbeat, 45_000, crashB, suspectB(40_500))).toMatchObject({ verdict: 'unknowable' })
     expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
       verdict: 'mistake',
-      cost: heartbeat.scoring.pay.wrongCosts,
       violatedInvariant: 'suspicion-earned',
     })
     const startElection: Input = {
@@ -141,13 +142,12 @@ describe('debrief', () => {
     ).toMatchObject([{ atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } }])
   })
 
-  test('finds where a cluster fell behind, unless it is within the reference range', () => {
-    const debrief = debriefOf(election, 300_000)
-    const timeline = debrief.earned.timeline.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
-    expect(findSlumps(debrief, { low: Infinity, timeline })).toMatchObject([
-      { atMs: 120_000, untilMs: 180_000, points: 12 },
-    ])
-    expect(findSlumps(debrief, { low: 0, timeline })).toEqual([])
+  test("gives the cluster's result, the student's moves, and the student's move as the cause", () => {
+    expect(debriefOf(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
+      result: { safety: { causes: 1, violations: 1 } },
+      moves: { wrong: 1 },
+      causes: [{ decision: { kind: 'wrong-move', node: 'A', atMs: 26_000 } }],
+    })
   })
 
   test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
@@ -184,19 +184,20 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     },
   )
 
-  test("moment costs add up to the cluster's penalty, and a costly mistake is a key moment", async () => {
+  test('a mistake is a key moment, and one that caused a violation says so', async () => {
     const { recording } = playWithStudents(mission, {
       seed: 4,
       seats: [4],
       mistakePercent: thresholds.mistakePercent(id),
     })
     const spanish = await missionRegistry[id]!.es()
-    const { moments, earned, bets } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
-    expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
+    const { moments, causes, bets, node } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
+    const isBlamed = causes.some(({ decision }) => decision.kind === 'wrong-move' && decision.node === node)
     expect(selectKeyMoments(moments).some(isUnsound)).toBe(true)
-    expect(selectKeyMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
-    expect(earned.timeline.at(-1)).toBe(earned.total)
-    expect(JSON.stringify([bets, moments.map(item => describeMoment(item, spanish))])).not.toMatch(/undefined|NaN/)
+    expect(selectKeyMoments(moments).some(item => item.kind === 'decision' && item.violatedInvariant !== null)).toBe(
+      isBlamed,
+    )
+    expect(JSON.stringify([bets, moments.map(describeMoment)])).not.toMatch(/undefined|NaN/)
   })
 
   test('settles bets with any values after all nodes crash, and handles an empty round', () => {

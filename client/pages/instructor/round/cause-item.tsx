@@ -39,7 +39,7 @@ export function CauseItem({
               time={formatClock(violation.atMs, 'm:ss')}
               sentence={describeViolation(violation, mission)}
             />
-            {violation.n !== effect.n && renderLink(violation)}
+            {violationCount > 1 && renderLink(violation)}
           </div>
         ))}
         {violationCount > violations.length && <p>{texts.checker.more(violationCount - violations.length)}</p>}

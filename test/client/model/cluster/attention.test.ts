@@ -3,6 +3,7 @@ import { findAttentionItems } from '#client/model/cluster/attention.ts'
 import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
+import { causeAt } from '../../../shared/analysis/results.ts'
 
 const election = missions['election']!
 
@@ -21,9 +22,7 @@ function fakeCluster(
     ended: false,
     leaders: () => leaders,
     leadersSinceMs: sinceMs,
-    observer: {
-      violations: violationTimesMs.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })),
-    },
+    causes: violationTimesMs.map(atMs => causeAt(atMs)),
   } as unknown as ObservedCluster
 }
 const idleAt = (cluster: number, seat: number, idleMs: number): IdleSeat => ({
@@ -69,6 +68,12 @@ describe('findAttentionItems', () => {
     const clusters = [fakeCluster(0, ['A'], 0)]
     expect(kinds(clusters, [idleAt(0, 1, 25_000)], 100_000)).toEqual([])
     expect(kinds(clusters, [idleAt(0, 1, 30_000)], 100_000)).toEqual(['0 idle'])
+  })
+
+  test('names the earliest cause that has a recent violation', () => {
+    const causes = [causeAt(10_000), { ...causeAt(20_000), lastViolationMs: 90_000 }, causeAt(95_000)]
+    const clusters = [{ ...fakeCluster(0, ['A'], 0), causes }]
+    expect(findAttentionItems(election, 'L2', clusters, [], () => 100_000)).toMatchObject([{ cause: { atMs: 20_000 } }])
   })
 
   test('reports a violation for 30 s and ignores ended clusters', () => {

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
-import { formatSafety, formatInvariantStatus } from '#client/model/cluster/format-status.ts'
+import { formatInvariantStatus } from '#client/model/cluster/format-status.ts'
 import { EXTRAPOLATION_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
 import {
   dependsOnLeader,
@@ -26,6 +26,7 @@ import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -53,6 +54,8 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     badges: ids.map(() => badge),
     plans: [],
     bookmarks: [],
+    result: INITIAL_RESULT,
+    causes: [],
   })),
 })
 const open: InstructorModel[] = []
@@ -89,16 +92,15 @@ describe('InstructorModel', () => {
         ),
       ).toBe('taken')
     }
-    expect(pieces.clusters[0]?.score()).toEqual(whole.clusters[0]?.score())
+    expect(pieces.clusters[0]?.p99Ms()).toBe(whole.clusters[0]?.p99Ms())
     expect(pieces.clusters[0]?.invariantStatuses(300_000)).toEqual(whole.clusters[0]?.invariantStatuses(300_000))
     expect(pieces.clusters[0]?.missionMetrics(300_000)).toEqual(whole.clusters[0]?.missionMetrics(300_000))
-    expect(pieces.feed(50)).toEqual(whole.feed(50))
   })
 
   test('detects a gap without changing state, and ignores duplicate facts', () => {
     const facts = simulate(1)
     const model = openModel(facts.slice(0, 50))
-    const before = model.clusters[0]?.score()
+    const before = structuredClone(model.clusters[0]?.metrics())
     expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
     expect(
       model.applyFacts(
@@ -106,14 +108,14 @@ describe('InstructorModel', () => {
         0,
       ),
     ).toBe('gap')
-    expect(model.clusters[0]?.score()).toEqual(before)
+    expect(model.clusters[0]?.metrics()).toEqual(before)
     expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(40, 60), badges: {} }, 0)).toBe('taken')
     expect(model.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(60), badges: {} }, 0)).toBe('taken')
-    expect(model.clusters[0]?.score()).toEqual(openModel(facts).clusters[0]?.score())
+    expect(model.clusters[0]?.metrics()).toEqual(openModel(facts).clusters[0]?.metrics())
     expect(model.applyFacts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
   })
 
-  test('updates the invariant status and the feed on a violation', () => {
+  test('updates the invariant status on a violation', () => {
     const facts = roundWithViolation()
     const model = openModel(facts)
     const violation = facts.find(fact => fact.kind === 'violated')
@@ -125,21 +127,15 @@ describe('InstructorModel', () => {
       state: 'broken',
       times: facts.filter(item => item.kind === 'violated' && item.invariant === violation.invariant).length,
     })
-    expect(model.feed(50).at(-1)).toMatchObject({
-      invariant: violation.invariant,
-      clusterName: 'Cluster 0',
-      sentence: election.scoring.invariants[violation.invariant]?.sentence(violation.values),
-    })
   })
 
-  test('shows invariant status and safety only once they are exercised', () => {
-    const actual = (facts: Fact[]): { invariantStatuses: { [invariant: string]: string }; safety: string } => {
+  test('shows invariant status only once it is exercised', () => {
+    const actual = (facts: Fact[]): { invariantStatuses: { [invariant: string]: string } } => {
       const cluster = openModel(facts).clusters[0]!
       return {
         invariantStatuses: Object.fromEntries(
           cluster.invariantStatuses(60_000).map(item => [item.invariant, formatInvariantStatus(item.status, 60_000)]),
         ),
-        safety: formatSafety(cluster.score().safety),
       }
     }
     expect(actual([])).toMatchObject({
@@ -148,16 +144,13 @@ describe('InstructorModel', () => {
         'quorum-to-lead': 'not exercised',
         'leader-returns': 'due in 3:00',
       },
-      safety: 'not exercised',
     })
     const ended: Fact = { n: 0, atMs: 5, kind: 'ended', node: null, before: [], because: [] }
     expect(actual([ended])).toMatchObject({
       invariantStatuses: { 'leader-returns': 'not due yet' },
-      safety: 'not exercised',
     })
     expect(actual(simulate(1))).toMatchObject({
       invariantStatuses: { 'quorum-to-lead': expect.stringMatching(/^held (once|twice|\d+ times)$/) as string },
-      safety: '100',
     })
   })
 
@@ -215,10 +208,30 @@ describe('InstructorModel', () => {
     expect(model.clusters.map(({ bookmarks }) => bookmarks)).toEqual([[], [4_000, 9_000]])
   })
 
-  test('returns the feed newest first and within the limit', () => {
-    const feed = openModel(roundWithViolation(), 3).feed(4)
-    expect(feed.length).toBeLessThanOrEqual(4)
-    expect(feed.map(item => item.atMs)).toEqual(feed.map(item => item.atMs).toSorted((a, b) => b - a))
+  test('keeps the causes when an update has only the result', () => {
+    const model = openModel([], 2)
+    const causes = [causeAt(5_000)]
+    model.applyResult({ cluster: 1, result: INITIAL_RESULT, causes })
+    model.applyResult({ cluster: 1, result: { ...INITIAL_RESULT, stars: 1 } })
+    expect(model.clusters).toMatchObject([
+      { result: { stars: 3 }, causes: [] },
+      { result: { stars: 1 }, causes },
+    ])
+  })
+
+  test('lists the earliest cause of all clusters first and liveness last, within the limit', () => {
+    const model = openModel([], 2)
+    model.applyResult({ cluster: 0, result: INITIAL_RESULT, causes: [causeAt(9_000), causeAt(1_000, 'liveness')] })
+    model.applyResult({
+      cluster: 1,
+      result: INITIAL_RESULT,
+      causes: [{ ...causeAt(5_000, 'minor'), violationCount: 15 }],
+    })
+    expect(model.feed(2).map(({ cluster, cause }) => [cluster, cause.atMs])).toEqual([
+      [1, 5_000],
+      [0, 9_000],
+    ])
+    expect(model.violationCount()).toBe(17)
   })
 })
 

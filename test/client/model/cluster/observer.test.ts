@@ -147,7 +147,7 @@ describe('ClusterObserver', () => {
     expect(open).toMatchObject({
       oneWay: false,
       progress: 1,
-      label: 'partitioned since 00:47',
+      label: 'partition at 0:47',
       sublabel: 'heals in 0:39',
     })
     expect(observer.sceneAt(47_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.25)

@@ -6,7 +6,8 @@ import type { ObservedCluster } from '#client/model/cluster/instructor-model.ts'
 import { recentItemColumns } from '#client/model/cluster/recent-item-columns.ts'
 import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#client/texts/instructor-view.ts'
-import { findFirstCause } from '#shared/analysis/worst-first.ts'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -23,7 +24,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
     ({
       cluster,
       leaders: () => ['A'],
-      observer: { violations: [] },
+      causes: [],
       awaitedMilestone: ({ faultPlan }: StartPosition, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: faultPlan }], nowMs, () => isReached),
     }) as unknown as ObservedCluster
@@ -54,11 +55,11 @@ test('aligns logs at the end of the longest, so that no entry appears to be miss
 })
 
 test('the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
-  const { facts } = replay(countedInFigure8().recording)
-  const violations = facts.flatMap(fact => (fact.kind === 'violated' ? { atMs: fact.atMs, witness: fact.because } : []))
+  const { recording } = countedInFigure8()
+  const { facts, violations } = replay(recording)
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
   expect(commit?.atMs).toBeLessThan(violations[0]?.atMs ?? 0)
-  expect(findFirstCause(violations, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
+  expect(runToCompletion(computeResultInSteps(recording, mission)).causes()[0]?.atMs).toBe(commit?.atMs)
 })
 
 test('summarises a fault within one group as "each to each"', () => {

@@ -13,6 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 /** A variant of the mission that allows clock faults. */
 const skewableMission: Mission = {
@@ -64,6 +65,8 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
           badges: nodes.map(() => ({ fill: 'empty', isLeader: false, tab: '', summary: '' })),
           plans: [],
           bookmarks: [],
+          result: INITIAL_RESULT,
+          causes: [],
         },
       ],
     },

@@ -7,6 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { withStrategy } from '../../../shared/analysis/strategies.ts'
+import { INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 const election = missions['election'] as Mission
 const openModels: InstructorModel[] = []
@@ -39,6 +40,8 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
           badges: [],
           plans: [],
           bookmarks: [],
+          result: INITIAL_RESULT,
+          causes: [],
         }
       }),
     },

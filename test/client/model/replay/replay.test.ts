@@ -88,16 +88,28 @@ describe('fact navigation', () => {
     }
   })
 
-  test('wraps from the last violation to the first', () => {
-    const violations = [{ n: 10 }, { n: 20 }] as ReplayRound['violations'][number][]
-    expect(nextViolation({ violations }, -1)).toBe(0)
-    expect(nextViolation({ violations }, 10)).toBe(1)
-    expect(nextViolation({ violations }, 20)).toBe(0)
-    expect(nextViolation({ violations: [] }, 5)).toBeNull()
+  test('goes to the selected violation, then to the other causes, then to the consequences, and wraps', () => {
+    const violations = [{ n: 10 }, { n: 20 }, { n: 30 }] as ReplayRound['violations'][number][]
+    const cause = { atMs: 0, blame: { kind: 'unknown' }, chain: null } as const
+    const causes = [
+      { ...cause, effect: 1, violations: [0, 1] },
+      { ...cause, effect: 2, violations: [2] },
+    ]
+    const next = (selected: number, cursor: number) => nextViolation({ violations, causes }, selected, cursor)
+    expect([next(1, -1), next(1, 20), next(2, 30), next(0, 10)]).toEqual([1, 2, 0, 1])
+    expect(nextViolation({ violations: [], causes: [] }, null, 5)).toBeNull()
   })
 })
 
 describe('buildReplayRound', () => {
+  test.each([false, true])('puts each violation under one cause, from stored facts: %s', fromCache => {
+    const { causes, violations, result } = runToCompletion(buildReplayRound({ ...round.replayed, fromCache }))
+    expect(violations.length).toBeGreaterThan(0)
+    expect(causes.flatMap(cause => cause.violations).toSorted((a, b) => a - b)).toEqual([...violations.keys()])
+    expect([result === null, causes[0]?.chain === null]).toEqual([fromCache, fromCache])
+    expect(causes[0]?.blame.kind).toBe(fromCache ? 'unknown' : 'wrong-move')
+  })
+
   test('gives every violation a description, a prevention rule and an ordered witness', () => {
     expect(round.violations.length).toBeGreaterThan(0)
     for (const violation of round.violations) {

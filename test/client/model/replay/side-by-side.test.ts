@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compareRounds } from '#client/model/what-if/round-comparison.ts'
-import { compareMetrics, firstViolations, distinctClusterNames } from '#client/model/replay/side-by-side.ts'
+import { compareMetrics, distinctClusterNames } from '#client/model/replay/side-by-side.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -70,12 +70,13 @@ describe('comparing two clusters', () => {
     })
   })
 
-  test("matches each round's own report, and lists each invariant's first violation", () => {
+  test("matches each round's own report and result", () => {
     const other = createRound(play(election, { seed: 7, level: 'L1', strategy: 'double-voter' }).recording, 'Otter')
     const rows = runToCompletion(compareMetrics(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => buildReport(round.replayed, election)) as [Report, Report]
-    expect(rowOf('broke')).toEqual([String(ours.violations.length), String(theirs.violations.length)])
+    expect(rowOf('stars')).toEqual([heron, other].map(({ result }) => `${result?.stars} of 3 stars`))
+    expect(rowOf('safety')).toEqual(['no violation', expect.stringMatching(/^\d causes?, \d+ violations?$/)])
     // There are too few responses for a p99, so the slowest is shown instead.
     expect(ours.metrics.clients!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()
@@ -84,19 +85,13 @@ describe('comparing two clusters', () => {
         formatMetricValue({ value: metrics.clients!.sortedLatenciesMs.at(-1)!, unit: 'ms' }),
       ),
     )
-    expect(rowOf('inTime')).toEqual([ours, theirs].map(({ metrics }) => `${metrics.score.onTimePercent}%`))
-    expect(rowOf('quality')?.[0]).toBe('100%')
-    expect(rowOf('quality')?.[1]).toMatch(/^\d\d(\.\d)?%$/)
+    expect(rowOf('availability')?.[0]).toMatch(new RegExp(`^${heron.result?.availability.served} of \\d+ requests$`))
+    expect(rowOf('moves')?.[0]).toMatch(/^(\d+) of \1 moves right$/)
+    expect(rowOf('moves')?.[1]).toMatch(/^(\d+) of (?!\1 )\d+ moves right/)
     expect(rows.filter(({ values }) => values.every(value => value === null))).toEqual([])
     expect(rows.map(({ label }) => label)).toEqual(
-      expect.arrayContaining(['Answered in time', election.scoring.metrics['leaderless']!.title]),
+      expect.arrayContaining(['Availability', election.scoring.metrics['leaderless']!.title]),
     )
-    const first = firstViolations(other)
-    expect(first.map(({ invariant }) => invariant)).toEqual([
-      ...new Set(other.violations.map(({ invariant }) => invariant)),
-    ])
-    expect(first[0]).toBe(other.violations[0])
-    expect(other.violations.length).toBeGreaterThan(first.length)
   })
 
   test("uses the clusters' names, and qualifies equal ones", () => {

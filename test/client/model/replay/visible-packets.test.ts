@@ -13,6 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
+import { INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 const election = missions['election']!
 const registry: FaultRegistry = faults
@@ -88,6 +89,8 @@ describe("stage from a node's viewpoint", () => {
           badges: [],
           plans: [],
           bookmarks: [],
+          result: INITIAL_RESULT,
+          causes: [],
         },
       ],
     },

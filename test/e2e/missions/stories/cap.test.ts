@@ -68,7 +68,8 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
     const replies = (await Promise.all(['A', 'B'].map(replyOf))).map(({ reply }) => reply as Reply)
     await expectOk(instructor.command({ kind: 'end' }))
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isConsistent: false }])
-    for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
+    for (const page of [ann, bo])
+      await page.locator('.result', { hasText: /Availability: \d+ of \d+ requests/ }).waitFor()
     await ann.getByText('You refused to pay 35, with a share of 20.').first().waitFor()
     // The debrief survives a reload, even after the next mission has been selected.
     await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 }))
