@@ -231,7 +231,6 @@ export const tutorialMission: Mission<TutorialProtocol> = {
     randomLimits: {},
   },
   scoring: {
-    pay: { wrongCosts: 0 },
     invariants: {},
     metrics: {},
   },

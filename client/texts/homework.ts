@@ -28,7 +28,8 @@ export const english = {
   notYou: 'Not you? Open your personal link, or use a private window.',
   start: 'Start the round',
   again: 'Play it again',
-  triesNote: 'Try as often as you like: the seed is the same each time. You choose which attempt you hand in. It is graded by its share of right moves: a late answer does not count, and no answer counts as wrong.',
+  triesNote:
+    'Try as often as you like: the seed is the same each time. You choose which attempt you hand in. It is graded by its share of right moves: a late answer does not count, and no answer counts as wrong.',
   whichTry: 'The attempt that you hand in',
   attempt: (n: number) => `Attempt ${n}`,
   goOn: { sheets: 'Continue to the worksheets', handIn: 'Continue to hand in' },

@@ -14,7 +14,8 @@ export const english = {
   explained: {
     quality:
       'Decision quality: the share of the student’s own moves that were right. A late answer does not count; no answer counts as wrong.',
-    stars: 'The whole cluster’s stars: for serving clients, for no violation, and for no wrong move. They are not one student’s result.',
+    stars:
+      'The whole cluster’s stars: for serving clients, for no violation, and for no wrong move. They are not one student’s result.',
     played: 'How much of the round the student played. For the rest a bot stood in.',
   },
   absentIsNoZero: 'An absence is not a zero: averages exclude it.',
@@ -46,7 +47,8 @@ export const english = {
     rule: 'What is not handed in, or not graded, has no points. It is not 0.',
     byQuality: 'A homework round gets its level from decision quality',
     from: (level: string): string => `${level} from (%)`,
-    early: 'A late answer does not count. No answer counts as wrong, also in a skipped part of a round. Work that is handed in late is flagged, without a penalty.',
+    early:
+      'A late answer does not count. No answer counts as wrong, also in a skipped part of a round. Work that is handed in late is flagged, without a penalty.',
     storageNote: 'Your numbers are saved with the class, on the server.',
     notSaved: 'Your numbers are not saved.',
     wrong: (max: number): string => `Type a number from 0 to ${max}, with two decimals at most.`,

@@ -1,5 +1,5 @@
 import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
-import { isServed } from '#shared/analysis/score.ts'
+import { isServed } from '#shared/analysis/served.ts'
 import { CLUSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'

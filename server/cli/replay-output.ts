@@ -64,7 +64,9 @@ function describeReportedViolation(
     prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission, violation) }]
+      return fact === undefined
+        ? []
+        : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission, violation) }]
     }),
   }
 }
@@ -86,7 +88,10 @@ export function computeOutcome(
 ): RoundOutcome {
   const watcher = runToCompletion(computeResultInSteps(recording, mission, endMs))
   const causes = watcher.causes().map(cause => describeCause(cause, mission, { describeChain }))
-  const violations = sortByCause(facts.filter(fact => fact.kind === 'violated'), causes)
+  const violations = sortByCause(
+    facts.filter(fact => fact.kind === 'violated'),
+    causes,
+  )
   return {
     result: watcher.result(),
     causes,

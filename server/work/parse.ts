@@ -102,8 +102,7 @@ export const parseExercise = parser<ExerciseSpec>(
   `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets"`,
 )
 
-export const parseExerciseChange = parser<ExerciseChange>(
-z.strictObject({ dueAtMs }), 'expected "dueAtMs"')
+export const parseExerciseChange = parser<ExerciseChange>(z.strictObject({ dueAtMs }), 'expected "dueAtMs"')
 
 const percent = z.number().min(0).max(100)
 

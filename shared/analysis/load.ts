@@ -6,7 +6,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import { INBOX_MAX } from '../sim/model/limits.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
-import { isServed } from './score.ts'
+import { isServed } from './served.ts'
 
 export const ERROR_CAUSES = ['timeout', 'unreachable', 'refused', 'wrong'] as const
 export type ErrorCause = (typeof ERROR_CAUSES)[number]

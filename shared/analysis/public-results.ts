@@ -29,13 +29,8 @@ export interface RoundResult {
   moves: MoveCounts
 }
 
-/**
- * A student's decisions: how many there were, how many were sound (a correct node could have made them), and the first
- * few unsound ones.
- */
+/** A student's moves, and the first few that were wrong or late. */
 export interface QualitySummary {
-  decisionCount: number
-  soundCount: number
   moves: MoveCounts
   mistakes: readonly Decision[]
 }

@@ -17,7 +17,7 @@ import { createMetricFold, meetsObjective } from './mission-metrics.ts'
 import type { RoundResult } from './public-results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import type { RootCause } from './root-cause.ts'
-import { isServed } from './score.ts'
+import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
 /** The share of requests that a cluster must serve for the first star. Faults make many impossible to serve. */
@@ -83,8 +83,9 @@ export function watchService(
     },
     result: () => ({
       availability,
+      // A metric without a value has not met its objective. Otherwise restarting the measurement would earn the star.
       isObjectiveMissed:
-        objective !== null && meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) === false,
+        objective !== null && meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) !== true,
     }),
   }
 }

@@ -2,7 +2,7 @@
 // are unchanged, so the clients send the same requests. Bots play the fork, because the students' actions do not apply
 // to the other design.
 
-import { isServed } from '../analysis/score.ts'
+import { isServed } from '../analysis/served.ts'
 import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/mission.ts'

@@ -82,10 +82,7 @@ export interface ForkOptions {
   sink?: (fact: Fact) => void
   forkSeed?: Seed
   skipDigest?: true
-  /** Rewrites a recorded fault just before it starts, so that it can hit other nodes, such as the fork's leader. */
-  retarget?: (fault: FaultInput) => FaultInput
 }
-export type FaultInput = Extract<Input, { kind: 'fault' }>
 
 /** Returns a fork as a recording, which replays like any other. */
 export const forkToRecording = ({ header, endMs }: ForkOrigin, { inputs }: ForkResult): Recording => ({
@@ -185,7 +182,6 @@ class ForkRun {
   readonly result: Omit<ForkResult, 'violated'>
   readonly #sim: Simulation
   readonly #endMs: SimMs
-  readonly #retarget: ForkOptions['retarget']
   readonly #pending: PendingInput[]
   readonly #recorded: readonly Input[]
   /**
@@ -197,12 +193,11 @@ class ForkRun {
   readonly #detectors = new Map<number, DivergenceDetector>()
   readonly #withdrawn = new Set<InputIndex>()
 
-  constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan, { sink, forkSeed, skipDigest, retarget }: ForkOptions) {
+  constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan, { sink, forkSeed, skipDigest }: ForkOptions) {
     const { mission, inputs, endMs, facts } = origin
     const from = countInputsBefore(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
-    this.#retarget = retarget
     this.result = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], appliedCount: 0 }
     const sim = (this.#sim = resumeSimulation(
       {
@@ -316,9 +311,7 @@ class ForkRun {
       case 'seat':
         return this.#replaced.has(input.seat) || this.#diverged.has(input.seat) ? undefined : this.#submit(input)
       case 'fault':
-        return this.#sim.world.faults.some(({ id }) => id === input.id)
-          ? undefined
-          : this.#submit(this.#retarget?.(input) ?? input)
+        return this.#sim.world.faults.some(({ id }) => id === input.id) ? undefined : this.#submit(input)
       default:
         return this.#submit(input)
     }

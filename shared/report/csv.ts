@@ -115,7 +115,9 @@ function seatRows(namedReports: readonly ReportWithViewerInfo[], t: ReportText):
 function causeCells({ causes }: Report, { fact }: ReportedViolation): CsvCell[] {
   const index = causes.findIndex(({ violations }) => violations.includes(fact))
   const [decision, fault] = causes[index]?.chain ?? []
-  return decision === undefined || fault === undefined ? [null, null, null] : [index + 1, decision.sentence, fault.sentence]
+  return decision === undefined || fault === undefined
+    ? [null, null, null]
+    : [index + 1, decision.sentence, fault.sentence]
 }
 
 function violationRows(

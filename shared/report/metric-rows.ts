@@ -26,7 +26,11 @@ export interface MetricGroup {
 }
 
 const SEVERITIES: readonly Severity[] = ['severe', 'liveness', 'minor']
-const MOVE_ROWS = [['rightMoves', 'right'], ['wrongMoves', 'wrong'], ['lateMoves', 'late']] as const
+const MOVE_ROWS = [
+  ['rightMoves', 'right'],
+  ['wrongMoves', 'wrong'],
+  ['lateMoves', 'late'],
+] as const
 const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
 
 /** The results of several clusters, added up. Stars are not, because they are a rank. */
@@ -60,17 +64,8 @@ export const countCausedViolations = ({ result, causes }: Report, { node }: Seat
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
 export function metricGroups(reports: readonly Report[], t: ReportText): MetricGroup[] {
-  const {
-    clients,
-    errors,
-    upShare,
-    runningShare,
-    leaderless,
-    replicationLag,
-    queue,
-    missedHeartbeats,
-    skewMs,
-  } = aggregateMetrics(reports)
+  const { clients, errors, upShare, runningShare, leaderless, replicationLag, queue, missedHeartbeats, skewMs } =
+    aggregateMetrics(reports)
   const total = totalResult(reports)
   const { lines: names, why } = t
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
@@ -106,7 +101,10 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
       metricRow('causes', total?.safety.causes ?? null, 'count', why.factsOnly),
       metricRow('unsafe', total?.safety.violations ?? null, 'count', why.factsOnly),
       ...MOVE_ROWS.map(([key, kind]) =>
- hasStudents ? metricRow(key, total?.moves[kind] ?? null, 'count', why.factsOnly) : metricRow(key, null, 'count', why.noStudents)),
+        hasStudents
+          ? metricRow(key, total?.moves[kind] ?? null, 'count', why.factsOnly)
+          : metricRow(key, null, 'count', why.noStudents),
+      ),
     ]),
     group('clients', [
       metricRow('asked', clients?.asked ?? null),
@@ -136,8 +134,9 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
       metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
       metricRow('skew', skewMs, 'ms'),
     ]),
-    group('violations',
- SEVERITIES.map(severity =>
+    group(
+      'violations',
+      SEVERITIES.map(severity =>
         metricRow(
           severity,
           reports.reduce(

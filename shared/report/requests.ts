@@ -1,4 +1,4 @@
-import { isServed } from '../analysis/score.ts'
+import { isServed } from '../analysis/served.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import type { RequestMetrics, SeatReport } from './report.ts'

@@ -97,8 +97,6 @@ const SAME_IN_BOTH_LANGUAGES = new Set([
   'Moodle',
   'Canvas',
   'Brightspace',
-  'Par',
-  'L1, par 2',
   '1.5',
   '1,5',
   'L1 s',

@@ -3,14 +3,16 @@ import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { RoundResult } from '#shared/analysis/public-results.ts'
-import { P99_SAMPLES_MIN } from '#shared/analysis/score.ts'
-import { describeViolation } from '../../localized/fact-text.ts'
+import { describeChain, describeViolation } from '../../localized/fact-text.ts'
 import { resultText } from '../../localized/result-text.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/format-metric.ts'
 import type { ReplayRound } from './replay.ts'
 
 const texts = all.compare
+
+/** With fewer replies, the 99th percentile is the slowest reply and is labelled as such. */
+const P99_SAMPLES_MIN = 100
 
 /** Returns the names of two rounds' clusters, qualified if they are the same. */
 export function distinctClusterNames(round: ReplayRound, other: ReplayRound): readonly [string, string] {
@@ -29,8 +31,8 @@ export interface MetricComparison {
 /** Compares two rounds of one mission by result, client latency, mission metrics and moves. Yields periodically. */
 export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generator<void, MetricComparison[], void> {
   const reports = [
-    yield* buildReportInSteps(round.replayed, round.mission, { describeViolation }),
-    yield* buildReportInSteps(other.replayed, round.mission, { describeViolation }),
+    yield* buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }),
+    yield* buildReportInSteps(other.replayed, round.mission, { describeChain, describeViolation }),
   ] as const
   const row = (key: string, label: string, valueOf: (report: Report) => string | null): MetricComparison => ({
     key,

@@ -110,9 +110,18 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
 
 /** Replays an attempt to show the result that the instructor will see. */
 function AttemptResult({ task, attempt, number }: { task: HomeworkTask; attempt: Attempt; number: number }) {
-  const played = useTimeSliced(() => replayAttemptInSteps(task.mission, task.exercise, attempt.solution.moves), [attempt.code])
+  const played = useTimeSliced(
+    () => replayAttemptInSteps(task.mission, task.exercise, attempt.solution.moves),
+    [attempt.code],
+  )
   const result = played?.ok === true ? played.outcome.result : null
-  return <b>{result === null ? texts.attempt(number) : `${resultText.stars(result.stars)}. ${capitalize(resultText.moves(result.moves))}.`}</b>
+  return (
+    <b>
+      {result === null
+        ? texts.attempt(number)
+        : `${resultText.stars(result.stars)}. ${capitalize(resultText.moves(result.moves))}.`}
+    </b>
+  )
 }
 
 function AttemptPicker({ homework }: { homework: Homework }) {

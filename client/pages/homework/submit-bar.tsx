@@ -77,10 +77,10 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
   const result = submitted && homeworkResultOf(task.exercise, submitted)
   const blankCount = answers.filter(text => text === '').length
   const statusSentences = [
-    submitted === null || result === null
-      ? texts.notSubmitted
-      : texts.submitted(formatDateTime(submitted.atMs)),
-    result?.result ? texts.submittedResult(resultText.stars(result.result.stars), resultText.moves(result.result.moves)) : false,
+    submitted === null || result === null ? texts.notSubmitted : texts.submitted(formatDateTime(submitted.atMs)),
+    result?.result
+      ? texts.submittedResult(resultText.stars(result.result.stars), resultText.moves(result.result.moves))
+      : false,
     result !== null && 'byMs' in result.lateness && texts.wasLate,
     wasOutdated && texts.otherPage,
     errorText ?? false,

@@ -1,5 +1,6 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Report, ReportedCause, ReportedViolation } from '#shared/report/report.ts'
+import { CauseChain, Consequences } from '../../components/cause.tsx'
 import { ViolationItem } from '../../components/index.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { reportText } from '../../localized/report-text.ts'
@@ -25,23 +26,14 @@ export function CauseList({ report, causes, id }: CauseListProps) {
         const [effect] = violations
         return effect === undefined ? null : (
           <article key={effect.fact} class="report-cause">
-            <dl>
-              {chain.map(({ atMs, sentence }, step) => (
-                <div key={step}>
-                  <dt>{reportText.result.chainSteps[step]}</dt>
-                  <dd><time>{atMs === null ? '' : formatClock(atMs, 'm:ss')}</time></dd>
-                  <dd>{sentence}</dd>
-                </div>
-              ))}
-            </dl>
+            <CauseChain chain={chain} />
             <p class="quiet">
               {!costsStar && `${texts.costsNoStar} `}
               {texts.prevention} {effect.prevention} <ReplayLink violation={effect} id={id} />
             </p>
-            <details>
-              <summary>{reportText.result.consequences(violations.length)}</summary>
+            <Consequences count={violations.length}>
               <ViolationList violations={violations} id={id} />
-            </details>
+            </Consequences>
           </article>
         )
       })}

@@ -80,8 +80,7 @@ export function ClassReportView({
   const isColumnVisible = columns.map((_, index) => clusterValues.some(values => values[index] !== null))
   const row = (values: readonly (string | null)[]) =>
     values.map(
-      (value, index) =>
-        isColumnVisible[index] && <td key={columns[index]}>{value ?? <span class="quiet">–</span>}</td>,
+      (value, index) => isColumnVisible[index] && <td key={columns[index]}>{value ?? <span class="quiet">–</span>}</td>,
     )
   const students = loaded.flatMap(item =>
     visibleSeats(item)

@@ -5,6 +5,7 @@ import { isStudentViewer, visibleSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { InvariantStatus, StatePanel } from '../../components/index.ts'
+import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
 import { reportText } from '../../localized/report-text.ts'
@@ -36,17 +37,26 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
         )}
       </ReportHeading>
       <RecordingWarnings report={report} />
-      <Stars result={report.result} />
+      <ClusterStars result={report.result} />
       <KeyMetrics reports={[report]} />
       <section>
         <h2>{texts.violations}</h2>
         {report.violations.length === 0 && (
           <p class="quiet">{report.result?.safety.isExercised === false ? texts.untried : texts.noViolation}</p>
         )}
-        {report.result === null ? <ViolationList violations={report.violations} id={id} /> : <CauseList report={report} causes={report.causes} id={id} />}
+        {report.result === null ? (
+          <ViolationList violations={report.violations} id={id} />
+        ) : (
+          <CauseList report={report} causes={report.causes} id={id} />
+        )}
         <div class="report-invariant-list">
           {report.invariants.map(({ invariant, ...status }) => (
-            <InvariantStatus key={invariant} state={status.state} invariant={invariant} note={formatInvariantStatus(status, endMs)} />
+            <InvariantStatus
+              key={invariant}
+              state={status.state}
+              invariant={invariant}
+              note={formatInvariantStatus(status, endMs)}
+            />
           ))}
         </div>
       </section>
@@ -107,12 +117,11 @@ export function RecordingWarnings({ report }: { report: Report }) {
 }
 
 /** Shows a cluster's stars and the reason for them, or why it has none. */
-export function Stars({ result }: { result: RoundResult | null }) {
+export function ClusterStars({ result }: { result: RoundResult | null }) {
   if (result === null) return <p class="report-stars">{reportText.noResult}</p>
   return (
     <p class="report-stars">
-      <span aria-hidden="true">{'★'.repeat(result.stars).padEnd(3, '☆')}</span>{' '}
-      <b>{reportText.result.stars(result.stars)}.</b> {reportText.result.shortfall[result.shortfall ?? 'none']}
+      <Stars stars={result.stars} /> <b>{describeShortfall(result)}</b>
     </p>
   )
 }
@@ -138,7 +147,11 @@ export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
   const count = (key: string): number => metricRows.get(key)?.value ?? 0
   const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
   const items = [
-    item(resultText.availabilityLabel, 'availability', resultText.availability({ served: count('answered'), ended: count('ended') })),
+    item(
+      resultText.availabilityLabel,
+      'availability',
+      resultText.availability({ served: count('answered'), ended: count('ended') }),
+    ),
     total && { label: resultText.safetyLabel, value: resultText.safety(total.safety), note: null },
     total && hasStudents ? { label: resultText.movesLabel, value: resultText.moves(total.moves), note: null } : null,
     item(texts.p99, 'p99', texts.p99Note),

@@ -5,7 +5,7 @@ import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 import { DecisionReview } from '../play/decisions.tsx'
 import { CauseList } from './causes.tsx'
-import { RecordingWarnings, Stars } from './cluster.tsx'
+import { ClusterStars, RecordingWarnings } from './cluster.tsx'
 import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -38,7 +38,7 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
         </p>
       </header>
       <RecordingWarnings report={report} />
-      <Stars result={report.result} />
+      <ClusterStars result={report.result} />
       <div class="report-columns">
         <div>
           {quality === null ? (
@@ -56,11 +56,13 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
               selfAt={atMs => selfAt(node, atMs)}
             />
           )}
-{report.result !== null && (<section>
-<h2>{texts.part}</h2>
-{causes.length === 0 && <p class="quiet">{texts.noPart}</p>}
-<CauseList report={report} causes={causes} id={id} />
-</section>)}
+          {report.result !== null && (
+            <section>
+              <h2>{texts.part}</h2>
+              {causes.length === 0 && <p class="quiet">{texts.noPart}</p>}
+              <CauseList report={report} causes={causes} id={id} />
+            </section>
+          )}
         </div>
         <section>
           <h2>{texts.nodeMetrics}</h2>

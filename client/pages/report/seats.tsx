@@ -63,7 +63,11 @@ export function SeatTable({
               <td>{reportText.playedBy[seat.playedBy]}</td>
               <td>{seat.manualActions}</td>
               <td>
-{seat.quality === null ? <span class="quiet">{texts.nothing}</span> : reportText.result.moves(seat.quality.moves)}
+                {seat.quality === null ? (
+                  <span class="quiet">{texts.nothing}</span>
+                ) : (
+                  reportText.result.moves(seat.quality.moves)
+                )}
               </td>
               <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
               {hasClients && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}

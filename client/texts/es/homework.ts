@@ -27,7 +27,8 @@ export const texts: Translation<typeof english> = {
   notYou: '¿No eres tú? Abre tu enlace personal o usa una ventana privada.',
   start: 'Empezar la ronda',
   again: 'Jugarla otra vez',
-  triesNote: 'Inténtalo cuantas veces quieras: la semilla es siempre la misma. Tú eliges qué intento entregas. Se califica por su proporción de jugadas correctas: una respuesta tardía no cuenta, y no responder cuenta como un error.',
+  triesNote:
+    'Inténtalo cuantas veces quieras: la semilla es siempre la misma. Tú eliges qué intento entregas. Se califica por su proporción de jugadas correctas: una respuesta tardía no cuenta, y no responder cuenta como un error.',
   whichTry: 'El intento que entregas',
   attempt: n => `Intento ${n}`,
   goOn: { sheets: 'Seguir con las hojas', handIn: 'Seguir con la entrega' },

@@ -8,11 +8,17 @@ export const texts: Translation<typeof english> = {
   empty: 'Aún no hay nada. Aquí estarán las rondas terminadas y todo lo que se entregue.',
   noStudents: 'Esta clase no tiene nombres, así que no tiene tabla.',
   columns: { label: 'Columnas', all: 'Todo', work: 'Fichas y tareas', rounds: 'Rondas' },
-  measures: { label: 'Las rondas muestran', quality: 'Calidad', stars: 'Estrellas del clúster', played: 'Tiempo jugado' },
+  measures: {
+    label: 'Las rondas muestran',
+    quality: 'Calidad',
+    stars: 'Estrellas del clúster',
+    played: 'Tiempo jugado',
+  },
   explained: {
     quality:
       'Calidad de las decisiones: qué parte de las jugadas propias fue correcta. Una respuesta tardía no cuenta; no responder cuenta como un error.',
-    stars: 'Las estrellas de todo el clúster: por atender a los clientes, por no tener violaciones y por no tener jugadas incorrectas. No son el resultado de una persona.',
+    stars:
+      'Las estrellas de todo el clúster: por atender a los clientes, por no tener violaciones y por no tener jugadas incorrectas. No son el resultado de una persona.',
     played: 'Qué parte de la ronda jugó cada estudiante. El resto lo jugó un bot.',
   },
   absentIsNoZero: 'Ausente no es cero: no entra en ninguna media.',

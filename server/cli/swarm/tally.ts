@@ -67,7 +67,12 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
       folds.map(({ id }, index) => ({ id, value: values[index] ?? null })),
     ) !== null
   // Only bots play, so the stars need neither moves nor root causes, which would slow down every run.
-  const { stars, availability } = resultOf(mission, { ...service.result(), decisions: [], causes: [{ violations }], isExercised: true })
+  const { stars, availability } = resultOf(mission, {
+    ...service.result(),
+    decisions: [],
+    causes: [{ violations }],
+    isExercised: true,
+  })
   return { facts: sim.world.factCount, result: { stars, availability }, violated, values, exposed, error: null }
 }
 
@@ -158,10 +163,10 @@ export class SwarmTotals {
     this.seeds++
     this.facts += facts
     if (result !== null) {
- this.stars[result.stars]++
- this.availability.served += result.availability.served
- this.availability.ended += result.availability.ended
-}
+      this.stars[result.stars]++
+      this.availability.served += result.availability.served
+      this.availability.ended += result.availability.ended
+    }
     if (error !== null) this.errors.push({ seed, message: error })
     if (violated.length > 0) this.failingSeeds++
     if (violated.length > 0 || exposed) this.flaggedSeeds++

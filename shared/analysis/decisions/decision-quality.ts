@@ -42,8 +42,6 @@ export interface StudentAction {
 export interface SeatDecisionQuality {
   seat: number
   node: NodeId
-  offered: number
-  agreed: number
   /** The decisions that count. */
   decisions: readonly Decision[]
   /** How many of the late decisions the student still answered. */
@@ -306,22 +304,9 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       }
     },
     result: () =>
-      seats.flatMap(({ hadStudent, decisions, lateAnswers, actions }, seat) => {
-        const soundCount = decisions.filter(other => other.isSound).length
-        return hadStudent
-          ? [
-              {
-                seat,
-                node: getSim().ids[seat] ?? '',
-                offered: decisions.length,
-                agreed: soundCount,
-                decisions,
-                lateAnswers,
-                actions,
-              },
-            ]
-          : []
-      }),
+      seats.flatMap(({ hadStudent, decisions, lateAnswers, actions }, seat) =>
+        hadStudent ? [{ seat, node: getSim().ids[seat] ?? '', decisions, lateAnswers, actions }] : [],
+      ),
   }
 }
 
@@ -359,26 +344,16 @@ export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
 })
 
 /** Returns a seat's counts and its first few unsound decisions. */
-export const summarizeQuality = ({
-  offered: decisionCount,
-  agreed: soundCount,
-  decisions,
-}: SeatDecisionQuality): QualitySummary => ({
-  decisionCount,
-  soundCount,
+export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySummary => ({
   moves: countMoves(decisions),
   mistakes: decisions.filter(other => !other.isSound).slice(0, MISTAKES_LISTED_MAX),
 })
 
 /** Returns the summary so far for one seat, or null if no student has played it. */
-export function qualitySummaryForSeat(watch: DecisionQualityWatcher, seat: number): QualitySummary | null {
+export function qualitySummaryForSeat(
+  watch: Pick<DecisionQualityWatcher, 'result'>,
+  seat: number,
+): QualitySummary | null {
   const own = watch.result().find(other => other.seat === seat)
   return own === undefined ? null : summarizeQuality(own)
 }
-
-/** Returns the share of sound decisions in whole percent, or null if there were no decisions. */
-export const qualityPercent = ({
-  offered: decisionCount,
-  agreed: soundCount,
-}: Pick<SeatDecisionQuality, 'offered' | 'agreed'>): number | null =>
-  decisionCount === 0 ? null : Math.round((100 * soundCount) / decisionCount)

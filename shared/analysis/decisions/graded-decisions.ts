@@ -73,7 +73,10 @@ export function* gradeDecisionsInSteps(
 export type GradedMoves = Record<keyof MoveCounts | 'missed', number>
 
 /** Counts the result of `gradeDecisionsInSteps`. */
-export function countGradedMoves({ decisions, lateAnswers }: Pick<SeatDecisionQuality, 'decisions' | 'lateAnswers'>): GradedMoves {
+export function countGradedMoves({
+  decisions,
+  lateAnswers,
+}: Pick<SeatDecisionQuality, 'decisions' | 'lateAnswers'>): GradedMoves {
   const moves = countMoves(decisions)
   return { ...moves, missed: moves.late - lateAnswers }
 }

@@ -73,7 +73,11 @@ export function storedResultOf({ found }: Pick<Submission, 'found'>): Omit<Homew
   const stored = found as VerifiedResult | EarlierResult
   const { madeAtMs } = stored
   if ('result' in stored) return { result: stored.result, quality: qualityPercentOf(stored.result.moves), madeAtMs }
-  return { result: null, quality: stored.offered === 0 ? null : Math.round((100 * stored.agreed) / stored.offered), madeAtMs }
+  return {
+    result: null,
+    quality: stored.offered === 0 ? null : Math.round((100 * stored.agreed) / stored.offered),
+    madeAtMs,
+  }
 }
 
 /** Returns the result of the latest submission of an exercise's round (`roundItemOf`). */
@@ -87,4 +91,7 @@ export function homeworkResultOf(
 
 /** Returns whether a submitted round was counted by rules whose grades stand. */
 export const hasTrustedCounts = ({ found }: Pick<Submission, 'found'>): boolean =>
-  typeof found === 'object' && found !== null && 'counting' in found && Number(found['counting']) >= TRUSTED_COUNTING_MIN
+  typeof found === 'object' &&
+  found !== null &&
+  'counting' in found &&
+  Number(found['counting']) >= TRUSTED_COUNTING_MIN

@@ -75,7 +75,10 @@ const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) =
 const cells = <T>(columns: Columns<T>, item: T | null): CsvCell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
-const moveColumns = <T>({ t: { head } }: LabelContext, movesOf: (item: T) => GradedMoves | null | undefined): Columns<T> =>
+const moveColumns = <T>(
+  { t: { head } }: LabelContext,
+  movesOf: (item: T) => GradedMoves | null | undefined,
+): Columns<T> =>
   (['right', 'wrong', 'late', 'missed'] as const).map(kind => [head.moves[kind], item => movesOf(item)?.[kind]])
 
 function resultColumns<T>(

@@ -73,7 +73,9 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
   const { header } = recording
   const mission = missionOf(header)
   const watcher = round.fromCache ? null : runToCompletion(computeResultInSteps(recording, mission, endMs))
-  const quality = (watcher?.quality.result() ?? []).map(own => runToCompletion(gradeDecisionsInSteps(recording, mission, own)))
+  const quality = (watcher?.quality.result() ?? []).map(own =>
+    runToCompletion(gradeDecisionsInSteps(recording, mission, own)),
+  )
   return {
     level: header.settings.level,
     result: watcher?.result() ?? null,

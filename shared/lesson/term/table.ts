@@ -101,8 +101,7 @@ function participationOf(student: string, { clusters }: SeatedRound, metrics: Co
       if (round === undefined) return { status: 'pending' }
       if (round === null || own === undefined) return { status: 'unknown' }
       const { level, result } = round
-      if (own.played > 0)
-        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result })
+      if (own.played > 0) seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, result })
     }
   const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }
@@ -118,7 +117,9 @@ const sum = (values: readonly number[]): number => values.reduce((total, item) =
 function sumGradedMoves(participations: readonly PlayedParticipation[]): GradedMoves | null {
   const all = participations.flatMap(({ moves }) => moves ?? [])
   const total = (kind: keyof GradedMoves): number => sum(all.map(moves => moves[kind]))
-  return all.length === 0 ? null : { right: total('right'), wrong: total('wrong'), late: total('late'), missed: total('missed') }
+  return all.length === 0
+    ? null
+    : { right: total('right'), wrong: total('wrong'), late: total('late'), missed: total('missed') }
 }
 
 export interface StudentSummary {

@@ -39,7 +39,12 @@ export const termText: TermText = {
     node: 'Nodo',
     level: 'Nivel de ayuda',
     played: 'Tiempo jugado',
-    moves: { right: 'Jugadas correctas', wrong: 'Jugadas incorrectas', late: 'Decisiones tardías', missed: 'Sin responder' },
+    moves: {
+      right: 'Jugadas correctas',
+      wrong: 'Jugadas incorrectas',
+      late: 'Decisiones tardías',
+      missed: 'Sin responder',
+    },
     stars: 'Estrellas',
     shortfall: 'Motivo de las estrellas',
     served: 'Peticiones atendidas',

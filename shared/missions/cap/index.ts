@@ -12,7 +12,7 @@ import type { CapText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
-import { DEFAULT_PRICES, priceOf, timings } from './state.ts'
+import { DEFAULT_PRICES, timings } from './state.ts'
 import type { CapTypes, Prices } from './state.ts'
 import { createView } from './view.ts'
 import { workload } from './workload.ts'
@@ -57,11 +57,6 @@ export const createMission = (t: CapText): Mission<CapTypes> =>
     scoring: {
       invariants,
       metrics,
-      pay: {
-        wrongCosts: DEFAULT_PRICES.wrongCosts,
-        priceOf,
-        payer: ({ values }) => String(values['debtor'] ?? values['node']),
-      },
       replicationProgress: {
         unit: t.progressUnit,
         of: ({ ledgers }) => Object.values(versionVectorOf(ledgers)).reduce((sum, version) => sum + version, 0),

@@ -69,6 +69,5 @@ export const workload: Workload<CapTypes> = {
       ? chatOperation(client, n, rng, parseLastRead(session))
       : bankOperation(client, n, rng, typeof session === 'number' ? session : 0),
   sessionFrom,
-  dependencies: () => 'itself',
   outcome: ({ kind }) => (kind === 'refused' ? 'refused' : 'served'),
 }

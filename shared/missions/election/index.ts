@@ -66,7 +66,6 @@ export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
     scoring: {
       invariants,
       metrics,
-      pay: { wrongCosts: 30 },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },
     },
     buttons: createButtons(t.buttons),

@@ -47,7 +47,6 @@ const workload: Workload<ExactlyOnceTypes> = {
     }
   },
   sessionFrom: ({ purchaseNumber }) => purchaseNumber,
-  dependencies: ({ bank }) => ({ nodes: [bank] }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
 }
 
@@ -131,7 +130,6 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
       metrics,
       // No misconception serves more clients than correct play, so any penalty makes correct play score best. With a
       // penalty of 3, a guess must be right three times in four to break even.
-      pay: { wrongCosts: 3, payer: ({ values }) => String(values['atFault']), partners: ['bank'] },
     },
     buttons: createButtons(t.buttons),
     view: createView(t),

@@ -120,7 +120,6 @@ export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
     scoring: {
       invariants,
       metrics,
-      pay: { wrongCosts: 10, metric: 'accuracy', payer: ({ values }) => String(values['node']) },
     },
     buttons: createButtons(t.buttons),
     view: createView(t),

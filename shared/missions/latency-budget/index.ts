@@ -11,7 +11,7 @@ import type { LatencyBudgetText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
-import { CLIENT_DEADLINE_MS, timings, tunedPolicy } from './state.ts'
+import { CLIENT_DEADLINE_MS, timings } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 import { createView } from './view.ts'
 
@@ -58,7 +58,7 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
   defineMission<LatencyBudgetTypes>(t, {
     id: 'latency-budget',
     version: 1,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings, parTimings: tunedPolicy },
+    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings },
     protocol,
     workload: {
       clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
@@ -79,7 +79,7 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
       // A node with a faulty clock could not meet its deadlines.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) } },
+    scoring: { invariants, metrics },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: createDebrief(t.debrief),

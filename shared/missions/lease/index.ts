@@ -31,7 +31,6 @@ const workload: Workload<LeaseTypes> = {
     kind: 'increment',
     dependencies: [lockServiceId(roles), fileServerId(roles)],
   }),
-  dependencies: ({ dependencies }) => ({ nodes: dependencies }),
 }
 
 const holderIsWorking = { kind: 'holder-at-work' } as const
@@ -135,11 +134,6 @@ export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
       invariants,
       metrics,
       // Granting early or writing late serves a few more clients, so the penalty must outweigh that gain.
-      pay: {
-        wrongCosts: 6,
-        payer: ({ values }) => String(values['store'] ?? values['lock'] ?? values['node']),
-        partners: ['lock', 'file'],
-      },
     },
     buttons: createButtons(t.buttons),
     view: createView(t),

@@ -41,7 +41,6 @@ const workload: Workload<LogicalClocksTypes> = {
     }
   },
   // A node replies to both kinds of request without waiting for a quorum.
-  dependencies: () => 'itself',
 }
 
 /** Messages are reordered for most of the round, and lost for part of it. A partition and a crash follow. */
@@ -80,7 +79,6 @@ export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes>
     scoring: {
       invariants,
       metrics,
-      pay: { wrongCosts: 10 },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),

@@ -72,7 +72,6 @@ export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
     scoring: {
       invariants,
       metrics,
-      pay: { wrongCosts: 3, payer: ({ values: { node } }) => (typeof node === 'string' ? node : undefined) },
     },
     buttons: createButtons(t),
     view: createView(t),

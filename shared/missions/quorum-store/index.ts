@@ -83,10 +83,6 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
         readQuorum: { label: t.buttons.readQuorumField, ...quorumSizeRange },
         writeQuorum: { label: t.buttons.writeQuorumField, ...quorumSizeRange },
       },
-      isSafeWith(cluster) {
-        const { readQuorum, writeQuorum } = quorumSizes(cluster.timings)
-        return readQuorum + writeQuorum > cluster.nodes.length
-      },
     },
     protocol,
     workload,
@@ -95,7 +91,6 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
     scoring: {
       invariants,
       metrics,
-      pay: { wrongCosts: 100 },
       replicationProgress: {
         unit: t.progressUnit,
         of: disk => Object.values(disk.registers).reduce((sum, { version: [counter] }) => sum + counter, 0),

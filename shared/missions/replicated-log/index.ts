@@ -93,7 +93,6 @@ export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes>
       metrics,
       // Bypassing the log for reads serves five more requests per run, and gives a wrong answer in about half the runs.
       // One wrongly committed entry keeps causing violations until the nodes reconnect.
-      pay: { wrongCosts: 20, cascadeMs: 90_000 },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),

@@ -46,7 +46,7 @@ export function createMission(t: ShardingText): Mission<ShardingTypes> {
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, pay: { wrongCosts: 30 } },
+    scoring: { invariants, metrics },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: {

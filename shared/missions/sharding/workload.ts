@@ -42,5 +42,4 @@ export const workload: Workload<ShardingTypes> = {
   guarantee: 'linearizable',
   // A request that fails because its shard's owner is down still counts against the cluster: that is the cost of having
   // no replicas.
-  dependencies: () => 'itself',
 }

@@ -48,7 +48,7 @@ export const INTERCEPT_DELAY_MS = 20_000
 /** Minimum phase length of an intermittent fault, which therefore toggles at most five times a second. */
 export const PHASE_MS_MIN = 200
 
-/** Name of the parameter for the penalty per wrong answer, in served requests. It can be set in every mission. */
+/** Name of `cap`'s parameter for the price of a wrong answer. Older recordings of any mission may carry it. */
 export const WRONG_ANSWER_PENALTY_KEY = 'wrongCosts'
 export const WRONG_ANSWER_PENALTY_MAX = 200
 /** Maximum duration of one pause of a node. */

@@ -232,11 +232,6 @@ export interface Workload<S extends MissionTypes> {
    * Absent if clients are stateless.
    */
   sessionFrom?(reply: S['reply']): Json | null
-  /**
-   * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
-   * not have served.
-   */
-  dependencies?(operation: S['operation']): RequestDependency
   /** Classifies a reply. If absent, every reply counts as served. */
   outcome?(reply: S['reply']): Outcome
   /** Absent if no consistency checker models the clients' operations. */
@@ -282,9 +277,6 @@ export interface HistorySpec<S extends MissionTypes> {
    */
   response(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
 }
-
-/** What the contacted node must reach to serve a request: a majority, no other node, or specific nodes. */
-export type RequestDependency = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /**
  * Tracks which nodes act as leader: `fold` updates its state with each fact. A node leads until it steps down or
@@ -335,11 +327,6 @@ export interface MissionSetup<S extends MissionTypes = MissionTypes> {
   /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
   timings(level: Level): TimingsOf<S>
   /**
-   * Returns the tuned timings with which bots play the reference score, in a mission where students have to improve the
-   * initial ones.
-   */
-  parTimings?(level: Level): Timings
-  /**
    * Assigns the roles that `lesson.roles` describes. `turn` is the seat that gets the role that only one node has.
    * Absent in a mission without roles.
    */
@@ -352,8 +339,6 @@ export interface MissionSetup<S extends MissionTypes = MissionTypes> {
   practiceSeat?: number
   /** Cluster-wide parameters, by their names in the timings. */
   parameters?: { readonly [name: string]: ClusterParameter }
-  /** Returns whether correct rules satisfy the invariants with the chosen parameters. Absent if they always do. */
-  isSafeWith?(cluster: ClusterInfo): boolean
   /** Returns the simulation speed at the start of a round. */
   speed(level: Level): number
   latency: LatencyDistribution
@@ -421,24 +406,6 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
   metrics: { readonly [id: string]: Metric }
   /** The id of a metric whose objective the third star also requires at help level L3, where no move is manual. */
   objective?: string
-  /**
-   * The scoring. Each correctly served request earns one point.
-   * - `wrongCosts`: the penalty for each wrong answer, calibrated with `npm run bench -- par`.
-   * - `cascadeMs`: violations within this time of a penalised one count as its consequences and are not penalised.
-   * - `metric`: the metric that earns the points instead, in a mission without clients.
-   * - `payer`: the node charged for a violation. Default: the node that gave the wrong answer, or else only the
-   *   cluster.
-   * - `partners`: roles that clients never contact but that contribute to every answer. They earn each point too.
-   * - `priceOf`: the penalty for a degraded reply, or (null) for a request that timed out. Default: none.
-   */
-  pay: {
-    wrongCosts: number
-    cascadeMs?: number
-    metric?: string
-    payer?(violation: FactOf<'violated'>): NodeId | undefined
-    partners?: readonly string[]
-    priceOf?(reply: S['reply'] | null, round: Timings): number
-  }
   /**
    * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
    * far a replica lags. Absent if nothing is replicated.

@@ -3,9 +3,6 @@ import { isMissing } from '../../needs.ts'
 import { setUpApp } from '../browser.ts'
 import { mockTermApi, TERM_PATH } from './long-term.ts'
 
-/** Par is timed for only one round's clusters, because the whole term takes minutes. */
-const PARS_TIMED = 8
-
 describe.skipIf(isMissing('chromium'))('a term of 40 students and 30 rounds of 8 clusters, five minutes each', () => {
   const app = setUpApp('long-term')
 
@@ -22,10 +19,6 @@ describe.skipIf(isMissing('chromium'))('a term of 40 students and 30 rounds of 8
     }
     const open = (): Promise<void> => page.goto(app.served.url + TERM_PATH).then(() => lastCell.waitFor())
     await timed('the table with its marks', open)
-    await timed('240 recordings', () => page.getByText('Working out par').waitFor())
-    await timed(`${PARS_TIMED} pars`, () =>
-      page.waitForFunction(min => (document.querySelector('progress')?.value ?? 0) >= min, PARS_TIMED),
-    )
     timesMs['sorting meanwhile'] = await page.evaluate(async () => {
       const fromMs = performance.now()
       document.querySelectorAll<HTMLElement>('.term thead button')[2]?.click()
@@ -34,6 +27,7 @@ describe.skipIf(isMissing('chromium'))('a term of 40 students and 30 rounds of 8
       })
       return Math.round(performance.now() - fromMs)
     })
+    await timed('240 recordings', () => page.locator('.term-progress').waitFor({ state: 'detached' }))
     const links = await page.locator('.term-round a').count()
 
     await page.unroute('**/api/recordings/*')

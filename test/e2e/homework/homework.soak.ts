@@ -81,7 +81,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
     await press(ana, 'Empezar la ronda')
     await press(ana, 'Saltar el resto')
-    const displayedScore = Number(await ana.locator('.summary .result strong').innerText())
+    const stars = Number.parseInt((await ana.locator('.summary .result .stars').getAttribute('aria-label')) ?? '', 10)
     await press(ana, 'Seguir con las hojas')
     for (const index of sheets.keys()) {
       await ana.getByRole('radio', { name: `Hoja ${index + 1}` }).click()
@@ -89,7 +89,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     }
     await press(ana, '¿Sin red? Obtén un código')
     const code = await ana.getByLabel('Tu código').inputValue()
-    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { earned: displayedScore } })
+    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { result: { stars } } })
     expect(files).toEqual([])
   })
 })

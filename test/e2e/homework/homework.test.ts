@@ -33,7 +33,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     const page = await app.laptop()
     await page.route(`**/api/classes/${code}/work`, async route => {
       const text = await (await route.fetch()).text()
-      const body = text.replace(/"offered":\d+,"agreed":0,"counting":\d+/, '"offered":139,"agreed":130')
+      const body = text.replace(/"result":\{.*?"counting":\d+/, '"offered":139,"agreed":130')
       expect(body).not.toBe(text)
       await route.fulfill({ body, contentType: 'application/json' })
     })
@@ -65,7 +65,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await instructor.getByText('Imported: 1. Refused: 1.').waitFor()
     expect(await instructor.locator('.homework-codes li p').allInnerTexts()).toEqual([
       expect.stringContaining('Refused. Characters were changed'),
-      expect.stringContaining(`earned ${read.ok && read.solution.reported.earned}, 1 worksheet. Imported.`),
+      expect.stringMatching(/\d of 3 stars, 1 worksheet\. Imported\./),
     ])
     await instructor.locator('.homework-entry').click()
     await instructor.getByRole('button', { name: 'Watch: Ana' }).waitFor()

@@ -10,24 +10,17 @@ import { openClassAt } from '../../server/harness/classroom.ts'
 export const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click()
 
-/**
- * Creates a class with a `heartbeat` exercise whose par is set. Returns the students' `path` and the instructor's `tab`
- * path.
- */
+/** Creates a class with a `heartbeat` exercise. Returns the students' `path` and the instructor's `tab` path. */
 export async function createClassWithHomework(url: string, overrides: Partial<ExerciseSpec> = {}) {
   const { code, secret } = await openClassAt(url, 'Distributed systems, day 1')
-  const send = async (method: string, path: string, body: object): Promise<Exercise> => {
-    const response = await fetch(`${url}/api/classes/${code}/work/homework${path}`, {
-      method,
-      headers: { [KEYS_HEADER]: `Bearer ${secret}`, 'content-type': 'application/json' },
-      body: JSON.stringify(body),
-    })
-    if (!response.ok) throw new Error(await response.text())
-    return (await response.json()) as Exercise
-  }
   const spec = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] }
-  const { id } = await send('POST', '', { ...spec, dueAtMs: Date.now() + 86_400_000, ...overrides })
-  const exercise = await send('PUT', `/${id}`, { par: { total: 20, low: 18, high: 22 } })
+  const response = await fetch(`${url}/api/classes/${code}/work/homework`, {
+    method: 'POST',
+    headers: { [KEYS_HEADER]: `Bearer ${secret}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ ...spec, dueAtMs: Date.now() + 86_400_000, ...overrides }),
+  })
+  if (!response.ok) throw new Error(await response.text())
+  const exercise = (await response.json()) as Exercise
   return { code, exercise, path: exercisePath(code, exercise), tab: `/grades?class=${code}&tab=homework#${secret}` }
 }
 

@@ -29,10 +29,10 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   const { solution } = solve(task)
   const codeAs = (name: string, overrides = {}): string =>
     encodeSolution(task, { ...solution, name, pass: null, ...overrides })
-  const inflatedCode = codeAs('Dan', { claimed: { ...solution.reported, earned: 99 } })
+  const forgedCode = codeAs('Dan', { fingerprint: 99 })
   await pasteCodes(
     instructor,
-    [codeAs('Ben'), codeAs('Cleo'), withTypo(codeAs('Eva')), inflatedCode, codeAs('Ana')].join('\n'),
+    [codeAs('Ben'), codeAs('Cleo'), withTypo(codeAs('Eva')), forgedCode, codeAs('Ana')].join('\n'),
   )
   await instructor.getByText('For you to decide: 1.').waitFor()
   await capture('homework-codes', instructor, true)
@@ -42,5 +42,5 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   await press(instructor, 'Set homework')
   await capture('homework-set', instructor, true)
   await press(instructor, 'Set it, and show its address')
-  await instructor.getByText(/^Par is -?\d/).waitFor()
+  await instructor.getByText('The grade depends on decision quality').waitFor()
 }

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
+import { english as resultText } from '#shared/describe/results.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
@@ -28,7 +29,6 @@ const ada = NAMES['heron'] ?? ''
 
 describe.skipIf(isMissing('chromium'))('the report page', () => {
   const app = setUpApp('report')
-  /** `reusedPage` already shows a report. Reusing it stops it from computing par in the background. */
   async function openReport(viewer: RecordingViewer | null, recordings = texts, reusedPage?: Page): Promise<Page> {
     const page = reusedPage ?? (await app.laptop())
     await mockRecordingsApi(page, recordings, viewer)
@@ -58,12 +58,15 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
     expect(await line('Requests made')).toBe(String(heron.metrics.clients?.asked))
-    // Par appears beside the score, and the score's breakdown below.
-    const { right, wrong, total } = heron.metrics.earned
-    expect(await page.locator('.report-glance').innerText()).toMatch(
-      new RegExp(`Earned\\s+${total}\\s+par \\d+, by luck \\d+ to \\d+`),
+    expect(await page.locator('.report-stars svg').getAttribute('aria-label')).toBe(
+      resultText.stars(heron.result!.stars),
     )
-    await page.getByText(`Earned: ${right} clients served right, less 30 for each of ${wrong}`).waitFor()
+    expect(await page.locator('.report-glance').innerText()).toContain(
+      resultText.availability(heron.result!.availability),
+    )
+    expect(await page.locator('.report-cause .chain li').allInnerTexts()).toEqual(
+      heron.causes.flatMap(({ chain }) => chain.map(({ sentence }) => expect.stringContaining(sentence))),
+    )
     expect(await line('99th percentile')).toBe(
       formatMetricValue({ value: heron.metrics.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
     )
@@ -74,18 +77,17 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     ).toContain(`p50: ${formatMetricValue({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
     const [violation] = heron.violations
     const link = page.getByRole('link', { name: `Watch it: ${violation?.invariant}` })
-    expect(await page.locator('.violation p').innerText()).toBe(violation?.sentence)
     expect(await link.getAttribute('href')).toBe(`/replay/heron#violation=${violation?.fact}`)
+    await page.getByText('from this cause').click()
+    expect(await page.locator('.violation p').innerText()).toBe(violation?.sentence)
     expect(await names(page)).toEqual([ada, '', '', '', ''])
     expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('button', { name: 'Report on A' }).press('Enter')
     await page.getByRole('heading', { level: 1, name: ada }).waitFor()
     expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('MAIN')
-    const quality = heron.seats[0]?.quality
-    expect(await page.locator('.decisions > p').innerText()).toContain(
-      `${quality?.soundCount} of your ${quality?.decisionCount} decisions were good`,
-    )
-    expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality?.mistakes.length ?? -1)
+    const quality = heron.seats[0]!.quality!
+    expect(await page.locator('.decisions > p').innerText()).toContain(resultText.moves(quality.moves))
+    expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality.mistakes.length)
     expect(await page.locator('.report-seat .violation').count()).toBe(1)
     expect(await findAxeViolations(page)).toEqual([])
     await page.getByRole('radio', { name: 'A', exact: true }).focus()
@@ -116,8 +118,8 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     expect(await student.getByRole('radiogroup', { name: 'What is shown' }).getByRole('radio').allInnerTexts()).toEqual(
       ['The cluster', 'A'],
     )
-    await student.getByText('Students see only their own decisions.').waitFor()
-    expect(await student.locator('.report-glance').innerText()).toContain('Decision quality')
+    await student.getByText('Students see only their own moves.').waitFor()
+    expect(await student.locator('.report-glance').innerText()).toContain('moves right')
     expect((JSON.parse(await download(student, 'JSON')) as Report).seats.map(({ node }) => node)).toEqual(['A'])
     expect(await findAxeViolations(student)).toEqual([])
     expect(await student.getByRole('radio', { name: 'Whole class' }).count()).toBe(0)
@@ -142,7 +144,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
       .poll(() => page.locator('.report-class tbody th').allInnerTexts())
       .toEqual(['Heron', 'Osprey', 'Plover'])
     const cells = await page.locator('.report-class tfoot td').allInnerTexts()
-    expect(cells.slice(1, 5)).toEqual(
+    expect(cells.slice(2, 6)).toEqual(
       (['50', '95', '99', '99.9'] as const).map(percent =>
         formatMetricValue({ value: together.clients?.latencyMs[percent] ?? null, unit: 'ms' }),
       ),

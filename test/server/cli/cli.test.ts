@@ -58,8 +58,9 @@ describe('netsplit sim', () => {
     const { status, out } = await netsplit(eager)
     expect(status).toBe(1)
     expect(out).toContain('rules eager, chaos default, level L2')
-    expect(out).toMatch(/quorum-to-lead \(severe\)\n {2}[A-E] led term \d+ with 2 of 5 votes/)
-    expect(out).toMatch(/fact \d+ {2}\w.*\n {2}\d\d:\d\d\.\d {2}fact \d+/)
+    expect(out).toMatch(/Cause 1\n {2}Decision .*\n {2}Fault .*\n {2}Effect .*[A-E] led term \d+ with 2 of 5 votes/)
+    expect(out).toContain('quorum-to-lead (severe)')
+    expect(out).toMatch(/fact \d+ {2}\w.*\n {4}\d\d:\d\d\.\d {2}fact \d+/)
   })
 
   test('exits 1 if a misconception misses an objective that correct rules meet', async () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { buildReport } from '#shared/report/index.ts'
 import type { Report } from '#shared/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -33,7 +34,7 @@ function expectedReport(): Report {
 describe('netsplit report', () => {
   test('prints all metrics, nodes and violations as tables, and exits 0 despite violations', async () => {
     const { status, out, err } = await runReport('round.jsonl')
-    const { metrics, seats, violations } = expectedReport()
+    const { metrics, seats, violations, causes } = expectedReport()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests made +${metrics.clients?.asked}\n`))
@@ -41,14 +42,16 @@ describe('netsplit report', () => {
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
-    expect(out).toContain(
-      `04:20.2  quorum-to-lead (severe)\n  ${violations[0]?.sentence}\n  Prevented by: ${violations[0]?.prevention}\n`,
-    )
+    expect(out).toContain('\n1 of 3 stars. Clients were served, but an invariant was violated.\n')
+    const chain = out.slice(out.indexOf('Cause 1\n')).split('\n').slice(1, 4)
+    expect(chain).toEqual(causes[0]?.chain.map(({ sentence }) => expect.stringContaining(sentence)))
+    for (const { sentence } of violations) expect(out).toContain(sentence)
+    expect(out).toContain(`Prevented by: ${violations[0]?.prevention}\n`)
     expect(
       Math.max(
         ...out
+          .slice(out.indexOf('\nResult\n'))
           .split('\n')
-          .filter(line => !line.startsWith('  Prevented by: '))
           .map(line => line.length),
       ),
     ).toBeLessThan(110)
@@ -69,7 +72,10 @@ describe('netsplit report', () => {
       readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
     expect(await second()).toEqual(['Node', 'A', 'B', 'C', 'D', 'E'])
     expect(await second('--table', 'clusters')).toEqual(['Mission', 'Who leads?'])
-    expect(await second('--table', 'violations')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
+    expect(await second('--table', 'violations')).toEqual([
+      'Time',
+      ...expectedReport().violations.map(({ atMs }) => formatClock(atMs)),
+    ])
   })
 
   test('--output and --out write to a file, but never over the recording', async () => {

@@ -12,7 +12,6 @@ import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { parseRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
-import { createParRunner } from '#shared/report/par.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -89,19 +88,18 @@ test('applies an extension at the last millisecond only if it is persisted', () 
   }
 })
 
-test('gives the same facts, forks and par as a round that had that length from the start', () => {
+test('gives the same facts and forks as a round that had that length from the start', () => {
   const end: Input = { kind: 'end', atMs: 120_000 }
   const outcome = (recording: Recording) => {
     const played = replay(recording)
     return {
       digest: played.digest,
       forkEndMs: runFork(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
-      par: createParRunner(forkOriginOf(mission, played, 0))(1),
     }
   }
   const extended = outcome(recordInputs(mission, 1, settings, [EXTENDED, end]))
   expect(extended).toEqual(outcome(recordInputs(mission, 1, { ...settings, durationMs: 120_000 }, [end])))
-  expect(extended.par).not.toEqual(outcome(recordInputs(mission, 1, settings, [{ ...end, atMs: 60_000 }])).par)
+  expect(extended.forkEndMs).toBe(120_000)
 })
 
 test('reports a recording as damaged if an extension does not lengthen the round', () => {

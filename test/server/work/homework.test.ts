@@ -8,7 +8,7 @@ import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
-import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -42,12 +42,11 @@ async function withHomework() {
 test('replays a submission, refusing a forged result or an easier seed, and timestamps it itself', async () => {
   const { instructor, ada, exercise, task, submit } = await withHomework()
   const { solution } = solve(task)
-  const { reported } = solution
   const easier = taskOf('election', { ...exercise, seed: 8 })
   for (const [content, why] of [
-    [encodeAttempt(task, { ...solution, reported: { ...reported, earned: 999 } }), 'does-not-follow'],
+    [encodeAttempt(task, { ...solution, fingerprint: 999 }), 'does-not-follow'],
     [encodeAttempt(easier, solve(easier).solution), 'other-exercise'],
-    ['{"earned":999}', 'cut-off'],
+    ['{"stars":3}', 'cut-off'],
   ] as const) {
     const refused = { ok: false, reason: expect.stringContaining(why) }
     expect(await submit(ada, content)).toMatchObject(refused)
@@ -56,9 +55,10 @@ test('replays a submission, refusing a forged result or an easier seed, and time
     )
   }
   await unwrap(submit(ada, encodeAttempt(task, solution)))
+  const checked = check(encodeAttempt(task, solution), task)
   const { pieces } = await unwrap(fetchClassWork(instructor))
   expect(pieces.map(({ submission }) => homeworkResultOf(exercise, submission))).toMatchObject([
-    { earned: reported.earned, lateness: { is: 'late' } },
+    { result: checked.ok && checked.outcome.result, lateness: { is: 'late' } },
   ])
 })
 

@@ -33,7 +33,7 @@ describe('FairQueue', () => {
 
 describe('ReplayPool', () => {
   const long = taskOf('logical-clocks', { level: 'L3', nodes: 7, minutes: 10 })
-  const longCode = encodeAttempt(long, { moves: [], reported: { earned: 0, fingerprint: 0 } })
+  const longCode = encodeAttempt(long, { moves: [], fingerprint: 0 })
   const sender = (code: string, signal = never) => ({ code, network: 'school', signal })
 
   function openPool(cpuMsMax?: number): ReplayPool {
@@ -55,7 +55,7 @@ describe('ReplayPool', () => {
     const short = taskOf('election')
     const { solution } = solve(short)
     expect(await pool.verify(sender('B'), short, encodeAttempt(short, solution))).toMatchObject({
-      result: { earned: solution.reported.earned },
+      result: { result: { moves: { right: expect.toSatisfy(count => count > 0) } } },
     })
     controller.abort('gone')
     expect(await Promise.all(outcomes)).toMatchObject([...Array.from({ length: 8 }, () => 'gone'), { status: 429 }])

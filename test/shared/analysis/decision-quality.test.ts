@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import {
   computeDecisionQuality,
-  qualityPercent,
+  countMoves,
   qualitySummaryForSeat,
 } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
@@ -26,11 +26,8 @@ function collectDecisions(
   options: Omit<PlayOptions, 'seed'>,
 ): { decisionCount: number; soundCount: number; decisions: Decision[] } {
   const all = SEEDS.flatMap(seed => play(mission, { seed, ...options }).quality ?? [])
-  return {
-    decisionCount: all.reduce((sum, item) => sum + item.offered, 0),
-    soundCount: all.reduce((sum, item) => sum + item.agreed, 0),
-    decisions: all.flatMap(({ decisions }) => decisions),
-  }
+  const decisions = all.flatMap(item => item.decisions)
+  return { decisionCount: decisions.length, soundCount: countMoves(decisions).right, decisions }
 }
 const formatDecision = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
 const election = missions['election'] as Mission
@@ -115,10 +112,10 @@ describe('decision quality edge cases', () => {
       strategy: 'idle',
       extraInputs: [{ kind: 'seat', atMs: 1, seat: 0, playedBy: 'bot' }],
     })
-    expect([quality?.offered ?? 0, computeDecisionQuality(recording, election).filter(({ seat }) => seat > 0)]).toEqual(
-      [0, []],
-    )
-    expect(qualityPercent({ offered: 0, agreed: 0 })).toBeNull()
+    expect([
+      quality?.decisions.length ?? 0,
+      computeDecisionQuality(recording, election).filter(({ seat }) => seat > 0),
+    ]).toEqual([0, []])
   })
 
   test('evaluates an unprompted action by what the node knew', () => {
@@ -173,12 +170,11 @@ describe('decision quality edge cases', () => {
 
   test('summarises the total counts and the first twelve mistakes', () => {
     const all = playFirstSeat({ strategy: 'idle', minutes: 20, chaos: true }, missions['quorum-store'])
-    const summary = qualitySummaryForSeat({ onFact: () => undefined, result: () => [all] }, all.seat)
-    expect(all.offered - all.agreed).toBeGreaterThan(12)
-    expect(qualitySummaryForSeat({ onFact: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
+    const summary = qualitySummaryForSeat({ result: () => [all] }, all.seat)
+    expect(all.decisions.length).toBeGreaterThan(12)
+    expect(qualitySummaryForSeat({ result: () => [all] }, all.seat + 1)).toBeNull()
     expect(summary).toEqual({
-      decisionCount: all.offered,
-      soundCount: all.agreed,
+      moves: { right: 0, wrong: 0, late: all.decisions.length },
       mistakes: all.decisions.filter(({ isSound }) => !isSound).slice(0, 12),
     })
   })

@@ -1,18 +1,9 @@
-import { watchEarned } from '#shared/analysis/earned.ts'
-import type { Earned } from '#shared/analysis/earned.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createProposeRule } from '#shared/missions/paxos/protocol.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 
-/**
- * Degenerate strategies for a whole cluster, to measure what idling, refusing and gambling score. Rounds alternate
- * between the mission's fault plan and random faults.
- */
-
-const NODES = 5
-const ROUND_MS = 300_000
+// Degenerate strategies for a whole cluster: idling, refusing everything, and accepting everything unchecked.
 
 /** Responds to every client request at once with the given action. */
 const replyAtOnce = (kind: string): RuleOverride => ({
@@ -198,48 +189,5 @@ export function withStrategy(mission: Mission, strategy: string, level: 'L0' | '
       ...mission.protocol,
       rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...overrides[id] }])),
     },
-  }
-}
-
-/** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */
-interface StrategyOptions {
-  chaos?: 'default' | 'random'
-  role?: string | undefined
-}
-
-function earnedBy(
-  mission: Mission,
-  strategy: string,
-  seed: number,
-  { role, chaos = seed % 2 === 0 ? 'default' : 'random' }: StrategyOptions,
-): Earned {
-  const variant = withStrategy(mission, strategy, 'L2', role)
-  const earned = watchEarned(variant, roundStartOf({ seed, nodes: NODES }))
-  playHeadlessRound(
-    variant,
-    {
-      seed,
-      nodes: NODES,
-      durationMs: ROUND_MS,
-      rules: mission.protocol.misconceptions[strategy] === undefined ? 'good' : strategy,
-      chaos,
-    },
-    earned.onFact,
-  )
-  return earned.result(ROUND_MS)
-}
-
-/** Returns a strategy's mean score over `rounds` rounds. */
-export function meanScoreOf(mission: Mission, strategy: string, rounds: number, options: StrategyOptions = {}): Earned {
-  const all = Array.from({ length: rounds }, (_, n) => earnedBy(mission, strategy, n + 1, options))
-  const mean = (field: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
-    all.reduce((sum, result) => sum + result[field], 0) / rounds
-  return {
-    right: mean('right'),
-    wrong: mean('wrong'),
-    wrongCosts: mean('wrongCosts'),
-    forfeited: mean('forfeited'),
-    seats: [],
-    total: mean('total'),
   }
 }

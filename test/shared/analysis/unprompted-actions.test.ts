@@ -5,6 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { finishAttemptInSteps, startAttempt, studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -100,8 +101,7 @@ function playRound(
       if (!isAnswer) act(action)
     }
   }
-  const { decisionCount, soundCount } = runToCompletion(finishAttemptInSteps(mission, exercise, attempt))
-  return decisionCount === 0 ? null : Math.round((100 * soundCount) / decisionCount)
+  return qualityPercentOf(runToCompletion(finishAttemptInSteps(mission, exercise, attempt)).result.moves)
 }
 
 describe.each(Object.entries(missions))('%s', (_id, mission) => {

@@ -164,7 +164,6 @@ function scriptedMission(
       allows: () => true,
     },
     scoring: {
-      pay: { wrongCosts: 0 },
       invariants,
       metrics: {},
     },

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
@@ -51,13 +52,17 @@ describe('reportCsv', () => {
       String(report.metrics.clients?.latencyMs['99']),
     )
     expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.metrics.leaderless?.ms))
+    expect(parts[2]?.[1]?.slice(7, 10)).toEqual([
+      '1',
+      ...(report.causes[0]?.chain.slice(0, 2).map(({ sentence }) => sentence) ?? []),
+    ])
     expect(parts[2]?.[1]?.slice(0, 6)).toEqual([
       'Headless',
-      '04:20.2',
+      formatClock(report.causes[0]?.chain[2].atMs ?? 0),
       String(report.violations[0]?.atMs),
       'quorum-to-lead',
       'severe',
-      'B led term 7 with 2 of 5 votes: B and E. A majority is 3.',
+      report.causes[0]?.chain[2].sentence,
     ])
     expect(csv([{ report, recordingInfo: null }]).startsWith('\ufeff')).toBe(true)
   })
@@ -160,8 +165,7 @@ describe('name visibility in a report', () => {
         ...seat,
         playedBy: 'student' as const,
         quality: {
-          decisionCount: 10,
-          soundCount: 9 - index,
+          moves: { right: 9 - index, wrong: 1 + index, late: 0 },
           mistakes: [{ index: `missed by ${seat.node}` } as unknown as Decision],
         },
       })),
@@ -184,7 +188,7 @@ describe('name visibility in a report', () => {
     const tables = (named: ReportWithViewerInfo): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], violations = []] = tables(own)
     const [allClusters = [], allSeats = [], allViolations = []] = tables(instructor)
-    // The cluster's row has the combined decision quality of all five.
+    // The cluster's row has the combined moves of all five.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
     expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])
     expect([violations[0]?.includes('Nodes involved'), allViolations[0]?.includes('Nodes involved')]).toEqual([

@@ -64,8 +64,6 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const served = facts.flatMap(fact => (fact.kind === 'replied' && !isRefusal(fact.reply) ? fact : []))
     const tookMs = served.map(fact => fact.tookMs)
     const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
-    const { missed, excused } = metrics.score
-    expect(missed + excused).toBe(refused + timeout + unreachable)
     expect(metrics.clients).toEqual(
       requestCount === 0
         ? null
@@ -73,10 +71,8 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
             asked: requestCount,
             answered,
             refused,
-            missed,
-            excused,
+            ended: answered + refused + timeout + unreachable,
             open,
-            onTimeShare: answered / (answered + missed),
             latencyMs,
             sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
           },

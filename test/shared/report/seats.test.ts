@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import { countMoves } from '#shared/analysis/decisions/decision-quality.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
-import { metricGroups, totalQuality, seatMetricRows, formatMetricValue } from '#shared/report/metric-rows.ts'
+import { metricGroups, totalResult, seatMetricRows, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import { reportText } from '#shared/report/text.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -62,16 +63,17 @@ describe('seat reports', () => {
     ])
     expect(own?.manualActions).toBeGreaterThan(5)
     const { quality } = played
+    const moves = countMoves(quality?.decisions ?? [])
     expect(own?.quality).toEqual({
-      decisionCount: quality?.offered,
-      soundCount: quality?.agreed,
+      moves,
       mistakes: quality?.decisions.filter(({ isSound }) => !isSound).slice(0, 12),
     })
-    expect(own?.quality?.soundCount).toBeLessThan(own?.quality?.decisionCount ?? 0)
+    expect(moves.wrong).toBeGreaterThan(0)
     expect([other?.manualActions, other?.quality]).toEqual([0, null])
-    expect(totalQuality([report, report])).toEqual({
-      decisionCount: 2 * (quality?.offered ?? 0),
-      soundCount: 2 * (quality?.agreed ?? 0),
+    expect(totalResult([report, report])?.moves).toEqual({
+      right: 2 * moves.right,
+      wrong: 2 * moves.wrong,
+      late: 2 * moves.late,
     })
   })
 
@@ -141,14 +143,17 @@ describe('seat reports', () => {
     )
   })
 
-  test('are the same from cached facts, except for decision quality', () => {
+  test('are the same from cached facts, but the report has no stars, causes or moves and says so', () => {
     const fromCachedFacts = buildReport(replayFromCache(replayed.recording, null, replayed.facts), mission)
     expect(fromCachedFacts).toEqual({
       ...report,
       factsOnly: true,
+      result: null,
+      causes: [],
+      violations: report.violations.toSorted((a, b) => a.fact - b.fact),
       seats: report.seats.map(seat => ({ ...seat, quality: null })),
     })
-    expect(metricValuesOf([fromCachedFacts])['quality']).toBe('only the facts were stored')
+    expect(metricValuesOf([fromCachedFacts])['stars']).toBe('only the facts were stored')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {
@@ -159,7 +164,7 @@ describe('seat reports', () => {
     expect(part.damage).toMatch(/^Line 21 is damaged/)
     expect([part.isVerified, part.closed]).toEqual([false, false])
     expect(part.endMs).toBeLessThan(report.endMs)
-    expect(part.seats[0]?.quality?.decisionCount).toBeLessThanOrEqual(report.seats[0]?.quality?.decisionCount ?? 0)
+    expect(part.seats[0]?.quality?.moves.right).toBeLessThanOrEqual(report.seats[0]?.quality?.moves.right ?? 0)
   })
 })
 
@@ -195,24 +200,17 @@ describe('aggregateMetrics', () => {
 
   test("returns a single cluster's own metrics", () => {
     const [{ metrics } = { metrics: null }] = reports
-    expect({ ...aggregateMetrics(reports.slice(0, 1)), score: metrics?.score }).toEqual(metrics)
+    expect(aggregateMetrics(reports.slice(0, 1))).toEqual(metrics)
   })
 })
 
-test('the on-time share matches the score, with excused requests listed separately', () => {
+test("a class's availability is over all ended requests, and its stars are not added up", () => {
   const reports = [botRound(1), botRound(2), botRound(3)]
-  const lines = metricValuesOf(reports)
-  for (const report of reports)
-    expect(metricValuesOf([report])).toMatchObject({
-      inTime: report.metrics.score.onTimePercent,
-      excused: report.metrics.score.excused,
-    })
-  const total = (key: 'served' | 'missed' | 'excused'): number =>
-    reports.reduce((sum, { metrics }) => sum + metrics.score[key], 0)
-  expect(total('excused')).toBeGreaterThan(0)
-  expect(lines).toMatchObject({
-    excused: total('excused'),
-    inTime: Math.round((100 * total('served')) / (total('served') + total('missed'))),
+  const { served = 0, ended = 0 } = totalResult(reports)?.availability ?? {}
+  expect(served).toBeLessThan(ended)
+  expect(metricValuesOf(reports)).toMatchObject({
+    availability: (100 * served) / ended,
+    stars: 'each cluster has its own',
   })
 })
 
@@ -225,7 +223,7 @@ test('every metric has either a value or a reason for its absence', () => {
     timeout: 'no clients in this mission',
     leaderless: 'no leader in this mission',
     behindMax: 'this mission does not measure lag',
-    quality: 'no student played',
+    rightMoves: 'no student played',
   })
   expect(metricValuesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
   for (const report of [heartbeat, clocks])
@@ -298,6 +296,7 @@ test('the JSON format is stable', () => {
     mission,
   )
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
+  const moves = { right: 'number', wrong: 'number', late: 'number' }
   const spread = { max: 'number', mean: 'number' }
   expect(shape(eager)).toEqual({
     format: 'string',
@@ -316,36 +315,34 @@ test('the JSON format is stable', () => {
     },
     factsOnly: 'boolean',
     damage: 'null',
+    result: {
+      stars: 'number',
+      shortfall: 'string',
+      availability: { served: 'number', ended: 'number' },
+      safety: { causes: 'number', violations: 'number', isExercised: 'boolean' },
+      moves,
+    },
+    causes: [
+      {
+        atMs: 'number',
+        kind: 'string',
+        node: 'string',
+        costsStar: 'boolean',
+        chain: [{ atMs: 'number', fact: 'number', sentence: 'string' }],
+        violations: ['number'],
+      },
+    ],
     metrics: {
       clients: {
         asked: 'number',
         answered: 'number',
         refused: 'number',
-        missed: 'number',
-        excused: 'number',
+        ended: 'number',
         open: 'number',
-        onTimeShare: 'number',
         latencyMs: { '50': 'number', '95': 'number', '99': 'number', '99.9': 'number' },
         sortedLatenciesMs: ['number'],
       },
-      earned: {
-        forfeited: 'number',
-        right: 'number',
-        wrong: 'number',
-        wrongCosts: 'number',
-        total: 'number',
-        seats: ['number'],
-      },
       errors: { timeout: 'number', unreachable: 'number', refused: 'number', wrong: 'number' },
-      score: {
-        safety: 'number',
-        onTimePercent: 'number',
-        p99Ms: 'number',
-        served: 'number',
-        missed: 'number',
-        excused: 'number',
-        violations: 'number',
-      },
       upShare: 'number',
       runningShare: 'number',
       leaderless: { ms: 'number', share: 'number' },
@@ -388,8 +385,7 @@ test('the JSON format is stable', () => {
         ruleActions: 'number',
         refused: 'number',
         quality: {
-          decisionCount: 'number',
-          soundCount: 'number',
+          moves,
           mistakes: [
             {
               atMs: 'number',

@@ -166,7 +166,6 @@ export const probe: Mission<Probe> = {
     allows: () => true,
   },
   scoring: {
-    pay: { wrongCosts: 0 },
     invariants: {},
     metrics: {},
   },

@@ -102,7 +102,12 @@ const SubmissionSummary = ({
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(exerciseTitle(submission.task.exercise), resultText.stars(submission.stars), submission.pieces.length - 1)} {statusText}
+    {texts.holds(
+      exerciseTitle(submission.task.exercise),
+      resultText.stars(submission.stars),
+      submission.pieces.length - 1,
+    )}{' '}
+    {statusText}
   </p>
 )
 

@@ -187,7 +187,8 @@ function ResultCells({ result: { quality, result } }: { result: HomeworkResult }
           <b>{resultText.stars(result.stars)}</b>
           {result.shortfall !== null && <small>{resultText.shortfall[result.shortfall]}</small>}
           <small>
-            {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}: {resultText.safety(result.safety)}.
+            {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
+            {resultText.safety(result.safety)}.
           </small>
         </td>
       )}

@@ -93,13 +93,7 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
       tabIndex={-1}
       title={result === null ? grade?.line : `${t.result.stars(result.stars)}\n${t.result.moves(result.moves)}`}
     >
-      {grade !== null ? (
-        t.levels[grade.level]
-      ) : result !== null ? (
-        t.result.stars(result.stars)
-      ) : (
-        <i>{texts.toGrade}</i>
-      )}
+      {grade !== null ? t.levels[grade.level] : result !== null ? t.result.stars(result.stars) : <i>{texts.toGrade}</i>}
       {notes.length > 0 && <small> {notes.join(', ')}</small>}
     </a>
   )

@@ -39,7 +39,10 @@ const seatSchema = z.object({
  */
 const storedTermSchema = z.object({
   metrics: z
-    .record(z.string(), z.object({ level: z.enum(LEVELS), result: resultSchema.nullable(), seats: z.array(seatSchema) }))
+    .record(
+      z.string(),
+      z.object({ level: z.enum(LEVELS), result: resultSchema.nullable(), seats: z.array(seatSchema) }),
+    )
     .catch({}),
   counting: z.int().catch(1),
   points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),

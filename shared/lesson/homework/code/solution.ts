@@ -106,7 +106,9 @@ function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): De
   const createdAtMs = reader.fixed(MINUTE_BITS) * MINUTE_MS
   if (format === FORMAT_WITH_SCORE) reader.signed(SCORE_ORDER)
   const solution: Solution = {
-    name, pass, createdAtMs,
+    name,
+    pass,
+    createdAtMs,
     fingerprint: reader.fixed(FINGERPRINT_BITS),
     moves: readMoves(reader, mission, nodeIds(exercise.nodes)),
     sheets: exercise.sheets.map(() => reader.text(CODE_CHARS_MAX)),

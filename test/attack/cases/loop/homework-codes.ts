@@ -23,7 +23,7 @@ const PAGE_TIMEOUT_MS = 10_000
 export async function openHomeworkClass(url: string, spec: Partial<Exercise> & Pick<Exercise, 'mission'>) {
   const { code, secret, request, ada, eve } = await createClassWithAdaAndEve(url)
   const { mission, exercise: defaults } = taskOf(spec.mission, spec)
-  const { id: _id, par: _par, ...wanted } = defaults
+  const { id: _id, ...wanted } = defaults
   const task = { mission, exercise: (await request<Exercise>(secret, 'POST', '/homework', wanted)).body }
   return {
     task,
@@ -31,7 +31,7 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
     eve,
     enrol: async (name: string) => (await request<StudentCredentials>('', 'POST', '/students', { name })).body,
     /** Encodes moves with an invented result, which only a whole replay can disprove. */
-    forge: (moves: readonly HomeworkMove[]) => encodeAttempt(task, { moves, reported: { earned: 1, fingerprint: 1 } }),
+    forge: (moves: readonly HomeworkMove[]) => encodeAttempt(task, { moves, fingerprint: 1 }),
     /** Resolves to the response's status, or to null if `signal` aborts first. */
     handIn: ({ token }: StudentCredentials, homeworkCode: string, signal: AbortSignal): Promise<number | null> =>
       fetch(`${url}/api/classes/${code}/work/own/${itemKey(roundItemOf(task.exercise))}`, {

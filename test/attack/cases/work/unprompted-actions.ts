@@ -1,5 +1,5 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { encodeAttempt, reportedResultOf } from '#shared/lesson/homework/code/solution.ts'
+import { encodeAttempt, fingerprintOf } from '#shared/lesson/homework/code/solution.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import type { HomeworkMove } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
@@ -30,15 +30,15 @@ export const unpromptedActions: Attack = {
       const moves: HomeworkMove[] = Array.from({ length: count }, (_, index) => ({ atMs: 500 + 200 * index, action }))
       const played = runToCompletion(replayAttemptInSteps(mission, exercise, moves))
       if (!played.ok) throw new Error(`the presses in ${id} are impossible: ${JSON.stringify(played.refusal)}`)
-      const code = encodeAttempt({ exercise, mission }, { moves, reported: reportedResultOf(played.outcome) })
+      const code = encodeAttempt({ exercise, mission }, { moves, fingerprint: fingerprintOf(played.outcome.digest) })
       await request(eve.token, 'PUT', `/own/${itemKey(roundItemOf(exercise))}`, firstWrite(code))
       const piece = (await request<ClassWork>(secret, 'GET', '')).body.pieces.find(({ item }) => item.name === id)
       if (piece === undefined) throw new Error(`the round of ${id} was not accepted`)
-      const result = homeworkResultOf(exercise, piece.submission)
-      const summary = `${result.agreed} of ${result.offered} in ${id}`
-      assertBlocked(gradeLevelOf(result, DEFAULT_THRESHOLDS) === 'not-yet', `she got ${summary}`)
+      const { quality } = homeworkResultOf(exercise, piece.submission)
+      const summary = `${quality}% in ${id}`
+      assertBlocked(gradeLevelOf(quality, DEFAULT_THRESHOLDS) === 'not-yet', `she got ${summary}`)
       results.push(summary)
     }
-    return `her good decisions were ${results.join(' and ')}`
+    return `her decision quality was ${results.join(' and ')}`
   },
 }

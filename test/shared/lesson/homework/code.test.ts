@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import { computeDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { computeDecisionQuality, countMoves } from '#shared/analysis/decisions/decision-quality.ts'
 import { verifiedResultOf } from '#shared/lesson/homework/check.ts'
-import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
+import { BitReader, BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
 import { BASE32_ALPHABET, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/lesson/homework/code/base32.ts'
 import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
+import { writeMoves } from '#shared/lesson/homework/code/moves.ts'
+import { nodeIds } from '#shared/sim/create-world.ts'
+import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
@@ -34,18 +37,16 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
   const { solution, recording, digest } = solve(task)
   const code = encodeSolution(task, solution)
 
-  test('is short and replays to the same inputs, digest, score and decision quality', () => {
+  test('is short and replays to the same inputs, digest and moves', () => {
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task)
-    const { offered, agreed } = computeDecisionQuality(recording, task.mission)[0]!
+    const { right, wrong, late } = countMoves(computeDecisionQuality(recording, task.mission)[0]!.decisions)
     expect(checked).toMatchObject({
       solution,
       outcome: {
         digest,
-        earned: solution.reported.earned,
-        decisionCount: expect.toSatisfy(count => count >= offered),
-        soundCount: agreed,
+        result: { moves: { right, wrong, late: expect.toSatisfy(count => count >= late) } },
       },
     })
     expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
@@ -101,7 +102,7 @@ describe('homework code verification', () => {
   })
 
   test('reports a distinct reason for each kind of failure', () => {
-    const { moves, reported } = solution
+    const { moves, fingerprint } = solution
     const messageMoveIndex = moves.findIndex(({ action }) => 'message' in action)
     const withUnknownMessage = moves.map((move, index) =>
       index === messageMoveIndex ? { ...move, action: { ...move.action, message: 900 } } : move,
@@ -121,12 +122,32 @@ describe('homework code verification', () => {
       code: 'impossible',
       reason: null,
     })
-    expect(rejectionOf(forged({ reported: { ...reported, earned: reported.earned + 5 } }))).toEqual({
-      code: 'does-not-follow',
-      claimed: reported.earned + 5,
-      earned: reported.earned,
-    })
+    expect(rejectionOf(forged({ fingerprint: (fingerprint + 1) % 2 ** 32 }))).toEqual({ code: 'does-not-follow' })
     expect(rejectionOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
+  })
+
+  test('reads a code of the previous format, which stated a score, unless the mission has changed since', () => {
+    const current = unwrapCode(code)
+    const reader = new BitReader(current.ok ? current.bits : [])
+    expect(reader.natural()).toBe(2)
+    const writer = new BitWriter()
+    writer.natural(1)
+    writer.fixed(reader.fixed(32), 32)
+    writer.natural(SIM_VERSION)
+    writer.natural(task.mission.version)
+    writer.text(solution.name)
+    writer.flag(true)
+    writer.fixed(solution.pass ?? 0, 32)
+    writer.fixed(solution.createdAtMs / 60_000, 26)
+    writer.signed(-47, 5)
+    writer.fixed(solution.fingerprint, 32)
+    writeMoves(writer, solution.moves, task.mission, nodeIds(task.exercise.nodes))
+    for (const sheet of solution.sheets) writer.text(sheet)
+    const previous = wrapCode(writer.bits)
+    expect(check(previous, task)).toMatchObject({ ok: true, solution })
+    expect(rejectionOf(previous, { ...task, mission: { ...task.mission, version: 99 } })).toEqual({
+      code: 'other-version',
+    })
   })
 
   test("rejects a round played without the exercise's faults", () => {
@@ -144,7 +165,7 @@ describe('homework code verification', () => {
     const short = runToCompletion(replayAttemptInSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
     assert(whole.ok && short.ok, 'both can be played')
     expect(recordingEndMs(short.outcome.recording)).toBe(recordingEndMs(whole.outcome.recording))
-    expect(short.outcome.soundCount).toBeLessThan(short.outcome.decisionCount)
+    expect(short.outcome.result.moves.missed).toBeGreaterThan(0)
   })
 
   test('rejects malicious bits with a valid checksum', () => {

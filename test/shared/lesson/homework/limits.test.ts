@@ -17,7 +17,7 @@ test.for([
   [1_004, 'too-fast'],
   [1_005, 'does-not-follow'],
 ] as const)('after a full burst, a code with a move at %i ms is refused as %s', ([atMs, code]) => {
-  const attempt = { moves: movesAt([...fullSecond, atMs]), reported: { earned: 0, fingerprint: 0 } }
+  const attempt = { moves: movesAt([...fullSecond, atMs]), fingerprint: 0 }
   expect(check(encodeAttempt(task, attempt), task)).toMatchObject({ refusal: { code } })
 })
 

@@ -2,17 +2,16 @@ import type { Exercise } from '#shared/classroom/exercises.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
-import { reportedResultOf } from '#shared/lesson/homework/code/solution.ts'
+import { fingerprintOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves, studentSeatOf } from '#shared/lesson/homework/play.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
 
-/** Solves homework as a student would. It plays and scores the round without the homework module's own replay. */
+/** Solves homework as a student would. It plays the round without the homework module's own replay. */
 
 export const DUE_AT_MS = Date.UTC(2030, 0, 10)
 
@@ -29,7 +28,6 @@ export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkT
       seed: 4711,
       sheets: [],
       dueAtMs: DUE_AT_MS,
-      par: { total: 20, low: 18, high: 22 },
       ...overrides,
     },
   }
@@ -48,15 +46,13 @@ export function solve(
     durationMs,
     mistakePercent,
   })
-  const { facts, digest } = replay(recording)
-  const earned = watchEarned(mission, recording.header)
-  for (const fact of facts) earned.onFact(fact)
+  const { digest } = replay(recording)
   const solution: Solution = {
     moves: extractMoves(mission, recording),
     name: 'Ana Muñoz',
     pass: 0xffff_ffff,
     createdAtMs: DUE_AT_MS - 3_600_000,
-    reported: reportedResultOf({ digest, earned: earned.result(durationMs).total }),
+    fingerprint: fingerprintOf(digest),
     sheets: [],
   }
   return { solution, recording, digest }

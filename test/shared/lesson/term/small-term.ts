@@ -31,11 +31,19 @@ export const exercise: Exercise = {
   seed: 1,
   sheets: [],
   dueAtMs: DUE_MS,
-  par: { total: 20, low: 18, high: 22 },
 }
 export const labelContext: LabelContext = { language: 'en', t: termText, exercises: [exercise] }
 export const sheet: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r2' }
 export const homework: WorkItem = { kind: 'round', name: 'election', occasion: 'hone' }
+
+const resultWith = (stars: 1 | 2) =>
+  ({
+    stars,
+    shortfall: stars === 1 ? 'violation' : 'wrong-move',
+    availability: { served: 26, ended: 31 },
+    safety: { causes: 2 - stars, violations: 15 * (2 - stars), isExercised: true },
+    moves: { right: 1, wrong: 5, late: 0 },
+  }) as const
 
 export const piece = (
   student: string,
@@ -51,7 +59,14 @@ export const piece = (
     atMs,
     firstAtMs: atMs,
     by: 'student',
-    found: item.kind === 'round' ? { earned: -4, offered: 8, agreed: 6, madeAtMs: atMs } : null,
+    found:
+      item.kind === 'round'
+        ? {
+            result: { ...resultWith(2), moves: { right: 6, wrong: 1, late: 3, missed: 1 } },
+            counting: 3,
+            madeAtMs: atMs,
+          }
+        : null,
   },
   grade: level === null ? null : { level, line: feedback, of: 1, atMs },
 })
@@ -81,24 +96,21 @@ export const rounds: readonly SeatedRound[] = [
   { round: 2, mission: 'heartbeat', clusters: [{ id: 'r2', name: 'Heron', seats: ['zoe', 'jose', 'zoe'] }] },
 ]
 
-/** Each seat is [percentage played, sound decisions, all decisions]. */
-const roundMetrics = (earned: number, ...seats: [number, number, number][]): RoundMetrics => ({
+/** Each seat is [percentage played, right moves, all moves]. */
+const roundMetrics = (stars: 1 | 2, ...seats: [number, number, number][]): RoundMetrics => ({
   level: 'L1',
-  earned,
-  seats: seats.map(([played, agreed, offered], index) => ({
+  result: resultWith(stars),
+  seats: seats.map(([played, right, all], index) => ({
     node: 'ABC'.charAt(index),
     played,
-    decisions: played === 0 ? null : { agreed, offered },
+    moves: played === 0 ? null : { right, wrong: all - right, late: 0, missed: 0 },
   })),
 })
 
-export const computedRounds: ComputedRounds = {
-  metrics: new Map([
-    ['r1', roundMetrics(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
-    ['r2', roundMetrics(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
-  ]),
-  pars: new Map([['r1', { total: 25, low: 22, high: 28 }]]),
-}
+export const computedRounds: ComputedRounds = new Map([
+  ['r1', roundMetrics(1, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
+  ['r2', roundMetrics(2, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
+])
 
 export const term = buildTermTable(work, rounds, computedRounds)
 

@@ -4,6 +4,7 @@ import { escapeSpreadsheetText } from '#shared/export/spreadsheet-text.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { TermTable } from '#shared/lesson/term/csv.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import { qualityPercentOf, hasTrustedCounts } from '#shared/lesson/homework/result.ts'
 import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { parsePoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summarizeStudent, buildTermTable } from '#shared/lesson/term/table.ts'
@@ -16,7 +17,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { homework, labelContext, piece, POINTS, computedRounds, rounds, sheet, term, work } from './small-term.ts'
+import { homework, labelContext, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
 
 describe('computeRoundMetrics', () => {
   const mission = missions['election']!
@@ -28,12 +29,12 @@ describe('computeRoundMetrics', () => {
 
   test("matches the report, and gives a bot's seat no time or decisions", () => {
     const report = buildReport(replayed, mission)
-    const { decisionCount = 0, soundCount } = report.seats[0]?.quality ?? {}
-    expect(decisionCount).toBeGreaterThan(0)
-    expect(metrics?.earned).toBe(report.metrics.earned.total)
-    expect(metrics?.seats.slice(0, 2)).toEqual([
-      { node: 'A', played: 75, decisions: { offered: decisionCount, agreed: soundCount } },
-      { node: 'B', played: 0, decisions: null },
+    const moves = report.seats[0]?.quality?.moves
+    expect(moves?.right).toBeGreaterThan(0)
+    expect(metrics?.result).toEqual(report.result)
+    expect(metrics?.seats.slice(0, 2)).toMatchObject([
+      { node: 'A', played: 75, moves },
+      { node: 'B', played: 0, moves: null },
     ])
   })
 
@@ -45,7 +46,7 @@ describe('computeRoundMetrics', () => {
     expect(computeRoundMetrics(encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
-  test('falls back to cached facts without decisions, and returns null for damaged input', () => {
+  test('falls back to cached facts without stars or moves, and returns null for damaged input', () => {
     const { header } = recording
     const other = encodeRecording({
       ...recording,
@@ -59,7 +60,8 @@ describe('computeRoundMetrics', () => {
     ])
     expect(computeRoundMetrics(other, facts)).toEqual({
       ...metrics,
-      seats: metrics?.seats.map(seat => ({ ...seat, decisions: null })),
+      result: null,
+      seats: metrics?.seats.map(seat => ({ ...seat, moves: null })),
     })
   })
 })
@@ -85,17 +87,13 @@ describe('the term table', () => {
     expect(zoe?.participations[1]).toMatchObject({
       node: 'C',
       played: 90,
-      decisions: { agreed: 3, offered: 4 },
-      par: 'pending',
+      moves: { right: 3, wrong: 1 },
     })
   })
 
   test('distinguishes pending and unknown rounds from absence', () => {
     const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
-    const [row] = buildTermTable(work, [...rounds, unseated], {
-      ...computedRounds,
-      metrics: new Map([['r1', null]]),
-    }).rows
+    const [row] = buildTermTable(work, [...rounds, unseated], new Map([['r1', null]])).rows
     expect(row?.participations.map(({ status }) => status)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summarizeStudent(row!, POINTS).rounds).toBeNull()
   })
@@ -105,15 +103,35 @@ describe('the term table', () => {
   })
 
   test('grades a homework round by decision quality, unless an instructor graded it', () => {
-    const level = (agreed: number, offered: number) =>
-      gradeLevelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, DEFAULT_THRESHOLDS)
-    expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(GRADE_LEVELS)
-    expect(level(0, 0)).toBeNull()
+    expect([49, 50, 75, 90].map(quality => gradeLevelOf(quality, DEFAULT_THRESHOLDS))).toEqual(GRADE_LEVELS)
+    expect(gradeLevelOf(null, DEFAULT_THRESHOLDS)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
     const levels = (thresholds: typeof DEFAULT_THRESHOLDS | null) =>
       withAutomaticGrades({ ...work, pieces }, thresholds).pieces.map(({ grade }) => grade?.level)
     expect(levels(DEFAULT_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
+  })
+
+  test('ignores a late answer in decision quality, and counts no answer as wrong', () => {
+    const quality = (right: number, wrong: number, late: number, missed: number) =>
+      qualityPercentOf({ right, wrong, late, missed })
+    expect([
+      quality(6, 0, 2, 0),
+      quality(6, 0, 2, 2),
+      quality(6, 2, 0, 0),
+      quality(0, 0, 3, 0),
+      quality(0, 0, 0, 0),
+    ]).toEqual([100, 75, 75, 0, null])
+  })
+
+  test('keeps the grade of a round that a version without stars accepted', () => {
+    const current = piece('zoe', homework, null)
+    const submission = {
+      ...current.submission,
+      found: { earned: -4, offered: 10, agreed: 9, counting: 2, madeAtMs: 1 },
+    }
+    const { pieces } = withAutomaticGrades({ ...work, pieces: [{ ...current, submission }] }, DEFAULT_THRESHOLDS)
+    expect([pieces[0]?.grade?.level, hasTrustedCounts(submission)]).toEqual(['excellent', true])
   })
 
   test('parses points with a decimal point or comma', () => {
@@ -143,13 +161,13 @@ describe('termCsv', () => {
       '',
     ])
     expect([1, 5].map(index => lines('rounds', 'en')[index])).toEqual([
-      "José Ñúñez,1,Election,took part,Heron,A,L1,100,2,1,50,-12,25,22,28,verified,'007",
-      "'Jan 2,1,Election,absent,,,,,,,,,,,,unverified,",
+      'José Ñúñez,1,Election,took part,Heron,A,L1,100,1,1,0,0,50,1,"Clients were served, but an invariant was violated.",26,31,1,15,verified,\'007',
+      "'Jan 2,1,Election,absent,,,,,,,,,,,,,,,,unverified,",
     ])
     expect(lines('work', 'en').slice(2, 5)).toEqual([
-      "José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,75,-4,20,verified,'007",
-      "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,,verified,'008",
-      "Zoë Müller,Homework 1,Election,not handed in,,,,,,,,verified,'008",
+      'José Ñúñez,Homework 1,Election,graded,Excellent,10,,late,6,1,3,1,75,2,"Safe, but by luck: a wrong move happened to do no harm.",26,31,0,0,verified,\'007',
+      "Zoë Müller,After round 2,Replication or sharding?,graded,Not yet,0,'1/2,,,,,,,,,,,,,verified,'008",
+      "Zoë Müller,Homework 1,Election,not handed in,,,,,,,,,,,,,,,,verified,'008",
     ])
   })
 

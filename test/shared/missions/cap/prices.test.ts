@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { watchEarned } from '#shared/analysis/earned.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { cap } from '#shared/missions/cap/index.ts'
+import { DEFAULT_PRICES } from '#shared/missions/cap/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
@@ -25,40 +25,32 @@ const STRATEGIES: { readonly [strategy: string]: Pick<HeadlessOptions, 'rules' |
   'is sure or refuses': { rules: 'good', parameters: PRICES['a marked balance is expensive'] },
 }
 
-/** Returns the mean score of a strategy at each set of prices, in the order of `PRICES`. */
-function earnedBy(strategy: Pick<HeadlessOptions, 'rules' | 'parameters'>): number[] {
-  const runs = seedsUpTo(RUNS).map(seed => {
-    const watches = Object.values(PRICES).map(parameters =>
-      watchEarned(mission, roundStartOf({ seed, nodes: 5, parameters })),
-    )
+/** Returns what a fact is worth at these prices. A timeout costs as much as a refusal. */
+function valueOf(fact: Fact, prices: Record<keyof typeof DEFAULT_PRICES, number>): number {
+  if (fact.kind === 'violated') return fact.severity === 'severe' ? -1 - prices.wrongCosts : 0
+  if (fact.kind === 'expired' || (fact.kind === 'replied' && fact.reply.kind === 'refused')) return -prices.refusalPrice
+  if (fact.kind !== 'replied') return 0
+  return 'isConsistent' in fact.reply && fact.reply.isConsistent !== true ? 1 - prices.markedBalancePrice : 1
+}
+
+/** Returns the total value of a strategy's rounds at each set of prices, in the order of `PRICES`. */
+function totalsOf(strategy: Pick<HeadlessOptions, 'rules' | 'parameters'>): number[] {
+  const facts: Fact[] = []
+  for (const seed of seedsUpTo(RUNS))
     playHeadlessRound(mission, { ...strategy, seed, nodes: 5, durationMs: RUN_MS, chaos: 'default' }, fact => {
-      for (const watch of watches) watch.onFact(fact)
+      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'violated') facts.push(fact)
     })
-    return watches.map(watch => watch.result(RUN_MS).total)
-  })
-  return Object.keys(PRICES).map((_, index) => runs.reduce((sum, run) => sum + run[index]!, 0) / RUNS)
+  return Object.values(PRICES).map(prices =>
+    facts.reduce((sum, fact) => sum + valueOf(fact, { ...DEFAULT_PRICES, ...prices }), 0),
+  )
 }
 
 test('has a different best strategy for each set of prices, under the same partitions', () => {
-  const earned = Object.entries(STRATEGIES).map(([strategy, plan]) => ({ strategy, totals: earnedBy(plan) }))
+  const results = Object.entries(STRATEGIES).map(([strategy, plan]) => ({ strategy, totals: totalsOf(plan) }))
   const winners = Object.keys(PRICES).map(
-    (_, index) => earned.toSorted((a, b) => b.totals[index]! - a.totals[index]!)[0]?.strategy,
+    (_, index) => results.toSorted((a, b) => b.totals[index]! - a.totals[index]!)[0]?.strategy,
   )
   expect(winners).toEqual(['marks', 'pays everybody', 'is sure or refuses'])
-})
-
-test('charges each reply its chosen price, and a timeout more than a refusal', () => {
-  const parameters = { refusalPrice: 4, markedBalancePrice: 3, wrongCosts: 7 }
-  const watch = watchEarned(mission, roundStartOf({ seed: 1, nodes: 5, parameters }))
-  const facts = [
-    { kind: 'replied', node: 'A', reply: { kind: 'balance', isConsistent: true } },
-    { kind: 'replied', node: 'B', reply: { kind: 'balance', isConsistent: false } },
-    { kind: 'replied', node: 'C', reply: { kind: 'refused' } },
-    { kind: 'expired', node: 'D' },
-    { kind: 'violated', severity: 'severe', values: { node: 'A', debtor: 'E' } },
-  ]
-  facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
-  expect(watch.result(1_000)).toMatchObject({ right: 2, degraded: 12, total: -17, seats: [1, -2, -4, -5, -7] })
 })
 
 test('marks no balance when there is no partition', () => {

@@ -2,11 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildSliders } from '#client/model/student/sliders.ts'
 import { missionForRole } from '#shared/missions/resolve-text.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Message, Self } from '#shared/missions/exactly-once/state.ts'
@@ -153,33 +154,28 @@ describe('each role', () => {
 
   const seeds = seedsUpTo(sampleSize({ test: 1, soak: 5 }))
 
-  /** Returns the total points of the bank and of the tills, over rounds in which all nodes follow a strategy. */
-  function earnedBy(strategy: string): { bank: number; tills: number } {
-    const sum = { bank: 0, tills: 0 }
-    const variant = withStrategy(mission, strategy)
-    for (const plan of seeds.map(seed =>
-      roundOptions(seed, strategy in mission.protocol.misconceptions ? strategy : 'good'),
-    )) {
-      const earned = watchEarned(variant, roundStartOf(plan))
-      playHeadlessRound(variant, plan, earned.onFact)
-      for (const [seat, points] of earned.result(ROUND_MS).seats.entries())
-        sum[seat === specialSeatOf(roundStartOf(plan)) ? 'bank' : 'tills'] += points
-    }
-    return sum
+  /** Returns who caused violations, over rounds in which all nodes hold a misconception. */
+  function rolesBlamedFor(misconception: string): Set<string> {
+    const variant = withStrategy(mission, misconception)
+    return new Set(
+      seeds.flatMap(seed => {
+        const recording = recordHeadlessRound(variant, roundOptions(seed, misconception))
+        const bank = recording.header.nodes[specialSeatOf(roundStartOf(roundOptions(seed, misconception)))]
+        return runToCompletion(computeResultInSteps(recording, variant))
+          .causes()
+          .map(({ decision }) => ('node' in decision ? (decision.node === bank ? 'bank' : 'till') : 'nobody'))
+      }),
+    )
   }
 
-  test('earns a point for every payment, and is penalised only for its own mistakes', () => {
-    const good = earnedBy('good')
-    expect(good.bank).toBe(good.tills)
-    expect(good.bank).toBeGreaterThan(30 * seeds.length)
-    for (const strategy of ['list-in-memory', 'same-amount']) {
-      const { bank, tills } = earnedBy(strategy)
-      expect([strategy, bank < tills, tills <= good.tills]).toEqual([strategy, true, true])
-    }
-    for (const strategy of ['new-key', 'silence-means-no', 'silence-means-yes']) {
-      const { bank, tills } = earnedBy(strategy)
-      expect([strategy, tills < bank, tills < good.tills]).toEqual([strategy, true, true])
-    }
+  test.each([
+    ['list-in-memory', 'bank'],
+    ['same-amount', 'bank'],
+    ['new-key', 'till'],
+    ['silence-means-no', 'till'],
+    ['silence-means-yes', 'till'],
+  ])('is blamed only for its own mistakes: %s is traced to the %s', (misconception, role) => {
+    expect(rolesBlamedFor(misconception)).toEqual(new Set([role]))
   })
 
   test('has its own rule card, rules and sliders', () => {

@@ -1,16 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
+import { watchService } from '#shared/analysis/stars.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { faults } from '#shared/faults/index.ts'
-import { forkOriginOf } from '#shared/fork/run.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { createParRunner } from '#shared/report/par.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SAMPLES_MAX } from '#shared/missions/latency-budget/tracking.ts'
@@ -63,28 +61,19 @@ describe('the policy', () => {
         ...mission,
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
       }
-      const [metrics, earned] = [watchMetrics(tuned, roundStartOf(plan)), watchEarned(tuned, roundStartOf(plan))]
+      const [metrics, service] = [watchMetrics(tuned, roundStartOf(plan)), watchService(tuned, roundStartOf(plan))]
       playHeadlessRound(tuned, plan, fact => {
         metrics.onFact(fact)
-        earned.onFact(fact)
+        service.onFact(fact)
       })
       const { p99, asks } = metrics.valuesAt(plan.durationMs).values
-      const { total } = earned.result(plan.durationMs)
+      const { served } = service.result().availability
       expect(Number(p99) <= LATENCY_BUDGET_MS).toBe(
         policy.hedgeDelayMs === tunedPolicy('L3').hedgeDelayMs && policy.queueLimit === tunedPolicy('L3').queueLimit,
       )
-      return [hedge, queueLimit, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(total / 30))]
+      return [hedge, queueLimit, String(Math.round(Number(p99) / 1_000)), String(asks), String(Math.round(served / 30))]
     })
     expect(measured).toEqual(POLICY_RESULTS)
-  })
-
-  test('earns far less than par if it is left untuned', () => {
-    const replayed = replay(recordHeadlessRound(mission, planOf(10)))
-    const earned = watchEarned(mission, replayed.recording.header)
-    for (const fact of replayed.facts) earned.onFact(fact)
-    expect(earned.result(replayed.endMs).total).toBeLessThan(
-      0.85 * createParRunner(forkOriginOf(mission, replayed, 0))(1).total,
-    )
   })
 
   test('has sliders that show their trade-offs and apply to the whole cluster', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildSliders } from '#client/model/student/sliders.ts'
-import { watchEarned } from '#shared/analysis/earned.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
@@ -15,6 +15,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
@@ -41,12 +42,12 @@ function startCluster(students: readonly string[]) {
     latency: { shape: 'constant', ms: 1_000 } as const,
     clockOffsetsMs: [5_000, -5_000, 0, 2_000],
   }
-  const earned = watchEarned(busyMission, { seed: 1, settings })
+  const watcher = watchResult(busyMission, { seed: 1, settings }, () => sim)
   const sink = (fact: Fact): void => {
     facts.push(fact)
-    earned.onFact(fact)
+    watcher.onFact(fact)
   }
-  const sim = startSimulation({ mission: busyMission, faults, sink }, 1, settings)
+  const sim: Simulation = startSimulation({ mission: busyMission, faults, sink }, 1, settings)
   const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const buttonsOf = (id: string) => {
@@ -78,7 +79,7 @@ function startCluster(students: readonly string[]) {
     replyCount: () => facts.filter(({ kind }) => kind === 'replied').length,
     violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))],
     headline: (id: string) => mission.debrief.reviewer!.surprise(self(id), groundTruthOf(sim))?.headline.join(' '),
-    isPenalised: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
+    isBlamed: (id: string) => watcher.causes().some(({ decision }) => 'node' in decision && decision.node === id),
   }
 }
 type Cluster = ReturnType<typeof startCluster>
@@ -110,17 +111,17 @@ describe('a paused holder', () => {
     expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Release it'])
   })
 
-  test("is fenced off by the next holder's read, and is the only node penalised", () => {
+  test("is fenced off by the next holder's read, and is the only node blamed", () => {
     const cluster = startWithPausedHolder()
     raiseFence(cluster)
     cluster.press('B', 'write')
     cluster.until(() => cluster.hasReceived('B', 'stale-token'))
-    expect([
-      cluster.self('C').disk.count,
-      cluster.violated(),
-      cluster.isPenalised('B'),
-      cluster.isPenalised('C'),
-    ]).toEqual([INITIAL_COUNT, ['lease-kept'], true, false])
+    expect([cluster.self('C').disk.count, cluster.violated(), cluster.isBlamed('B'), cluster.isBlamed('C')]).toEqual([
+      INITIAL_COUNT,
+      ['lease-kept'],
+      true,
+      false,
+    ])
     expect(cluster.headline('B')).toMatch(/too late\. The fencing token stopped you\./)
   })
 
@@ -134,7 +135,7 @@ describe('a paused holder', () => {
     ])
   })
 
-  test('causes a lost update if the file server accepts its write, which penalises the file server', () => {
+  test('causes a lost update if the file server accepts its write, for which the file server is blamed', () => {
     const cluster = startWithPausedHolder('C')
     raiseFence(cluster)
     cluster.press('B', 'write')
@@ -142,7 +143,7 @@ describe('a paused holder', () => {
     cluster.press('D', 'write')
     cluster.press('C', 'accept-write')
     cluster.until(() => cluster.hasReceived('D', 'write-ack'))
-    expect([cluster.violated(), cluster.isPenalised('C')]).toEqual([
+    expect([cluster.violated(), cluster.isBlamed('C')]).toEqual([
       ['lease-kept', 'fencing-monotonic', 'no-lost-update'],
       true,
     ])
@@ -210,7 +211,7 @@ describe('the lock service', () => {
     cluster.press('D', 'acquire')
     cluster.press('A', 'grant')
     cluster.wait(500)
-    expect([cluster.violated(), cluster.isPenalised('A')]).toEqual([['one-holder'], true])
+    expect([cluster.violated(), cluster.isBlamed('A')]).toEqual([['one-holder'], true])
   })
 
   test('expires a lease later than its holder does, although its clock is 10 s ahead', () => {
@@ -243,7 +244,7 @@ describe('the lock service', () => {
     cluster.press('A', 'grant-next')
     cluster.press('B', 'release')
     cluster.wait(2_000)
-    expect([cluster.violated(), cluster.isPenalised('A')]).toEqual([['one-holder'], true])
+    expect([cluster.violated(), cluster.isBlamed('A')]).toEqual([['one-holder'], true])
     expect(cluster.self('A').disk.grant).toMatchObject({ node: 'D', token: 2, releasedAtMs: null })
   })
 

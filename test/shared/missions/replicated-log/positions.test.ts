@@ -19,7 +19,6 @@ import { replay } from '#shared/recording/replay.ts'
 import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
-import { createParRunner } from '#shared/report/par.ts'
 
 const positions = mission.setup.positions!
 const { verdicts } = english.figure8
@@ -146,13 +145,12 @@ describe('figure 8', () => {
     )
   })
 
-  test('can be forked: every future after the unsafe commit has a violation, and par is positive', () => {
+  test('can be forked: every future after the unsafe commit has a violation', () => {
     const played = replay(
       recordHeadlessRound(mission, optionsFor('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })),
     )
     const future = createFutureRunner(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
     expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
-    expect(createParRunner(forkOriginOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
 
   test('commits entry 2 with entry 3 in the other ending, where E is never elected', () => {

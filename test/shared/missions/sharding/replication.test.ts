@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { watchEarned } from '#shared/analysis/earned.ts'
-import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { isServed } from '#shared/analysis/served.ts'
+import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { compareDesignsInSteps } from '#shared/debrief/counterfactual.ts'
@@ -26,11 +26,16 @@ const plan: HeadlessOptions = {
 
 function play(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const facts: Fact[] = []
-  const earned = watchEarned(mission, roundStartOf(plan))
   playHeadlessRound(mission, plan, fact => facts.push(fact))
-  for (const fact of facts) earned.onFact(fact)
-  const { right, wrong } = earned.result(plan.durationMs)
-  return { facts, served: { right, wrong } }
+  const replies = facts.filter(fact => fact.kind === 'replied' && isServed(mission, fact))
+  const wrong = new Set(
+    facts.flatMap(fact =>
+      fact.kind === 'violated' && fact.severity === 'severe'
+        ? (replies.findLast(({ n }) => fact.before.includes(n) || fact.because.includes(n)) ?? [])
+        : [],
+    ),
+  ).size
+  return { facts, served: { right: replies.length - wrong, wrong } }
 }
 const withMoves = play(sharding)
 const withReplicas = play(replication)

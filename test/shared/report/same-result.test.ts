@@ -1,0 +1,85 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { runReplay } from '#server/cli/commands/replay.ts'
+import { runSim } from '#server/cli/commands/sim.ts'
+import { runAndSummarize } from '#server/cli/swarm/tally.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
+import { extractMoves, replayAttemptInSteps, studentSeatOf } from '#shared/lesson/homework/play.ts'
+import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import { missionOf, replay } from '#shared/recording/replay.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { reportCsv } from '#shared/report/csv.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { reportJson } from '#shared/report/names.ts'
+import { reportText } from '#shared/report/text.ts'
+import { playPacedClass } from '../analysis/paced-class.ts'
+import { readCsv } from '../export/csv-reader.ts'
+
+const mission = missionOf({ missionId: 'quorum-store' })
+
+test('a round has the same result live, in its report, on the command line, in the term table and as homework', () => {
+  const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
+  const strategyOf = (seat: number) => (seat === studentSeatOf(mission) ? 'agreeing' : null)
+  const { watcher, recording } = playPacedClass(mission, { ...exercise, paceMs: 6_000, strategyOf })
+  const live = watcher.result()
+  expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
+
+  const named = { report: buildReport(replay(recording), mission), recordingInfo: null }
+  expect(JSON.parse(reportJson(named))).toHaveProperty('result', live)
+  expect(named.report.metrics.clients).toMatchObject({
+    answered: live.availability.served,
+    ended: live.availability.ended,
+  })
+  const [headings = [], row = []] = readCsv(
+    [...reportCsv('clusters', [named], '', reportText, csvDialectFor('en'))].join(''),
+  )
+  const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
+  expect(
+    [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(label =>
+      Number(row[headings.indexOf(label)]),
+    ),
+  ).toEqual([
+    live.stars,
+    live.availability.served,
+    live.availability.ended,
+    live.safety.causes,
+    live.safety.violations,
+    live.moves.right,
+    live.moves.wrong,
+    live.moves.late,
+  ])
+
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-result-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const file = join(folder, 'round.jsonl')
+  writeFileSync(file, encodeRecording(recording))
+  expect(JSON.parse(runReplay([file, '--json']).lines.join(''))).toMatchObject({
+    result: live,
+    causes: named.report.causes,
+  })
+
+  expect(computeRoundMetrics(encodeRecording(recording))?.result).toEqual(live)
+  const moves = extractMoves(mission, recording)
+  expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
+})
+
+test('a round of bots has the same result in `sim`, in a run of many seeds and in its report', async () => {
+  const seenStars = new Set<number | undefined>()
+  for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions).slice(0, 3)]) {
+    const options: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }
+    const { result } = buildReport(replay(recordHeadlessRound(mission, options)), mission)
+    const { lines } = await runSim(['--mission', mission.id, '--rules', rules, '--json'])
+    expect(JSON.parse(lines.join(''))).toHaveProperty('result', result)
+    expect(runAndSummarize(mission, options).result).toEqual({
+      stars: result?.stars,
+      availability: result?.availability,
+    })
+    seenStars.add(result?.stars)
+  }
+  expect(seenStars).toEqual(new Set([1, 3]))
+})
