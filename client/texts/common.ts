@@ -9,8 +9,6 @@ export const english = {
   onDisk: 'on disk',
   inMemory: 'in memory',
   starRule: 'One star for serving clients, a second for violating no invariant, a third for making no wrong move.',
-  degraded: (cost: number): string => `Refused, marked or missing answers cost ${cost}.`,
-  forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,
   otherSimVersion: ({ recorded, current }: SimVersions): string =>
     `This round was recorded with simulation version ${recorded}. This Netsplit has version ${current} and cannot replay it.`,
   /** Why the server cannot show a round. */

@@ -7,8 +7,6 @@ export const texts: Translation<typeof english> = {
   onDisk: 'en el disco',
   inMemory: 'en la memoria',
   starRule: 'Una estrella por atender a los clientes, otra por no violar ningún invariante y otra por no jugar mal.',
-  degraded: cost => `Rechazar, marcar o no responder costó ${cost}.`,
-  forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,
   otherSimVersion: ({ recorded, current }) =>
     `Esta ronda se grabó con la versión ${recorded} de la simulación. Este Netsplit tiene la versión ${current} y no puede repetirla.`,
   loadState: {

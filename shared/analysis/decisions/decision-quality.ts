@@ -195,7 +195,8 @@ function matchAction(
     key !== answered?.key &&
     (request === undefined || ruleActions.length === 0 || ruleActions.some(other => other.request !== request))
   seat.open = seat.open.filter(remains)
-  seat.lateAnswers += seat.overdue.filter(offer => !remains(offer) && seat.late.has(offer)).length
+  // A repeating timer leaves many late decisions behind, and one action makes up for only one of them.
+  if (seat.overdue.some(offer => !remains(offer) && seat.late.has(offer))) seat.lateAnswers++
   seat.overdue = seat.overdue.filter(remains)
   const last = seat.lastAnswered !== null && answersOffer(action, seat.lastAnswered.offer) ? seat.lastAnswered : null
   const prompt = answered ?? (last !== null && last.actionsLeft-- > 0 ? last.offer : undefined)
