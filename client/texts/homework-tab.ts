@@ -32,7 +32,7 @@ export const english = {
     received: 'Received',
     sheets: 'Worksheets',
     replay: 'Replay',
-    missed: (count: number) => `${count} never answered`,
+    missed: (count: number) => `Never answered: ${count}`,
     noStars: 'Accepted by an earlier version, without stars.',
     noDecision: 'none asked',
     countOf: (count: number, all: number) => `${count} of ${all}`,

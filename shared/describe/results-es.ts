@@ -29,7 +29,7 @@ export const spanish: ResultText = {
       : `${right} de ${count(right + wrong, 'jugada correcta', 'jugadas correctas')}`) +
     (late === 0 ? '' : `, ${late} tarde`),
   blame: blame =>
-    'node' in blame
+    blame.kind === 'wrong-move' || blame.kind === 'late'
       ? `${blame.node} ${blame.kind === 'late' ? 'actuó demasiado tarde' : 'hizo una jugada incorrecta'}`
       : blame.kind === 'assumption'
         ? 'No se cumplió un supuesto'

@@ -34,7 +34,7 @@ export const english = {
     (late === 0 ? '' : `, ${late} late`),
   /** The headline of a root cause. It names the node that erred, which may not be the one with the symptom. */
   blame: (blame: Blame): string =>
-    'node' in blame
+    blame.kind === 'wrong-move' || blame.kind === 'late'
       ? `${blame.node} ${blame.kind === 'late' ? 'acted too late' : 'made a wrong move'}`
       : blame.kind === 'assumption'
         ? 'An assumption did not hold'

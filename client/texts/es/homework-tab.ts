@@ -31,7 +31,7 @@ export const texts: Translation<typeof english> = {
     received: 'Llegó',
     sheets: 'Hojas',
     replay: 'Repetición',
-    missed: count => `${count} sin responder`,
+    missed: count => `Sin responder: ${count}`,
     noStars: 'La aceptó una versión anterior, sin estrellas.',
     noDecision: 'no hubo ninguna',
     countOf: (count, all) => `${count} de ${all}`,

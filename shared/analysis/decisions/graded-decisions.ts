@@ -69,14 +69,14 @@ export function* gradeDecisionsInSteps(
   return { ...quality, decisions }
 }
 
-/** A student's moves, for a grade. `missed` counts those of the late decisions that the student never answered. */
+/**
+ * A student's moves as every screen counts them. `missed` counts the decisions that the student never answered: late
+ * ones, and those that unprompted actions suppressed.
+ */
 export type GradedMoves = Record<keyof MoveCounts | 'missed', number>
 
-/** Counts the result of `gradeDecisionsInSteps`. */
-export function countGradedMoves({
-  decisions,
-  lateAnswers,
-}: Pick<SeatDecisionQuality, 'decisions' | 'lateAnswers'>): GradedMoves {
-  const moves = countMoves(decisions)
-  return { ...moves, missed: moves.late - lateAnswers }
-}
+/** Counts the moves of `played`. `graded` is what `gradeDecisionsInSteps` made of it. */
+export const countGradedMoves = (played: SeatDecisionQuality, graded: SeatDecisionQuality): GradedMoves => ({
+  ...countMoves(played.decisions),
+  missed: countMoves(graded.decisions).late - played.lateAnswers,
+})

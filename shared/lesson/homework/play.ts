@@ -129,12 +129,10 @@ export function* finishAttemptInSteps(
     return (yield* other.end()).watcher.quality.result()
   }
   const own = watcher.quality.result().find(({ seat }) => seat === studentSeatOf(mission))
-  const graded =
-    own === undefined
-      ? { decisions: [], lateAnswers: 0 }
-      : yield* gradeDecisionsInSteps(recording, mission, own, replay)
+  assert(own !== undefined, 'a student plays the homework seat')
+  const graded = yield* gradeDecisionsInSteps(recording, mission, own, replay)
   const digest = attempt.sim.digest()
-  return { recording, digest, result: { ...watcher.result(), moves: countGradedMoves(graded) } }
+  return { recording, digest, result: { ...watcher.result(), moves: countGradedMoves(own, graded) } }
 }
 
 /**

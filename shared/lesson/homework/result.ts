@@ -63,7 +63,7 @@ export function latenessAt(dueAtMs: number, { by, atMs, firstAtMs }: SubmissionT
  * if there were no decisions.
  */
 export function qualityPercentOf(moves: GradedMoves | null): number | null {
-  if (moves === null || moves.right + moves.wrong + moves.late === 0) return null
+  if (moves === null || moves.right + moves.wrong + moves.late + moves.missed === 0) return null
   return Math.round((100 * moves.right) / Math.max(1, moves.right + moves.wrong + moves.missed))
 }
 

@@ -73,9 +73,7 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
   const { header } = recording
   const mission = missionOf(header)
   const watcher = round.fromCache ? null : runToCompletion(computeResultInSteps(recording, mission, endMs))
-  const quality = (watcher?.quality.result() ?? []).map(own =>
-    runToCompletion(gradeDecisionsInSteps(recording, mission, own)),
-  )
+  const quality = watcher?.quality.result() ?? []
   return {
     level: header.settings.level,
     result: watcher?.result() ?? null,
@@ -84,7 +82,7 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
       return {
         node,
         played: Math.ceil((100 * playedMs(round, seat)) / Math.max(1, endMs)),
-        moves: own === undefined ? null : countGradedMoves(own),
+        moves: own === undefined ? null : countGradedMoves(own, runToCompletion(gradeDecisionsInSteps(recording, mission, own))),
       }
     }),
   }

@@ -46,7 +46,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
       solution,
       outcome: {
         digest,
-        result: { moves: { right, wrong, late: expect.toSatisfy(count => count >= late) } },
+        result: { moves: { right, wrong, late } },
       },
     })
     expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(

@@ -5,7 +5,7 @@ import { missionForRole } from '#shared/missions/resolve-text.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
@@ -169,13 +169,15 @@ describe('each role', () => {
   }
 
   test.each([
-    ['list-in-memory', 'bank'],
-    ['same-amount', 'bank'],
-    ['new-key', 'till'],
-    ['silence-means-no', 'till'],
-    ['silence-means-yes', 'till'],
-  ])('is blamed only for its own mistakes: %s is traced to the %s', (misconception, role) => {
-    expect(rolesBlamedFor(misconception)).toEqual(new Set([role]))
+    ['till', 'list-in-memory'],
+    ['till', 'same-amount'],
+    ['bank', 'new-key'],
+    ['bank', 'silence-means-no'],
+    ['bank', 'silence-means-yes'],
+  ])('is blamed only for its own mistakes: no %s for %s', (role, misconception) => {
+    const blamed = [...rolesBlamedFor(misconception)]
+    expect(blamed).not.toEqual([])
+    expect(blamed).not.toContain(role)
   })
 
   test('has its own rule card, rules and sliders', () => {

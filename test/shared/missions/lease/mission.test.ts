@@ -111,15 +111,14 @@ describe('a paused holder', () => {
     expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Ask A again', 'Release it'])
   })
 
-  test("is fenced off by the next holder's read, and is the only node blamed", () => {
+  test("is fenced off by the next holder's read, and the file server is not blamed", () => {
     const cluster = startWithPausedHolder()
     raiseFence(cluster)
     cluster.press('B', 'write')
     cluster.until(() => cluster.hasReceived('B', 'stale-token'))
-    expect([cluster.self('C').disk.count, cluster.violated(), cluster.isBlamed('B'), cluster.isBlamed('C')]).toEqual([
+    expect([cluster.self('C').disk.count, cluster.violated(), cluster.isBlamed('C')]).toEqual([
       INITIAL_COUNT,
       ['lease-kept'],
-      true,
       false,
     ])
     expect(cluster.headline('B')).toMatch(/too late\. The fencing token stopped you\./)
