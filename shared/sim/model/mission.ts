@@ -20,7 +20,7 @@ import type { Canvas, Chart, Drawing } from './view/drawing.ts'
 import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type { Fields } from './fields.ts'
-import type { Invariant, ClusterInfo } from './invariant.ts'
+import type { Invariant } from './invariant.ts'
 import type {
   ClockMs,
   Json,

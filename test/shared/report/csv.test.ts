@@ -10,6 +10,7 @@ import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#share
 import type { ReportWithViewerInfo } from '#shared/report/names.ts'
 import { reportText as spanish } from '#shared/report/text-es.ts'
 import { reportText as english } from '#shared/report/text.ts'
+import type { ReportText } from '#shared/report/text.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
@@ -31,10 +32,10 @@ const recordingInfo = (
   clusters: [],
   seats: report.nodes.map((node, index) => ({ node, name: names[index] ?? null, isOwn: index === own })),
 })
-const files = (all: readonly ReportWithViewerInfo[], t = english): string[] =>
+const files = (all: readonly ReportWithViewerInfo[], t: ReportText = english): string[] =>
   REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, csvDialectFor('en'))].join(''))
 /** Concatenates the three tables, for checks that apply to every cell. */
-const csv = (all: readonly ReportWithViewerInfo[], t = english): string => files(all, t).join('')
+const csv = (all: readonly ReportWithViewerInfo[], t: ReportText = english): string => files(all, t).join('')
 
 describe('reportCsv', () => {
   const rows = readCsv(csv([{ report, recordingInfo: recordingInfo('instructor') }]))
