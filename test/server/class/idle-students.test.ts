@@ -224,13 +224,13 @@ describe('idle students', () => {
 
   test("resets the seat's decision quality for a latecomer and notifies the instructor", async () => {
     const [ann] = await play(['Ann', 'Ben', 'Cho'])
-    const offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
-    await until('a decision', () => offered() > 0)
+    const decisionCount = (): number => session.round?.clusters[0]?.results.quality.result()[0]?.decisions.length ?? 0
+    await until('a decision', () => decisionCount() > 0)
     ann?.leave()
     await advanceSeconds(11)
     await FakePage.student(session, 'Dan')
     await advanceSeconds(1)
-    expect(offered()).toBe(0)
+    expect(decisionCount()).toBe(0)
     expect(textOf(instructor.received.notice?.at(-1))).toBe('A latecomer now plays node A of Heron.')
   })
 

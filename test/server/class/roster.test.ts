@@ -140,7 +140,7 @@ describe('roster commands', () => {
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'scores', live: true }))
     await ann.first('result')
-    // Starting an election is correct here; leading without any votes is not.
+    // Starting an election unprompted is allowed but does not count. Leading without any votes is wrong.
     await expectOk(ann.act({ kind: 'start-election' }))
     await expectOk(ann.act({ kind: 'become-leader' }))
     await until(
@@ -154,11 +154,10 @@ describe('roster commands', () => {
     expect([ann.all('quality'), bob.all('quality')]).toEqual([[], []])
     await expectOk(instructor.command({ kind: 'end' }))
     expect(await ann.first('quality')).toMatchObject({
-      decisionCount: 2,
-      soundCount: 1,
+      moves: { right: 0, wrong: 1, late: 0 },
       mistakes: [{ choice: 'become-leader', isSound: false }],
     })
-    expect(await bob.first('quality')).toMatchObject({ decisionCount: 0, soundCount: 0, mistakes: [] })
+    expect(await bob.first('quality')).toMatchObject({ moves: { right: 0, wrong: 0, late: 0 }, mistakes: [] })
     const { token } = await ann.first('welcome')
     const again = await joinAt(server.url, code, { role: 'student', name: 'Ann', token })
     expect(await again.first('quality')).toEqual(await ann.first('quality'))

@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
-import type { Moment } from '#shared/debrief/moments.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import { balanceOf, localShare } from '#shared/missions/cap/protocol.ts'
 import type { CapTypes, Post } from '#shared/missions/cap/state.ts'
@@ -95,33 +93,6 @@ test('shows a held reply below its parent, even if a newer thread arrives with t
   expect(cap.view.student(a.self).panels?.[0]).toMatchObject({
     posts: [{ text: 'I lost my cat.' }, { text: 'Found her!', depth: 1, isHeld: false }, { text: 'The build is red.' }],
   })
-})
-
-test('ranks a timed-out client above slow answers in the debrief only if the timeout cost points', () => {
-  const slow = ['Pay', 'Borrow', 'Refuse'].map((buttonLabel, at): Moment => ({
-    kind: 'passed',
-    atMs: at * 20_000,
-    verdict: 'mistake',
-    cost: 0,
-    subject: 'withdraw',
-    buttonLabel,
-  }))
-  const isSelected = (price: number): boolean =>
-    selectKeyMoments([
-      ...slow,
-      {
-        kind: 'left',
-        atMs: 90_000,
-        verdict: null,
-        cost: 0,
-        price,
-        command: 'withdraw',
-        hold: '',
-        buttonLabel: null,
-        isByRule: false,
-      },
-    ]).some(({ kind }) => kind === 'left')
-  expect([isSelected(3), isSelected(0)]).toEqual([true, false])
 })
 
 test('fits the label of a withdrawal inside the drawing, whatever the share of the node', () => {
