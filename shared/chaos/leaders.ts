@@ -38,7 +38,3 @@ export function watchLeaders({ faults: { leaderTracker, lockTracker } }: Pick<Mi
     },
   }
 }
-
-/** Returns the leader, or else the lock holder. */
-export const leaderOrLockHolder = (leaders: LeaderWatcher): NodeId | undefined =>
-  leaders.current()[0] ?? leaders.holder()?.node

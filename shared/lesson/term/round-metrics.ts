@@ -82,7 +82,10 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
       return {
         node,
         played: Math.ceil((100 * playedMs(round, seat)) / Math.max(1, endMs)),
-        moves: own === undefined ? null : countGradedMoves(own, runToCompletion(gradeDecisionsInSteps(recording, mission, own))),
+        moves:
+          own === undefined
+            ? null
+            : countGradedMoves(own, runToCompletion(gradeDecisionsInSteps(recording, mission, own))),
       }
     }),
   }

@@ -31,7 +31,7 @@ export interface PlayedParticipation {
  * A student's participation in a round. `unknown` means that the recording is unreadable or the seating was not
  * recorded.
  */
-export type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unknown' }
+type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unknown' }
 
 /**
  * `participations` and `pieces` (pieces of work) follow the order of the term's rounds and items. A null piece was not

@@ -149,9 +149,6 @@ const agreeing: typeof refusing = {
 export const appliesToRole = (rule: Rule<MissionTypes> | undefined, role?: string): boolean =>
   role === undefined || rule?.role === role
 
-/** Returns `undefined` (the whole cluster), followed by the mission's roles. */
-export const rolesOf = ({ lesson }: Mission): (string | undefined)[] => [undefined, ...Object.keys(lesson.roles ?? {})]
-
 /** Returns a strategy's rule overrides. Empty for correct play. */
 export const ruleOverridesOf = (
   mission: Mission,

@@ -107,7 +107,7 @@ const roundMetrics = (stars: 1 | 2, ...seats: [number, number, number][]): Round
   })),
 })
 
-export const computedRounds: ComputedRounds = new Map([
+const computedRounds: ComputedRounds = new Map([
   ['r1', roundMetrics(1, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
   ['r2', roundMetrics(2, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
 ])
