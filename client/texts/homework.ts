@@ -28,10 +28,10 @@ export const english = {
   notYou: 'Not you? Open your personal link, or use a private window.',
   start: 'Start the round',
   again: 'Play it again',
-  triesNote: 'Try as often as you like: the seed is the same each time. You choose which attempt you hand in.',
+  triesNote:
+    'Try as often as you like: the seed is the same each time. You choose which attempt you hand in. It is graded by its share of right moves: a late answer does not count, and no answer counts as wrong.',
   whichTry: 'The attempt that you hand in',
-  earned: (earned: number, par: number | null) =>
-    par === null ? `Earned ${earned}.` : `Earned ${earned}, par is ${par}.`,
+  attempt: (n: number) => `Attempt ${n}`,
   goOn: { sheets: 'Continue to the worksheets', handIn: 'Continue to hand in' },
   handIn: 'Hand in',
   handInAgain: 'Hand in again',
@@ -40,7 +40,8 @@ export const english = {
   nameFirst: 'Type your name first, beside the round.',
   sending: 'Handing in …',
   notSubmitted: 'Not handed in yet.',
-  submitted: (when: string, earned: number) => `Handed in: ${when}. That attempt earned ${earned}.`,
+  submitted: (when: string) => `Handed in: ${when}.`,
+  submittedResult: (stars: string, moves: string) => `That attempt: ${stars}; ${moves}.`,
   wasLate: 'It was late.',
   changedSince: 'You have changed something since.',
   wouldBeLate: 'A worksheet that you change now is late. Your round stays in time.',

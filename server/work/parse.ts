@@ -102,13 +102,7 @@ export const parseExercise = parser<ExerciseSpec>(
   `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets"`,
 )
 
-export const parseExerciseChange = parser<ExerciseChange>(
-  z.union([
-    z.strictObject({ dueAtMs }),
-    z.strictObject({ par: z.strictObject({ total: z.number(), low: z.number(), high: z.number() }) }),
-  ]),
-  'expected "dueAtMs" or "par"',
-)
+export const parseExerciseChange = parser<ExerciseChange>(z.strictObject({ dueAtMs }), 'expected "dueAtMs"')
 
 const percent = z.number().min(0).max(100)
 

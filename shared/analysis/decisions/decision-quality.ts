@@ -42,10 +42,10 @@ export interface StudentAction {
 export interface SeatDecisionQuality {
   seat: number
   node: NodeId
-  offered: number
-  agreed: number
   /** The decisions that count. */
   decisions: readonly Decision[]
+  /** How many of the late decisions the student still answered. */
+  lateAnswers: number
   actions: readonly StudentAction[]
 }
 
@@ -73,6 +73,9 @@ interface SeatState {
   newEvents: ObservedEvent[]
   /** The latest offers that timed out. An answer to one is late, but not unprompted. */
   overdue: DecisionOffer[]
+  /** The offers that were recorded as late decisions. */
+  late: WeakSet<DecisionOffer>
+  lateAnswers: number
   /** The offer answered last, and how many more actions its answer may take. */
   lastAnswered: { offer: DecisionOffer; actionsLeft: number } | null
   provocation: Provocation
@@ -97,6 +100,8 @@ const newSeat = (mission: Mission, node: NodeId): SeatState => ({
   open: [],
   newEvents: [],
   overdue: [],
+  late: new WeakSet(),
+  lateAnswers: 0,
   lastAnswered: null,
   provocation: new Provocation(mission, node),
   recentStates: new RecentStates(mission),
@@ -141,7 +146,9 @@ function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: 
   for (const offer of due) {
     const self = { ...node.self, clockMs: clockMs() - overdueMs(offer) }
     const decision = evaluateInaction(mission, node, self, offer, nowMs - overdueMs(offer))
-    if (decision?.isSound === false) seat.decisions.push(decision)
+    if (decision?.isSound !== false) continue
+    seat.decisions.push(decision)
+    seat.late.add(offer)
   }
   seat.overdue = [...seat.overdue, ...due].slice(-OVERDUE_MAX)
 }
@@ -188,6 +195,8 @@ function matchAction(
     key !== answered?.key &&
     (request === undefined || ruleActions.length === 0 || ruleActions.some(other => other.request !== request))
   seat.open = seat.open.filter(remains)
+  // A repeating timer leaves many late decisions behind, and one action makes up for only one of them.
+  if (seat.overdue.some(offer => !remains(offer) && seat.late.has(offer))) seat.lateAnswers++
   seat.overdue = seat.overdue.filter(remains)
   const last = seat.lastAnswered !== null && answersOffer(action, seat.lastAnswered.offer) ? seat.lastAnswered : null
   const prompt = answered ?? (last !== null && last.actionsLeft-- > 0 ? last.offer : undefined)
@@ -296,21 +305,9 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       }
     },
     result: () =>
-      seats.flatMap(({ hadStudent, decisions, actions }, seat) => {
-        const soundCount = decisions.filter(other => other.isSound).length
-        return hadStudent
-          ? [
-              {
-                seat,
-                node: getSim().ids[seat] ?? '',
-                offered: decisions.length,
-                agreed: soundCount,
-                decisions,
-                actions,
-              },
-            ]
-          : []
-      }),
+      seats.flatMap(({ hadStudent, decisions, lateAnswers, actions }, seat) =>
+        hadStudent ? [{ seat, node: getSim().ids[seat] ?? '', decisions, lateAnswers, actions }] : [],
+      ),
   }
 }
 
@@ -340,27 +337,24 @@ export const countMoves = (decisions: readonly Decision[]): MoveCounts => ({
   late: decisions.filter(isLate).length,
 })
 
+/** Adds up counts of moves. */
+export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
+  right: counts.reduce((sum, { right }) => sum + right, 0),
+  wrong: counts.reduce((sum, { wrong }) => sum + wrong, 0),
+  late: counts.reduce((sum, { late }) => sum + late, 0),
+})
+
 /** Returns a seat's counts and its first few unsound decisions. */
-export const summarizeQuality = ({
-  offered: decisionCount,
-  agreed: soundCount,
-  decisions,
-}: SeatDecisionQuality): QualitySummary => ({
-  decisionCount,
-  soundCount,
+export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySummary => ({
   moves: countMoves(decisions),
   mistakes: decisions.filter(other => !other.isSound).slice(0, MISTAKES_LISTED_MAX),
 })
 
 /** Returns the summary so far for one seat, or null if no student has played it. */
-export function qualitySummaryForSeat(watch: DecisionQualityWatcher, seat: number): QualitySummary | null {
+export function qualitySummaryForSeat(
+  watch: Pick<DecisionQualityWatcher, 'result'>,
+  seat: number,
+): QualitySummary | null {
   const own = watch.result().find(other => other.seat === seat)
   return own === undefined ? null : summarizeQuality(own)
 }
-
-/** Returns the share of sound decisions in whole percent, or null if there were no decisions. */
-export const qualityPercent = ({
-  offered: decisionCount,
-  agreed: soundCount,
-}: Pick<SeatDecisionQuality, 'offered' | 'agreed'>): number | null =>
-  decisionCount === 0 ? null : Math.round((100 * soundCount) / decisionCount)

@@ -6,7 +6,8 @@ import type { Recording } from '../../recording/format.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { computeDecisionQualityInSteps } from './decision-quality.ts'
+import type { MoveCounts } from '../public-results.ts'
+import { computeDecisionQualityInSteps, countMoves } from './decision-quality.ts'
 import type { SeatDecisionQuality, StudentAction } from './decision-quality.ts'
 import type { Decision } from './evaluate-decision.ts'
 import { DECISION_TIMEOUT_MS } from './offers.ts'
@@ -65,5 +66,17 @@ export function* gradeDecisionsInSteps(
     return otherwise.filter(isIgnored).slice(quality.decisions.filter(isIgnored).length)
   })
   const decisions = [...quality.decisions, ...suppressed].toSorted((a, b) => a.atMs - b.atMs)
-  return { ...quality, offered: decisions.length, decisions }
+  return { ...quality, decisions }
 }
+
+/**
+ * A student's moves as every screen counts them. `missed` counts the decisions that the student never answered: late
+ * ones, and those that unprompted actions suppressed.
+ */
+export type GradedMoves = Record<keyof MoveCounts | 'missed', number>
+
+/** Counts the moves of `played`. `graded` is what `gradeDecisionsInSteps` made of it. */
+export const countGradedMoves = (played: SeatDecisionQuality, graded: SeatDecisionQuality): GradedMoves => ({
+  ...countMoves(played.decisions),
+  missed: countMoves(graded.decisions).late - played.lateAnswers,
+})
