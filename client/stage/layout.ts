@@ -256,7 +256,7 @@ export function computeTears(
 }
 
 /** A partition label's size, its distance from the line, and the space reserved at the top of the stage. */
-const PARTITION_LABEL_PX = { width: 170, height: 40, distance: 32, headRoom: 52 } as const
+const PARTITION_LABEL_PX = { width: 130, height: 40, distance: 32, headRoom: 52 } as const
 
 /**
  * Returns the top left corner of a partition's label: beside one of its lines, inside the stage, and as far as possible

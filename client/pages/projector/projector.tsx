@@ -201,7 +201,7 @@ function ClusterOverview({
       <footer class="projector-foot">
         <Icon name="eye" sizePx={34} />
         <b>{isOver ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
-        {isOver && <span>{common.starRule}</span>}
+        {isOver && <span class="projector-rule">{common.starRule}</span>}
         {hasRequests && !isOver && (
           <>
             <span>{texts.lastTen}</span>

@@ -140,7 +140,7 @@ describe('roster commands', () => {
     await startRound(instructor, 3)
     await expectOk(instructor.command({ kind: 'scores', live: true }))
     await ann.first('result')
-    // Starting an election unprompted is allowed but does not count. Leading without any votes is wrong.
+    // Nothing prompted the election, so it does not count. Leading without any votes is wrong.
     await expectOk(ann.act({ kind: 'start-election' }))
     await expectOk(ann.act({ kind: 'become-leader' }))
     await until(

@@ -171,8 +171,8 @@ function ResultCells({ result: { quality, result } }: { result: HomeworkResult }
     <>
       <td>
         {quality === null ? texts.noDecision : <b>{quality} %</b>}
-{quality !== null && result !== null && <small>{resultText.moves(result.moves)}</small>}
-{result !== null && result.moves.missed > 0 && <small>{texts.missed(result.moves.missed)}</small>}
+        {quality !== null && result !== null && <small>{resultText.moves(result.moves)}</small>}
+        {result !== null && result.moves.missed > 0 && <small>{texts.missed(result.moves.missed)}</small>}
       </td>
       {result === null ? (
         <td>

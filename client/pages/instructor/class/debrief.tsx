@@ -260,12 +260,7 @@ function MetricsTable({ session, recordingIdOf }: ResultProps) {
     <table class="debrief-metrics">
       <thead>
         <tr>
-          {[
-            t.cluster,
-            texts.metrics.result,
-            resultText.safetyLabel,
-            ...(hasRequests ? [resultText.availabilityLabel, t.p99] : []),
-          ].map(title => (
+          {[t.cluster, texts.metrics.result, ...(hasRequests ? [t.p99] : [])].map(title => (
             <th scope="col" key={title}>
               {title}
             </th>
@@ -288,17 +283,18 @@ function MetricsTable({ session, recordingIdOf }: ResultProps) {
           return (
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>
-              <td>
-                <Stars stars={result.stars} />
-                {result.shortfall !== null && <small class="debrief-shortfall">{describeShortfall(result)}</small>}
+              <td class="debrief-result">
+                <Stars stars={result.stars} /> {result.shortfall !== null && <small>{describeShortfall(result)}</small>}
+                {hasRequests && (
+                  <p>
+                    {resultText.availabilityLabel}: <b>{resultText.availability(result.availability)}</b>
+                  </p>
+                )}
+                <p>
+                  {resultText.safetyLabel}: <b>{resultText.safety(result.safety)}</b>
+                </p>
               </td>
-              <td>{resultText.safety(result.safety)}</td>
-              {hasRequests && (
-                <>
-                  <td>{resultText.availability(result.availability)}</td>
-                  <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>
-                </>
-              )}
+              {hasRequests && <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>}
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
                 <td key={metric.id}>
                   {formatMetric(metric, t.none)}{' '}
