@@ -11,7 +11,7 @@ import type { ObservedFault, FaultStats } from './fault-effects.ts'
 import { createPacketTracker } from './messages-in-flight.ts'
 
 /** A violation as the checker reported it. The invariant builds its description from `values`. */
-export interface ObservedViolation {
+interface ObservedViolation {
   n: FactNo
   atMs: SimMs
   invariant: string

@@ -33,7 +33,7 @@ export interface ViolationWalkthrough {
 }
 
 /** A root cause. `effect` and `violations` are indices into the round's violations. */
-export interface ReplayCause {
+interface ReplayCause {
   /** The time of the decision, or else of the first violation. */
   atMs: SimMs
   blame: Blame
