@@ -99,8 +99,8 @@ function modelMapping(
 }
 
 /**
- * Translates an operation to the name and value that Jepsen's models expect. `returnsValue` is true if it is invoked
- * with nil and its completion carries the value.
+ * Translates an operation to the name and value that Jepsen's models expect. `returnsValue` is true if its
+ * completion carries the result.
  */
 function toJepsenOp(f: string, arg: Json): { f: string; value: string; returnsValue: boolean } {
   switch (f) {
@@ -108,6 +108,8 @@ function toJepsenOp(f: string, arg: Json): { f: string; value: string; returnsVa
     case 'get':
     case 'dequeue':
       return { f, value: UNKNOWN, returnsValue: true }
+    case 'propose':
+      return { f, value: formatValue(arg), returnsValue: true }
     case 'increment':
       return { f: 'add', value: toEdn(arg ?? 1), returnsValue: false }
     case 'decrement':

@@ -20,6 +20,8 @@ const DEFAULT_CHECK = 'linearizable'
 const OPERATIONS: { readonly [model: string]: string } = {
   register: 'read; write: arg is the value, null for a delete; result, if any, is the value that it replaced',
   'cas-register': 'as for register; cas: arg is [from, to], result true (done) or false (refused)',
+  'write-once':
+    'read; propose: arg is the value, not null, and is set if there is none yet; result is the value then held',
   kv: 'get, put, append, each with a key; values are strings; the result of put or append, if any, is the previous value',
   mutex: 'acquire, release; any client may release',
   'owned-mutex':

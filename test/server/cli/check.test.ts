@@ -288,6 +288,7 @@ describe('options', () => {
               'get',
               'put',
               'append',
+              'propose',
               'acquire',
               'release',
               'increment',

@@ -58,6 +58,13 @@ export const referenceObjects: { readonly [type: string]: ReferenceObject } = {
     randomResult: (random, { f }) =>
       f === 'read' ? pick(random, [null, ...values]) : f === 'cas' ? random(2) === 0 : undefined,
   },
+  'write-once': {
+    inits: [null, null, 0],
+    randomRequest: random => (random(3) === 0 ? { f: 'read', arg: null } : { f: 'propose', arg: pick(random, values) }),
+    apply: (state, { f, arg }) =>
+      f === 'propose' && state === null ? { state: arg, result: arg } : { state, result: state },
+    randomResult: (random, { f }) => pick(random, f === 'read' ? [null, ...values] : values),
+  },
   kv: {
     inits: [''],
     randomRequest(random) {

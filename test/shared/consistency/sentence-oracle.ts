@@ -44,6 +44,8 @@ function matchClause({ operations }: SentenceContext, clause: string): readonly 
         return `put ${text(op.arg)}`
       case 'cas':
         return `${op.result === true ? 'did' : 'was refused'} a compare-and-set from ${text(pairOf(op)[0])} to ${text(pairOf(op)[1])}`
+      case 'propose':
+        return `proposed ${text(op.arg)} and got ${text(op.result)}`
       case 'acquire':
       case 'release':
         return `${op.f}d the lock${op.arg === null || op.arg === op.client ? '' : ` for ${text(op.arg)}`}`
@@ -210,6 +212,13 @@ const sentenceRules: readonly (readonly [
   pattern: string,
   holds: (context: SentenceContext, groups: MatchGroups) => boolean,
 ])[] = [
+  [
+    '(.*), but (.*)\\. The value can be set only once',
+    (context, [, a, b]) =>
+      matchClause(context, a!).some(first =>
+        matchClause(context, b!).some(second => new Set([first, second].map(observedBy).concat('null')).size === 3),
+      ),
+  ],
   [
     `(.*), but nobody had written ${V}`,
     (context, [, a, v]) =>

@@ -47,6 +47,7 @@ import {
   textsDisagree,
   skipIfAppends,
 } from './text.ts'
+import { twoValues } from './write-once.ts'
 import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './format.ts'
 import type { ClientNaming } from './format.ts'
 
@@ -78,6 +79,7 @@ export const anomalyDetectors: { readonly [type: string]: { readonly [name: stri
     'cas-refused': casRejected,
     'refused-then-met': rejectedThenObserved,
   },
+  'write-once': { 'two-values': twoValues },
   kv: {
     'read-before-write': textBeforeWrite,
     'thin-air': textFromThinAir,

@@ -79,6 +79,10 @@ const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [d
       `compare-and-set${change}`,
     ]
   },
+  propose: op => [
+    `proposed ${formatValue(op.arg)}${formatKey('for', op)}${op.result === undefined ? '' : ` and got ${formatValue(op.result)}`}`,
+    `propose ${formatValue(op.arg)}${formatKey('for', op)}`,
+  ],
   acquire: op => [`acquired ${formatLock(op)}${formatOwner(op)}`, `acquire ${formatLock(op)}${formatOwner(op)}`],
   release: op => [`released ${formatLock(op)}${formatOwner(op)}`, `release ${formatLock(op)}${formatOwner(op)}`],
   add: op => [`added ${formatValue(op.arg)}${formatKey('to', op)}`, `add ${formatValue(op.arg)}${formatKey('to', op)}`],

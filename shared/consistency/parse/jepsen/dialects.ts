@@ -60,6 +60,7 @@ const dialects: readonly Dialect[] = [
   // A store with non-string values is modelled as one register per key.
   { model: 'register', mappings: store },
   { model: 'cas-register', mappings: { ...store, cas } },
+  { model: 'write-once', mappings: { read: reads, propose: sets } },
   {
     model: 'mutex',
     mappings: lock,

@@ -59,6 +59,9 @@ export function translatePairs(
         return { f, key, status, arg: null, result: known ? (value ?? emptyValue) : undefined }
       }
       case 'sets': {
+        // A proposal is answered with the value that was decided.
+        if (f === 'propose')
+          return { f, key, status, arg: ednToJson(invoked), result: done ? ednToJson(response) : undefined }
         // Otherwise a write whose value was omitted by mistake would be checked as a delete.
         if ((f === 'write' || f === 'put') && invoke.value === undefined && end?.value === undefined)
           throw new HistoryParseError(

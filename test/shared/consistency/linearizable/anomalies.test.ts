@@ -70,6 +70,15 @@ const cases: [
   ...nearMisses: Operation[][],
 ][] = [
   [
+    'write-once',
+    'two-values',
+    [null],
+    [op(1, 'propose', 1, [0, 3], 1), op(2, 'propose', 2, [1, 2], 2)],
+    'Client 1 proposed 1 and got 1, but client 2 proposed 2 and got 2. The value can be set only once.',
+    [op(1, 'propose', 1, [0, 3], 2), op(2, 'propose', 2, [1, 2], 2)],
+    [read(1, null, [0, 3]), op(2, 'propose', 2, [1, 2], 2)],
+  ],
+  [
     'owned-mutex',
     'still-held',
     [null],

@@ -131,7 +131,7 @@ describe('operations dropped from a witness explain no response', () => {
 })
 
 describe('a suffix is a violation only if the whole history is', () => {
-  const suffixModels = types.filter(type => !['queue', 'unordered-queue', 'set'].includes(type))
+  const suffixModels = types.filter(type => !['queue', 'unordered-queue', 'set', 'write-once'].includes(type))
   test.each(suffixModels)('according to brute force: %s', type => {
     const compared = compareSuffixes(findViolatingSuffix, type, COUNT)
     expect(compared).toMatchObject({ seed: null })
@@ -223,6 +223,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
     'double-release',
     'lost-item',
     'out-of-order',
+    'two-values',
   ]
   const stringAnomalies = {
     'thin-air': 0,

@@ -90,6 +90,7 @@ export function compareSuffixes(
 const extraStartStates: { readonly [type: string]: readonly Json[] } = {
   register: [0, 1, 2],
   'cas-register': [0, 1, 2],
+  'write-once': [0, 1, 2],
   kv: ['', 'a', 'ab'],
   mutex: [false, true],
   counter: [0, 1, 3],
@@ -167,6 +168,8 @@ export function corruptedHistory(type: string, seed: number): { init: Json; oper
       .map((operation): Operation => {
         if (op === undefined || other === undefined) return operation
         if (type.endsWith('mutex')) return operation === op ? { ...operation, status: 'fail' } : operation
+        // All proposals have the same result, so swapping two would change nothing.
+        if (op.f === 'propose') return operation === op ? { ...operation, result: op.arg } : operation
         return operation === op
           ? { ...operation, result: other.result }
           : operation === other && both

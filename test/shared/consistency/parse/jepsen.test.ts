@@ -321,7 +321,8 @@ test.each(Object.keys(referenceObjects))(
       // Jepsen's format can express an unknown result only for a read.
       if (
         history.operations.some(
-          ({ f, status, result }) => (f === 'cas' || f === 'dequeue') && status === 'ok' && result === undefined,
+          ({ f, status, result }) =>
+            ['cas', 'dequeue', 'propose'].includes(f) && status === 'ok' && result === undefined,
         )
       )
         continue

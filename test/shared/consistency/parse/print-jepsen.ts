@@ -15,7 +15,7 @@ export function formatJepsenHistory({ operations }: History): string {
         : JSON.stringify(value)
   const event = (operation: Operation, type: string): string => {
     const { f, key, arg, result } = operation
-    const value = edn(arg ?? (type === 'ok' ? result : null))
+    const value = edn(type === 'ok' && (arg === null || f === 'propose') ? result : arg)
     // Jepsen records a rejected compare-and-set as a failure.
     const eventType = f === 'cas' && type === 'ok' && result === false ? 'fail' : type
     return formatEvent(operation.client, eventType, f, key === null ? value : `[${edn(key)} ${value}]`)
