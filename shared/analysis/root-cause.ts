@@ -3,7 +3,7 @@
 //
 // The candidates are the wrong moves in the causal past of the violation's witness (Lamport, 1978), except refusals,
 // which cannot make anything unsafe. The cause is the first of these that exists:
-//   1. the first candidate in the witness, or else the first about a request in the witness;
+//   1. the first candidate that is in the witness or sent one of its messages, or else the first about a request in it;
 //   2. the latest candidate at a node of the witness;
 //   3. the latest candidate;
 //   4. the latest late decision of the node that the violation names.
@@ -59,6 +59,8 @@ export const compareCauses = (a: RootCause, b: RootCause): number =>
   Number(b.violations.some(isUnsafe)) - Number(a.violations.some(isUnsafe)) || a.atMs - b.atMs
 
 const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
+
+const isSentBy = (fact: Fact, move: FactOf<'acted'>): boolean => fact.kind === 'sent' && fact.before.includes(move.n)
 
 interface Traced {
   violation: Violation
@@ -132,7 +134,7 @@ export class RootCauseFinder {
     const witness = this.#witnessOf(violation)
     const candidates = wrongMoves.filter(move => witness.some(({ n }) => this.#precedes(move, n)))
     const move =
-      candidates.find(candidate => witness.includes(candidate)) ??
+      candidates.find(candidate => witness.some(fact => fact === candidate || isSentBy(fact, candidate))) ??
       candidates.find(({ request }) => request !== null && witness.some(fact => requestOf(fact) === request)) ??
       candidates.findLast(({ node }) => witness.some(fact => fact.node === node)) ??
       candidates.at(-1)
