@@ -62,7 +62,9 @@ export function describeReportedViolation(
     prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission) }]
+      return fact === undefined
+        ? []
+        : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission, violation) }]
     }),
   }
 }
