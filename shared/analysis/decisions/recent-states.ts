@@ -5,10 +5,9 @@ import { snapshotDisk } from '../../sim/engine/disk.ts'
 import type { Disk } from '../../sim/engine/disk.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { cloneJson } from '../../sim/model/json.ts'
+import { GRACE_MS } from '../../sim/model/limits.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
-
-export const GRACE_MS = 2_000
 
 /** The facts that precede a change of a node's state, other than a change by the student. */
 const CHANGE_KINDS: ReadonlySet<Fact['kind']> = new Set(['delivered', 'requested', 'timer', 'chosen'])

@@ -14,12 +14,12 @@ const formatProposal = (report: PromiseReport): string =>
 
 const lesson: Lesson = {
   brief:
-    'Each flight needs one gate: its value. A value is chosen once a majority of acceptors accepts it with the same ballot (attempt number). To propose, first get a majority to promise to reject lower ballots. Two majorities always share a node, so some promise reports any chosen value. Propose the reported value with the highest ballot.',
+    'Use Paxos to choose each flight’s gate: the value. As acceptor, reject ballots (attempt numbers) below your promise. As proposer, get a majority to promise your ballot. Two majorities always share a node, so some promise reports any chosen value. Propose the reported value with the highest ballot. As learner, answer your client once a majority accepts your proposal.',
   ruleCard: {
     title: 'Rules of Paxos',
     rules: [
       { strong: 'Reject a ballot below your promise.', rest: 'Otherwise promise or accept.' },
-      { strong: 'Get promises from a majority', rest: 'before you propose. You count too.' },
+      { strong: 'Get promises from a majority', rest: 'for your ballot, then propose. You count too.' },
       {
         strong: 'Propose the reported gate with the highest ballot.',
         rest: 'If there is none, propose your client’s.',
@@ -44,8 +44,9 @@ const lesson: Lesson = {
       atMs: 110_000,
       cue: 'Partition a minority from the rest. It can send Prepare, but cannot choose a value. After the heal, it learns the value from the promises.',
       faultType: 'partition',
-      question: 'Three of five acceptors promise. They report nothing, south #14 and west #22. What do you propose?',
-      answers: ['My client’s gate', 'South', 'West'],
+      question:
+        'Your client wants north. Three of five acceptors promise. They report nothing, south #14 and west #22. What do you propose?',
+      answers: ['North', 'South', 'West'],
     },
     {
       atMs: 175_000,
@@ -64,7 +65,11 @@ const lesson: Lesson = {
     {
       question: 'One of your three promises reports south. The other two nodes are silent. Why must you propose south?',
       facts: 'adopt-highest',
-      answers: ['South is chosen', 'South may be chosen', 'South was requested first'],
+      answers: [
+        'I know for certain that south is chosen',
+        'South may already have been chosen',
+        'South was requested first',
+      ],
     },
     {
       question: 'At which moment is a gate chosen?',
@@ -72,9 +77,10 @@ const lesson: Lesson = {
       answers: ['A majority has promised', 'A majority has accepted the same ballot', 'The proposer learns the result'],
     },
     {
-      question: 'North is chosen with ballot 12. Later, a proposal with ballot 35 is accepted. What is its value?',
+      question:
+        'North is chosen with ballot 12. Later, a node whose client wants south proposes with ballot 35. What is its value?',
       facts: 'agreement',
-      answers: ['North', 'The gate that its client wants', 'It is impossible to know'],
+      answers: ['Always north', 'Always south', 'Either, depending on its promises'],
     },
     {
       question:
@@ -84,10 +90,12 @@ const lesson: Lesson = {
     },
   ],
   glossary: {
+    Paxos: 'A consensus algorithm in two phases, Prepare and Accept. It is safe with any number of proposers.',
     consensus: 'Nodes agree on one value, and the decision never changes.',
     value: 'What the nodes agree on. Here it is the gate of a flight, and each flight is a separate instance of Paxos.',
     proposer: 'A node that collects promises for a ballot, and then proposes a value with it.',
     acceptor: 'A node that promises ballots and accepts proposals. It persists both before it replies.',
+    learner: 'A node that finds out which value was chosen. Only then may it answer a client.',
     ballot: 'The number of a proposer’s attempt. Its last digit is the seat, so it is unique. The rest is the round.',
     proposal: 'A value with a ballot. “North #14” is the value north with ballot 14.',
     Prepare: 'The request of phase 1. It asks the acceptors to promise a ballot.',
@@ -99,22 +107,30 @@ const lesson: Lesson = {
     preempted: 'Unable to reach a majority, because too many acceptors have promised a higher ballot.',
     'duelling proposers':
       'Proposers that keep preempting each other. This delays the choice, but never violates safety.',
+    livelock: 'Nodes keep working but make no progress, as duelling proposers can.',
+    'Multi-Paxos': 'Paxos for a sequence of values. A stable leader runs phase 1 once, and then only phase 2.',
+    'write-once register':
+      'What a flight is to its clients. It is linearizable: the first request to take effect sets the gate, and all get that gate.',
     backoff: 'A partly random wait before a retry, which gives a competing proposer time to finish.',
   },
 }
 
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   agreement: {
-    statement: 'At most one gate is chosen for a flight.',
-    prevention: 'Keep your promises, and propose the reported gate with the highest ballot.',
+    statement: 'At most one gate is chosen for a flight, and all its clients are told the same gate.',
+    prevention:
+      'Keep your promises, propose the reported gate with the highest ballot, and reply only with a chosen gate.',
     sentence: values =>
-      `Flight ${values['flight']} has two gates. ${formatList(parseNodes(values['firstNodes']))} accepted ${values['firstValue']} #${values['firstBallot']}. Then ${formatList(parseNodes(values['secondNodes']))} accepted ${values['secondValue']} #${values['secondBallot']}.`,
+      values['between'] === 'replies'
+        ? `Clients were told two gates for flight ${values['flight']}: ${values['firstValue']} by ${values['firstNode']}, and then ${values['secondValue']} by ${values['secondNode']}.`
+        : `Flight ${values['flight']} has two gates. ${formatList(parseNodes(values['firstNodes']))} accepted ${values['firstValue']} #${values['firstBallot']}. Then ${formatList(parseNodes(values['secondNodes']))} accepted ${values['secondValue']} #${values['secondBallot']}.`,
   },
   'chosen-before-said': {
     statement: 'A client receives a gate only after a majority has persisted it with the same ballot.',
-    prevention: 'Reply to a client only after a majority has accepted. Persist a proposal before you send Accepted.',
+    prevention:
+      'Reply to a client only after a majority has accepted the same ballot. Persist a proposal before you send Accepted.',
     sentence: values =>
-      `${values['node']} told a client ${values['value']} for flight ${values['flight']} at ${formatSecondsWithUnit(Number(values['atMs']), 'exact')}. No majority had persisted that gate with the same ballot.`,
+      `${values['node']} told a client ${values['value']} for flight ${values['flight']}, but no majority had persisted that gate with the same ballot.`,
   },
   'promise-kept': {
     statement: 'No acceptor accepts a ballot below its promise, even after a crash.',
@@ -261,6 +277,8 @@ const buttons = {
 }
 
 const refusals: MissionRefusalFormatters<PaxosTypes['refusal']> = {
+  'promise-just-raised': ({ ballot, promisedBallot }) =>
+    `You have just promised ${promisedBallot}, so nothing was sent for ballot ${ballot}. Decide again.`,
   'already-responded': () => 'You have already responded to this message.',
   'already-prepared': () => 'You have already sent Prepare for this flight.',
   'not-prepared': () => 'Send Prepare first.',
@@ -314,6 +332,34 @@ const facts: MissionFactText<PaxosTypes> & { stored(node: NodeId, acceptor: Acce
   timerFired: node => `${node}’s backoff ends without a majority.`,
 }
 
+/** Says why a decision was wrong. It must be one that `allows` rejects. */
+function wrongMove(node: NodeId, decision: Decision, isPersisted: boolean): string {
+  const flight = `for flight ${decision.flight}`
+  switch (decision.kind) {
+    case 'promise':
+    case 'accept': {
+      const move = `${node} ${decision.kind === 'promise' ? 'promised' : 'accepted'} ballot ${decision.ballot} ${flight}`
+      return isPersisted
+        ? `${move}, although it had promised the higher ballot ${decision.promisedBallot}.`
+        : `${move}, and replied before that was on its disk.`
+    }
+    case 'reject':
+      return `${node} rejected ballot ${decision.ballot} ${flight}, although it had promised no higher ballot.`
+    case 'propose': {
+      const { value, requestedValue, promiseCount, majority, highestReport } = decision
+      const move = `${node} proposed ${value} ${flight}`
+      if (promiseCount < majority) return `${move} with ${promiseCount} of the ${majority} promises that it needed.`
+      return highestReport === null
+        ? `${move}, although no promise reported a gate and its client wanted ${requestedValue}.`
+        : `${move}, although the highest report in its promises was ${formatProposal(highestReport)}.`
+    }
+    case 'reply':
+      return `${node} told its client ${decision.value} ${flight} with ${decision.acceptCount} of the ${decision.majority} acceptances that it needed.`
+    case 'retry':
+      return `${node} retried ${flight} after only ${formatSecondsWithUnit(decision.waitedMs, 'whole')}, before its backoff had ended.`
+  }
+}
+
 /** A chosen proposal and the majority that accepted it. */
 type Choice = Proposal & { nodes: readonly string[] }
 
@@ -363,7 +409,7 @@ function botLogEntry(decision: Decision): string {
 const debrief = {
   bets: {
     accepted: (flight: number): string => `How many nodes have accepted a gate for flight ${flight} by now?`,
-    howMany: ['None', 'A minority', 'A majority'],
+    howMany: ['None', 'Some, no majority', 'A majority'],
     higher: (flight: number, promisedBallot: number): string =>
       `Your promise for flight ${flight} is ${promisedBallot}. Has anybody promised a higher ballot?`,
     clients: 'Is a client waiting at another node now?',
@@ -501,6 +547,7 @@ export const english = {
   },
   invariants,
   facts,
+  wrongMove,
   debrief,
   positions,
   metrics: { 'in-time': 'Requests served in time', tries: 'Attempts per request', recovery: 'Recovery time' },

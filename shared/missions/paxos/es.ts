@@ -12,13 +12,13 @@ const formatProposal = ({ value, ballot }: Proposal): string => `${gates[value]}
 
 const lesson: Lesson = {
   brief:
-    'Cada vuelo necesita una puerta: su valor. Un valor queda elegido cuando una mayoría de acceptors lo acepta con el mismo ballot (número de intento). Para proponer, consigue que una mayoría prometa rechazar ballots menores. Dos mayorías siempre comparten un nodo: si hay un valor elegido, alguna promesa lo incluirá. Propón el del ballot más alto.',
+    'Elige con Paxos la puerta (el valor) de cada vuelo. Como acceptor, rechaza ballots (números de intento) menores que tu promesa. Como proposer, reúne promesas de una mayoría. Dos mayorías siempre comparten un nodo: alguna promesa traerá cualquier valor ya elegido. Propón el del ballot más alto. Como learner, responde al cliente cuando una mayoría acepte tu propuesta.',
   ruleCard: {
     title: 'Reglas de Paxos',
     rules: [
       { strong: 'Rechaza un ballot menor que tu promesa.', rest: 'Si no, promete o acepta.' },
-      { strong: 'Reúne promesas de una mayoría', rest: 'antes de proponer. Tú cuentas.' },
-      { strong: 'Propón la puerta aceptada con el ballot más alto.', rest: 'Si no hay ninguna, la de tu cliente.' },
+      { strong: 'Reúne promesas de una mayoría', rest: 'para tu ballot, y luego propón. Tú cuentas.' },
+      { strong: 'Propón la puerta de las promesas con el ballot más alto.', rest: 'Si no hay, la de tu cliente.' },
       { strong: 'Una puerta queda elegida', rest: 'cuando una mayoría la acepta con el mismo ballot.' },
       {
         strong: '¿Sin mayoría? Espera',
@@ -43,8 +43,8 @@ const lesson: Lesson = {
       cue: 'Aísla a una minoría con una partición. Puede enviar Prepare, pero no elegir un valor. Tras la reparación, lo conoce por las promesas.',
       faultType: 'partition',
       question:
-        'Prometen tres acceptors de cinco. Uno no aceptó nada, otro sur con el 14 y otro oeste con el 22. ¿Qué propones?',
-      answers: ['La puerta de mi cliente', 'Sur', 'Oeste'],
+        'Tu cliente quiere norte. Prometen tres acceptors de cinco. Uno no aceptó nada, otro sur con el 14 y otro oeste con el 22. ¿Qué propones?',
+      answers: ['Norte', 'Sur', 'Oeste'],
     },
     {
       atMs: 175_000,
@@ -63,7 +63,7 @@ const lesson: Lesson = {
     {
       question: 'Una de tus tres promesas incluye sur. Los otros dos nodos no responden. ¿Por qué debes proponer sur?',
       facts: 'adopt-highest',
-      answers: ['Sur está elegida', 'Sur puede estar elegida', 'Sur se pidió primero'],
+      answers: ['Sé con certeza que sur está elegida', 'Puede que sur ya haya sido elegida', 'Sur se pidió primero'],
     },
     {
       question: '¿En qué momento queda elegida una puerta?',
@@ -72,9 +72,9 @@ const lesson: Lesson = {
     },
     {
       question:
-        'Se elige norte con el ballot 12. Más tarde se acepta una propuesta con el ballot 35. ¿Cuál es su valor?',
+        'Se elige norte con el ballot 12. Más tarde, un nodo cuyo cliente quiere sur propone con el ballot 35. ¿Cuál es su valor?',
       facts: 'agreement',
-      answers: ['Norte', 'La que quiere su cliente', 'No se puede saber'],
+      answers: ['Siempre norte', 'Siempre sur', 'Depende de sus promesas'],
     },
     {
       question: 'Los sistemas reales eligen a un solo proposer como líder. ¿Qué pasa si dos creen serlo?',
@@ -83,10 +83,12 @@ const lesson: Lesson = {
     },
   ],
   glossary: {
+    Paxos: 'Un algoritmo de consenso en dos fases, Prepare y Accept. Es seguro con cualquier cantidad de proposers.',
     consenso: 'Los nodos acuerdan un valor, y la decisión no cambia nunca.',
     valor: 'Lo que acuerdan los nodos. Aquí es la puerta de un vuelo, y cada vuelo es una instancia distinta de Paxos.',
     proposer: 'Proponente: un nodo que reúne promesas para un ballot y luego propone un valor con él.',
     acceptor: 'Aceptador: un nodo que promete ballots y acepta propuestas. Persiste ambas cosas antes de responder.',
+    learner: 'Aprendiz: un nodo que averigua qué valor se eligió. Solo entonces puede responder a un cliente.',
     ballot:
       'El número de un intento. Su última cifra es el asiento del proposer, así que es único. El resto es la ronda.',
     propuesta: 'Un valor con un ballot. «Norte con el 14» es el valor norte con el ballot 14.',
@@ -100,23 +102,31 @@ const lesson: Lesson = {
     superado: 'Sin opción de lograr una mayoría, porque demasiados acceptors han prometido un ballot mayor.',
     'duelo de proposers':
       'Dos proposers se superan una y otra vez. Retrasa la elección, pero nunca viola la seguridad.',
+    livelock: 'Los nodos siguen trabajando pero no avanzan, como puede pasar en un duelo de proposers.',
+    'Multi-Paxos':
+      'Paxos para una serie de valores. Un líder estable ejecuta la fase 1 una vez, y luego solo la fase 2.',
+    'registro de escritura única':
+      'Lo que es un vuelo para sus clientes. Es linealizable: la primera petición que surte efecto fija la puerta, y todas reciben esa puerta.',
     backoff: 'Una espera, en parte aleatoria, antes de reintentar. Da tiempo a que otro proposer termine.',
   },
 }
 
 const invariants: PaxosText['invariants'] = {
   agreement: {
-    statement: 'Para un vuelo se elige una puerta como máximo.',
-    prevention: 'Cumple tus promesas, y propón la puerta aceptada con el ballot más alto.',
+    statement: 'Para un vuelo se elige una puerta como máximo, y todos sus clientes reciben la misma.',
+    prevention:
+      'Cumple tus promesas, propón la puerta de las promesas con el ballot más alto y responde solo con una puerta elegida.',
     sentence: values =>
-      `El vuelo ${values['flight']} tiene dos puertas. ${formatList(parseNodes(values['firstNodes']), 'y')} aceptaron ${gateName(values['firstValue'])} con el ${values['firstBallot']}. Luego ${formatList(parseNodes(values['secondNodes']), 'y')} aceptaron ${gateName(values['secondValue'])} con el ${values['secondBallot']}.`,
+      values['between'] === 'replies'
+        ? `Los clientes del vuelo ${values['flight']} recibieron dos puertas: ${gateName(values['firstValue'])} de ${values['firstNode']}, y luego ${gateName(values['secondValue'])} de ${values['secondNode']}.`
+        : `El vuelo ${values['flight']} tiene dos puertas. ${formatList(parseNodes(values['firstNodes']), 'y')} aceptaron ${gateName(values['firstValue'])} con el ${values['firstBallot']}. Luego ${formatList(parseNodes(values['secondNodes']), 'y')} aceptaron ${gateName(values['secondValue'])} con el ${values['secondBallot']}.`,
   },
   'chosen-before-said': {
     statement: 'Un cliente recibe una puerta solo después de que una mayoría la haya persistido con el mismo ballot.',
     prevention:
-      'Responde al cliente solo cuando una mayoría haya aceptado. Persiste la propuesta antes de enviar Accepted.',
+      'Responde al cliente solo cuando una mayoría haya aceptado el mismo ballot. Persiste la propuesta antes de enviar Accepted.',
     sentence: values =>
-      `${values['node']} dijo ${gateName(values['value'])} a un cliente del vuelo ${values['flight']} a los ${formatSecondsWithUnit(Number(values['atMs']), 'exact', ',')}. Ninguna mayoría había persistido esa puerta con el mismo ballot.`,
+      `${values['node']} dijo ${gateName(values['value'])} a un cliente del vuelo ${values['flight']}, pero ninguna mayoría había persistido esa puerta con el mismo ballot.`,
   },
   'promise-kept': {
     statement: 'Ningún acceptor acepta un ballot menor que su promesa, ni siquiera tras una caída.',
@@ -309,6 +319,33 @@ const facts: PaxosText['facts'] = {
   timerFired: node => `El backoff de ${node} termina sin que tenga mayoría.`,
 }
 
+const wrongMove: PaxosText['wrongMove'] = (node, decision, isPersisted) => {
+  const flight = `para el vuelo ${decision.flight}`
+  switch (decision.kind) {
+    case 'promise':
+    case 'accept': {
+      const move = `${node} ${decision.kind === 'promise' ? 'prometió' : 'aceptó'} el ballot ${decision.ballot} ${flight}`
+      return isPersisted
+        ? `${move}, aunque había prometido uno mayor, el ${decision.promisedBallot}.`
+        : `${move}, y respondió antes de tenerlo en su disco.`
+    }
+    case 'reject':
+      return `${node} rechazó el ballot ${decision.ballot} ${flight}, aunque no había prometido ninguno mayor.`
+    case 'propose': {
+      const { value, requestedValue, promiseCount, majority, highestReport } = decision
+      const move = `${node} propuso ${gates[value]} ${flight}`
+      if (promiseCount < majority) return `${move} con ${promiseCount} de las ${majority} promesas necesarias.`
+      return highestReport === null
+        ? `${move}, aunque ninguna promesa traía puerta y su cliente quería ${gates[requestedValue]}.`
+        : `${move}, aunque lo más alto de sus promesas era ${formatProposal(highestReport)}.`
+    }
+    case 'reply':
+      return `${node} respondió ${gates[decision.value]} a su cliente ${flight} con ${decision.acceptCount} de las ${decision.majority} aceptaciones necesarias.`
+    case 'retry':
+      return `${node} reintentó ${flight} tras solo ${formatSecondsWithUnit(decision.waitedMs, 'whole')}, antes de acabar su backoff.`
+  }
+}
+
 /** Returns the nodes followed by `verb`, which takes a final n in the plural. */
 const formatNodes = (nodes: readonly string[], verb: string): string =>
   `${nodes.length === 0 ? 'Nadie' : formatList(nodes, 'y')} ${verb}${nodes.length > 1 ? 'n' : ''}`
@@ -357,7 +394,7 @@ function botLogEntry(decision: Decision): string {
 const debrief: PaxosText['debrief'] = {
   bets: {
     accepted: flight => `¿Cuántos nodos han aceptado ya una puerta para el vuelo ${flight}?`,
-    howMany: ['Ninguno', 'Una minoría', 'Una mayoría'],
+    howMany: ['Ninguno', 'Algunos, sin mayoría', 'Una mayoría'],
     higher: (flight, promisedBallot) =>
       `Tu promesa para el vuelo ${flight} es el ${promisedBallot}. ¿Alguien ha prometido un ballot mayor?`,
     clients: '¿Espera ahora un cliente en otro nodo?',
@@ -462,6 +499,8 @@ export const spanish: PaxosText = {
   drawing,
   buttons,
   refusals: {
+    'promise-just-raised': ({ ballot, promisedBallot }) =>
+      `Acabas de prometer el ${promisedBallot}, así que no se envió nada para el ballot ${ballot}. Decide otra vez.`,
     'already-responded': () => 'Ya respondiste a este mensaje.',
     'already-prepared': () => 'Ya enviaste Prepare para este vuelo.',
     'not-prepared': () => 'Envía Prepare primero.',
@@ -486,7 +525,7 @@ export const spanish: PaxosText = {
     reject: 'Rechaza un ballot menor que tu promesa.',
     prepare: 'Cuando un cliente pregunte, envía Prepare a todos, con un ballot mayor que cuantos has visto.',
     propose:
-      'Cuando una mayoría haya prometido, propón la puerta aceptada con el ballot más alto. Si no hay, la de tu cliente.',
+      'Cuando una mayoría haya prometido, propón la puerta de las promesas con el ballot más alto. Si no hay, la de tu cliente.',
     announce: 'Cuando se elija tu puerta, anúnciala a los otros proposers del mismo vuelo.',
     reply: 'Cuando una mayoría haya aceptado una puerta con el mismo ballot, responde al cliente.',
     retry: time =>
@@ -494,6 +533,7 @@ export const spanish: PaxosText = {
   },
   invariants,
   facts,
+  wrongMove,
   debrief,
   positions,
   metrics: { 'in-time': 'Respuestas a tiempo', tries: 'Intentos por petición', recovery: 'Tiempo de recuperación' },

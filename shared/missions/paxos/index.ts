@@ -33,6 +33,14 @@ const workload: Workload<PaxosTypes> = {
     const offset = isAhead ? 0 : 1 + (client % (GATES.length - 1))
     return { kind: 'assign-gate', flight, requestedValue: parseGate(GATES[(firstGateIndex + offset) % GATES.length]) }
   },
+  // To its clients, each flight is a write-once register.
+  history: {
+    model: 'write-once',
+    init: null,
+    call: ({ flight, requestedValue }) => ({ f: 'propose', key: `flight ${flight}`, arg: requestedValue }),
+    response: (_operation, { value }) => ({ status: 'ok', result: value }),
+  },
+  guarantee: 'linearizable',
 }
 
 const delayOneSender = {
@@ -56,7 +64,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
   defineMission<PaxosTypes>(t, {
     id: 'paxos',
-    version: 2,
+    version: 3,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

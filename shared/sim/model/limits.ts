@@ -16,6 +16,8 @@ export const BACKLOG_MAX = 512
 export const TIMER_HISTORY_MAX = 32
 /** Timer firings allowed per node within one millisecond. More indicates a livelock in the rules. */
 export const TIMERS_PER_MS_MAX = 64
+/** The grace period: how long a student may take to press a button after the state changed. */
+export const GRACE_MS = 2_000
 /** Maximum number of active faults in a cluster. */
 export const FAULTS_MAX = 32
 /** Maximum number of copies of a message, including the original. */

@@ -130,8 +130,8 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
   /** Returns whether the button is shown now. Limits a screen to six buttons; it is not a permission check. */
   isOffered(self: Self<S>, subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null): boolean
   /**
-   * Returns why the action is impossible, or null. An action that only violates the protocol must not be refused. The
-   * mission's `refusals` has the text for each code.
+   * Returns why the action is impossible, or null. An action that only violates the protocol must not be refused,
+   * except for `GRACE_MS` after it became unsafe. The mission's `refusals` has the text for each code.
    */
   refusal?(self: Self<S>, action: A): S['refusal'] | null
   /**

@@ -48,6 +48,16 @@ describe('agreement', () => {
     ])
   })
 
+  test('is violated when clients are told two gates for one flight, even if neither is chosen', () => {
+    const { replies, violations } = setup('agreement')
+    replies('north')
+    replies('north')
+    replies('south', 8)
+    expect(violations()).toEqual([])
+    replies('south')
+    expect(violations()).toEqual(['Clients were told two gates for flight 7: north by A, and then south by A.'])
+  })
+
   test('ignores a majority with mixed ballots, and allows the same value to be chosen twice', () => {
     const { accept, violations } = setup('agreement')
     accept('AB', 11, 'north')
@@ -65,7 +75,9 @@ describe('chosen-before-said', () => {
     accept('BC', 22, 'north')
     accept('B', 11, 'north')
     replies('north')
-    expect(violations()).toEqual([expect.stringContaining('A told a client north for flight 7')])
+    expect(violations()).toEqual([
+      'A told a client north for flight 7, but no majority had persisted that gate with the same ballot.',
+    ])
   })
 
   test.each([

@@ -1,12 +1,16 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
+import { checkHistory } from '#shared/consistency/index.ts'
+import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
+import { describeChain } from '#shared/describe/facts.ts'
+import { describeChain as describeChainInSpanish } from '#shared/describe/facts-es.ts'
+import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import { decisionOf } from '#shared/missions/paxos/debrief.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
-import { allowsAction, phaseOf } from '#shared/missions/paxos/protocol.ts'
+import { allowsAction, decisionOf, phaseOf } from '#shared/missions/paxos/protocol.ts'
 import { GATES } from '#shared/missions/paxos/state.ts'
 import type { Action, Message, PaxosTypes, Self } from '#shared/missions/paxos/state.ts'
 import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
@@ -15,7 +19,9 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { playPacedClass } from '../../analysis/paced-class.ts'
 import { playWithStudents } from '../../debrief/students.ts'
+import { spanishMissions } from '../spanish-missions.ts'
 
 const mission = missions['paxos']!
 const flight = 7
@@ -179,6 +185,91 @@ test.each([
   const { self, deliver } = proposer()
   const ref = deliver('E', message)
   expect([true, false].map(durable => allowsAction(self, { kind, message: ref, durable }))).toEqual([true, false])
+})
+
+describe.each([
+  ['promise', { kind: 'prepare', flight, ballot: 14 }],
+  ['accept', { kind: 'accept', flight, ballot: 14, value: 'west' }],
+] as const)('a press of %s for a ballot below the promise', (kind, request) => {
+  function acceptor() {
+    const { self, deliver, perform } = proposer()
+    return {
+      deliver,
+      promiseAt(clockMs: number, ballot: number, promisedFlight = flight): void {
+        self.clockMs = clockMs
+        const message = deliver('E', { kind: 'prepare', flight: promisedFlight, ballot })
+        perform({ kind: 'promise', message, durable: true })
+      },
+      refusalAt: (clockMs: number, message: number) =>
+        mission.protocol.actions[kind]!.refusal?.({ ...self, clockMs }, { kind, message, durable: true }),
+    }
+  }
+
+  test('is held back for 2 s after the promise rose above it, and performed later', () => {
+    const { deliver, promiseAt, refusalAt } = acceptor()
+    const message = deliver('D', request)
+    promiseAt(5_000, 25)
+    promiseAt(6_000, 35)
+    expect(refusalAt(7_000, message)).toEqual({ code: 'promise-just-raised', ballot: 14, promisedBallot: 35 })
+    expect(refusalAt(7_001, message)).toBeNull()
+    // The clock was set back.
+    expect(refusalAt(1_000, message)).toBeNull()
+  })
+
+  test('is performed if the ballot was too low on arrival, or if the new promise is for another flight', () => {
+    const { deliver, promiseAt, refusalAt } = acceptor()
+    const early = deliver('D', request)
+    promiseAt(0, 25, flight + 1)
+    expect(refusalAt(0, early)).toBeNull()
+    promiseAt(0, 25)
+    expect(refusalAt(0, deliver('D', request))).toBeNull()
+  })
+})
+
+test('faultless students who press a second after choosing violate nothing and make no wrong move', () => {
+  let heldBackCount = 0
+  for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 100 }))) {
+    const { watcher, facts } = playPacedClass(mission, { seed, paceMs: 3_000, lagMs: 1_000 })
+    expect(watcher.result(), `seed ${seed}`).toMatchObject({ safety: { violations: 0 }, moves: { wrong: 0 } })
+    heldBackCount += facts.filter(fact => fact.kind === 'refused' && fact.reason.code === 'promise-just-raised').length
+  }
+  expect(heldBackCount).toBeGreaterThan(0)
+})
+
+test('agreement is violated for every flight whose clients are told two gates, and the history shows it too', () => {
+  const facts: Fact[] = []
+  const plan = { seed: 1, nodes: 5, durationMs: 300_000, rules: 'one-is-enough', chaos: 'default' } as const
+  playHeadlessRound(mission, plan, fact => facts.push(fact))
+  expect(facts.filter(fact => fact.kind === 'violated' && fact.invariant === 'agreement')).toMatchObject([
+    { values: { flight: 5 } },
+  ])
+  expect(
+    checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }),
+  ).toMatchObject({ verdict: 'violated' })
+})
+
+test.each([
+  ['my-value', /^B proposed \w+ for flight \d, although the highest report in its promises was \w+ #\d\d\.$/],
+  ['last-letter-wins', /^B accepted ballot \d\d for flight \d, although it had promised the higher ballot \d\d\.$/],
+])('the chain of a student who believes %s says what was wrong', (misconception, sentence) => {
+  const strategyOf = (seat: number): string => (seat === 1 ? misconception : 'good')
+  const [cause] = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf }).watcher.causes()
+  expect(describeChain(cause!, mission)[0].sentence).toMatch(sentence)
+  expect(describeChainInSpanish(cause!, spanishMissions['paxos']!)[0].sentence).toMatch(/^B .*, aunque /)
+})
+
+test('a promise that a power failure erased is traced to the promise, not to the later acceptance', () => {
+  const strategyOf = (seat: number): string => (seat === 2 ? 'ack-before-disk' : 'slipping')
+  const causes = playPacedClass(mission, { seed: 12, paceMs: 3_000, strategyOf }).watcher.causes()
+  expect(causes.find(({ effect }) => effect.invariant === 'promise-kept')).toMatchObject({
+    decision: { move: { action: { kind: 'promise', durable: false } } },
+    fault: { type: 'power-cut' },
+  })
+})
+
+test('the briefing names Paxos, the ballot and the three roles in both languages', () => {
+  for (const { lesson } of [mission, spanishMissions['paxos']!])
+    for (const term of ['Paxos', 'ballot', 'proposer', 'acceptor', 'learner']) expect(lesson.brief).toContain(term)
 })
 
 test('never reuses a ballot, despite repeated power failures at all nodes', () => {
