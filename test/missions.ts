@@ -37,7 +37,7 @@ export const thresholds = {
     default: 0.4,
     exceptions: {
       'latency-budget': { value: 0.25, reason: 'All requests share queues, so one more message delays many others.' },
-      'replicated-log': { value: 0.25, reason: 'One more entry changes the index in every later message.' },
+      'replicated-log': { value: 0.2, reason: 'One more entry changes the index in every later message.' },
     },
   }),
   /** How often, looking once a second, an inbox card must have asked a student for a decision. */

@@ -11,8 +11,9 @@ import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 export function groundTruthOf(sim: Simulation): GlobalState {
   const { world, ids } = sim
   return {
-    nodes: world.nodes.map(({ isUp, pausedAtMs }, seat) => ({
+    nodes: world.nodes.map(({ isUp, pausedAtMs, syncedDisk }, seat) => ({
       self: sim.self(seat),
+      syncedDisk,
       state: !isUp ? 'crashed' : pausedAtMs === null ? 'ok' : 'paused',
     })),
     link(from, to) {

@@ -189,7 +189,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 1,
-      why: 'A partitioned leader does not know that a new leader has committed writes. Committing the read proves that it was still the leader.',
+      why: 'A partitioned leader does not know that a new leader has committed writes. Committing the read proves that it was still the leader. ReadIndex or a lease can prove that without an entry (Raft, section 8).',
     },
   ],
   'latency-budget': [

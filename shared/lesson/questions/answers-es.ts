@@ -198,7 +198,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 1,
-      why: 'Un líder aislado por una partición no sabe que otro ha confirmado escrituras. Confirmar la lectura prueba que aún era el líder.',
+      why: 'Un líder aislado por una partición no sabe que otro ha confirmado escrituras. Confirmar la lectura prueba que aún era el líder. ReadIndex o una concesión pueden probarlo sin una entrada (Raft, sección 8).',
     },
   ],
   'latency-budget': [

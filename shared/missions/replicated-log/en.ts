@@ -1,7 +1,7 @@
 import { formatProgress, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
-import type { Json } from '../../sim/model/types.ts'
+import type { Json, NodeId } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
 import type { RaftRole } from '../kit/raft.ts'
@@ -15,6 +15,7 @@ import type {
   EntryId,
   ReplicatedLogFactTypes,
   Message,
+  Mistake,
   Operation,
   ReplicatedLogTypes,
   Reply,
@@ -34,12 +35,13 @@ const formatCommand = (command: Command): string =>
 
 const lesson: Lesson = {
   brief:
-    'Your cluster replicates a log of commands with Raft. The leader appends each client request and sends it to the followers in AppendEntries messages. Until an entry is committed, a new leader may overwrite it. As a follower, check each AppendEntries against your log, and compare logs before you vote. As the leader, decide when to commit.',
+    'Your cluster replicates a log of commands with Raft. The leader appends each client request and sends it to the followers in AppendEntries messages. Until an entry is committed, a new leader may overwrite it. As a follower, check each AppendEntries against your log, and compare logs before you vote. As the leader, decide when to advance the commit index.',
   ruleCard: {
     title: 'Raft’s log rules',
     rules: [
+      { strong: 'Reject or deny', rest: 'any message from a term below yours.' },
       { strong: 'Accept entries', rest: 'if you have the previous entry, with the same term. Otherwise reject.' },
-      { strong: 'Truncate only at a conflict:', rest: 'same index, different term.' },
+      { strong: 'Truncate at a conflict, and only then:', rest: 'same index, different term.' },
       { strong: 'Vote once per term,', rest: 'for a log with a higher last term, or the same term and no shorter.' },
       { strong: 'Commit', rest: 'an entry of your current term once a majority has it.' },
     ],
@@ -70,8 +72,14 @@ const lesson: Lesson = {
       atMs: 175_000,
       cue: 'Isolate one follower. It will return with a high term and a short log.',
       faultType: 'partition',
-      question: 'The returning node has the highest term and requests your vote. What decides whether you grant it?',
-      answers: ['Its term', 'Its last log entry', 'Who asked first', 'How long it was away'],
+      question:
+        'The returning node requests your vote in a new term, in which you have not voted. What decides whether you grant it?',
+      answers: [
+        'Nothing: the highest term wins',
+        'Its last log entry',
+        'Only the length of its log',
+        'How long it was away',
+      ],
     },
     {
       atMs: 234_000,
@@ -132,6 +140,12 @@ const lesson: Lesson = {
       'The state to which committed commands are applied, in log order. Here it is the values of x and y.',
     'consistency check': 'A follower accepts entries only if it has the previous entry, with the same term.',
     'no-op': 'The empty entry that a new leader appends. Committing it also commits all earlier entries.',
+    nextIndex: 'The index of the next entry that the leader will send to a follower. A rejection lowers it.',
+    matchIndex: 'The highest index that the leader knows a follower to have. The leader commits by counting these.',
+    linearizable:
+      'What clients can rely on here: each request seems to take effect at one instant between its start and its answer.',
+    ReadIndex:
+      'A read without a log entry: the leader confirms with a majority that it still leads. A lease also works, but relies on clocks (Raft, section 8).',
     Raft: 'A consensus algorithm in which an elected leader replicates its log to the other nodes.',
   },
 }
@@ -276,7 +290,24 @@ const actionPhrases = {
   reply: 'answers the client',
 }
 
-const facts: MissionFactText<ReplicatedLogFactTypes> = {
+const quote = (command: Command): string => (command === null ? formatCommand(command) : `“${formatCommand(command)}”`)
+
+const evidence = {
+  storedNothing: (node: NodeId): string => `${node}’s log on disk is empty.`,
+  storedLog: (node: NodeId, { index, term }: EntryId): string =>
+    `${node}’s log on disk ends with entry ${index} of term ${term}.`,
+  storedTooFew: (node: NodeId, length: number, index: number): string =>
+    `${node}’s log on disk ends at entry ${length}, without entry ${index}.`,
+  storedOtherTerm: (node: NodeId, { index, term }: EntryId, expectedTerm: number): string =>
+    `${node}’s log on disk has an entry of term ${term} at index ${index}, not the one of term ${expectedTerm}.`,
+  storedEntry: (node: NodeId, { index, term }: EntryId, command: Command, previousTerm: number): string =>
+    `${node}’s log on disk has ${quote(command)} as entry ${index} of term ${term}${index === 1 ? '' : `, after an entry of term ${previousTerm}`}.`,
+  appliedEntry: (node: NodeId, index: number, command: Command): string =>
+    `${node} applies ${quote(command)} as entry ${index}.`,
+}
+
+const facts: MissionFactText<ReplicatedLogFactTypes> & typeof evidence = {
+  ...evidence,
   acted(node, action) {
     switch (action.kind) {
       case 'become-leader':
@@ -303,6 +334,37 @@ const facts: MissionFactText<ReplicatedLogFactTypes> = {
       : timer === 'apply'
         ? `${node} has committed entries to apply.`
         : null,
+}
+
+function wrongMove(node: NodeId, mistake: Mistake): string {
+  switch (mistake.code) {
+    case 'stale-vote':
+      return `${node} voted for ${mistake.from} in term ${mistake.messageTerm}, although it was already in term ${mistake.term}.`
+    case 'second-vote':
+      return `${node} voted for ${mistake.from} in term ${mistake.term}, although it had already voted for ${mistake.votedFor}.`
+    case 'outdated-candidate':
+      return `${node} voted for ${mistake.from}, whose log (${formatLog(mistake.candidateLast)}) was less up to date than its own (${formatLog(mistake.last)}).`
+    case 'too-few-votes':
+      return `${node} became the leader of term ${mistake.term} with ${mistake.votes} of the ${mistake.majority} votes that it needed.`
+    case 'stale-append':
+      return `${node} accepted ${mistake.from}’s AppendEntries from term ${mistake.messageTerm}, although it was already in term ${mistake.term}.`
+    case 'no-previous-entry':
+      return `${node} accepted ${mistake.from}’s AppendEntries, although it lacked the previous entry, ${mistake.prevLog.index} of term ${mistake.prevLog.term}.`
+    case 'kept-conflict':
+      return `${node} acknowledged ${mistake.from}’s entry ${mistake.entry.index} of term ${mistake.entriesTerm}, but kept its own entry of term ${mistake.entry.term} at that index.`
+    case 'needless-truncation':
+      return `${node} truncated its ${formatRange(mistake.first, mistake.last)}, although nothing conflicted with ${mistake.from}’s AppendEntries.`
+    case 'not-persisted':
+      return `${node} acknowledged ${mistake.from}’s log up to entry ${mistake.index} without writing it to disk first.`
+    case 'too-few-replicas':
+      return `${node} committed entry ${mistake.index} when it knew of ${mistake.replicas} of the ${mistake.majority} replicas that it needed.`
+    case 'old-term-commit':
+      return `${node} committed entry ${mistake.entry.index} of term ${mistake.entry.term} before it knew that a majority had an entry of its own term, ${mistake.term}.`
+    case 'appended-twice':
+      return `${node} appended ${quote(mistake.operation)}, although that request was already in its log.`
+    case 'not-applied':
+      return `${node} answered ${quote(mistake.operation)} from its own replica, before the request was committed and applied.`
+  }
 }
 
 const formatAppend = (node: string, first: number, last: number): string =>
@@ -344,6 +406,8 @@ const debrief = {
       `The message was late, with no conflict. ${node} may rely on your later entries.`,
     matched: 'It matched your log.',
     replicaCount: (replicas: number, nodes: number): string => `It was on ${replicas} of ${nodes} disks.`,
+    logOnDisk: (node: string, { index, term }: EntryId): string =>
+      `${node}’s log on disk ${index === 0 ? 'was empty' : `ended with entry ${index} of term ${term}`}.`,
     oldTerm: (term: number): string => `But you led term ${term}: replicas of an older entry do not commit it.`,
     rival: (node: string): string => `But ${node} lacked it, had a higher last term, and could still be elected.`,
     leader: (node: string, term: number): string => `${node} led term ${term}.`,
@@ -398,7 +462,7 @@ function quoteCommand(value: Json | undefined, other: Json | undefined): string 
   const text = formatCommand(command)
   if (command === null) return text
   const isAmbiguous = text === formatCommand(asCommand(other))
-  return isAmbiguous ? `“${text}” (request ${command.seq} of client ${command.client})` : `“${text}”`
+  return isAmbiguous ? `${quote(command)} (request ${command.seq} of client ${command.client})` : quote(command)
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -422,7 +486,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
   'no-lost-commit': {
     statement: 'A committed entry stays on the disks of a majority, and is never replaced.',
     prevention:
-      'Commit an entry of your current term only once a majority has persisted it. Persist before you acknowledge.',
+      'Commit an entry of your current term only once a majority has persisted it. Persist before you acknowledge, and truncate only at a conflict.',
     // “A committed entry 7” would read as if A were an article.
     sentence: values => `Node ${invariants['no-lost-commit'].sentence(values)}`,
   },
@@ -465,22 +529,23 @@ export const english = {
     'grant-vote-again': 'If the candidate that you voted for resends its RequestVote, grant it again.',
     'deny-stale-or-rival': 'Deny a RequestVote from an earlier term, or from a term in which you voted for yourself.',
     'grant-vote':
-      'Vote once per term, for a log whose last term is higher than yours, or the same with no fewer entries.',
+      'Vote once, in your current term, for a log whose last term is higher than yours, or the same with no fewer entries.',
     'deny-vote':
-      'Deny if you have voted, or if your log is more up to date: a higher last term, or the same and more entries.',
+      'Deny if the term is over, you have voted, or your log has a higher last term, or the same and more entries.',
     'become-leader': 'Become the leader when a majority has voted for you, and append a no-op.',
-    'accept-unchanged': 'Acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
+    'accept-unchanged':
+      'In your current term, acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
     'reject-stale-term': 'Reject an AppendEntries from an earlier term.',
     'reject-again': 'After a rejection, keep rejecting until an AppendEntries matches your log.',
     accept:
-      'If you have the previous entry, with the same term, accept. Do not truncate: the leader counts acknowledged entries.',
+      'If the message is of your current term, the previous entry matches and no entry conflicts, accept without truncating.',
     'truncate-and-accept':
-      'If the previous entry matches but a later one has a different term, truncate your log there and accept.',
-    reject:
-      'If you lack the previous entry, or yours has a different term, reject. The leader retries from an earlier index.',
+      'If the message is of your current term and the previous entry matches, but a later one conflicts, truncate there and accept.',
+    reject: 'Reject if the message’s term is over, you lack the previous entry, or yours has a different term.',
     'catch-up':
       'Send a follower its missing entries, one term at a time. After a rejection, start from an earlier index.',
-    append: 'As leader, append each request to your log once, including reads.',
+    append:
+      'As leader, append each request to your log once, including reads: this cluster uses no ReadIndex or lease.',
     commit: 'Commit an entry of your current term once a majority has it. That also commits all earlier entries.',
     apply: 'Apply committed entries in log order.',
     reply: 'Answer a client once its entry is applied.',
@@ -494,6 +559,7 @@ export const english = {
   },
   invariants: invariantText,
   facts,
+  wrongMove,
   positions,
   debrief,
   metrics: {

@@ -4,13 +4,12 @@ import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
 import { linearizableInSpanish, votingInvariantsInSpanish } from '../kit/invariants-es.ts'
-import type { MissionFactText } from '../kit/view.ts'
 import type { ReplicatedLogText } from './en.ts'
 import { asCommand } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import { spanish as positions } from './positions/es.ts'
 import { lastNewIndex } from './protocol.ts'
-import type { Command, EntryId, ReplicatedLogFactTypes, Message } from './state.ts'
+import type { Command, EntryId, Message } from './state.ts'
 
 const formatRange = (first: number, last: number): string =>
   first === last ? `la entrada ${first}` : `las entradas ${first} a ${last}`
@@ -30,12 +29,13 @@ const formatCommand = (command: Command): string =>
 
 const lesson: Lesson = {
   brief:
-    'Tu clúster replica un registro de comandos con Raft. El líder añade cada petición y la envía a los seguidores en mensajes AppendEntries. Mientras una entrada no esté confirmada, otro líder puede sobrescribirla. Como seguidor, coteja cada AppendEntries con tu registro y compara los registros antes de votar. Como líder, decide cuándo confirmar.',
+    'Tu clúster replica un registro de comandos con Raft. El líder añade cada petición y la envía a los seguidores en mensajes AppendEntries. Mientras una entrada no esté confirmada, otro líder puede sobrescribirla. Como seguidor, coteja cada AppendEntries con tu registro y compara los registros antes de votar. Como líder, decide cuándo avanzar el índice de confirmación.',
   ruleCard: {
     title: 'Reglas del registro',
     rules: [
+      { strong: 'Rechaza o niega', rest: 'todo mensaje de un mandato menor que el tuyo.' },
       { strong: 'Acepta entradas', rest: 'si tienes la anterior, con el mismo mandato. Si no, rechaza.' },
-      { strong: 'Trunca solo si hay conflicto:', rest: 'mismo índice, distinto mandato.' },
+      { strong: 'Trunca si hay conflicto, y solo entonces:', rest: 'mismo índice, distinto mandato.' },
       { strong: 'Un voto por mandato:', rest: 'a un último mandato mayor, o igual y sin menos entradas.' },
       { strong: 'Confirma', rest: 'una entrada de tu mandato cuando esté en una mayoría.' },
     ],
@@ -72,8 +72,14 @@ const lesson: Lesson = {
       atMs: 175_000,
       cue: 'Aísla a un seguidor. Volverá con un mandato alto y un registro corto.',
       faultType: 'partition',
-      question: 'El nodo que vuelve tiene el mandato más alto y pide tu voto. ¿De qué depende que se lo concedas?',
-      answers: ['De su mandato', 'De su última entrada', 'De quién pidió primero', 'De cuánto tiempo faltó'],
+      question:
+        'El nodo que vuelve pide tu voto en un mandato nuevo, en el que no has votado. ¿De qué depende que se lo concedas?',
+      answers: [
+        'De nada: gana el mandato más alto',
+        'De su última entrada',
+        'Solo de la longitud de su registro',
+        'De cuánto tiempo faltó',
+      ],
     },
     {
       atMs: 234_000,
@@ -134,6 +140,12 @@ const lesson: Lesson = {
       'El estado al que se aplican, en orden, los comandos confirmados. Aquí son los valores de x e y.',
     'comprobación de consistencia': 'Un seguidor acepta entradas solo si tiene la anterior, con el mismo mandato.',
     'no-op': 'La entrada vacía que añade un líder nuevo. Al confirmarla se confirman también todas las anteriores.',
+    nextIndex: 'El índice de la próxima entrada que el líder enviará a un seguidor. Un rechazo lo reduce.',
+    matchIndex: 'El índice más alto que el líder sabe que tiene un seguidor. El líder los cuenta para confirmar.',
+    linealizable:
+      'Lo que aquí se asegura a los clientes: cada petición parece surtir efecto en un instante entre su inicio y su respuesta.',
+    ReadIndex:
+      'Una lectura sin entrada: el líder comprueba con una mayoría que aún lidera. También sirve una concesión, pero depende de los relojes (Raft, sección 8).',
     Raft: 'Un algoritmo de consenso en el que un líder elegido replica su registro en los demás nodos.',
   },
 }
@@ -275,7 +287,19 @@ const actionPhrases = {
   reply: 'responde al cliente',
 }
 
-const facts: MissionFactText<ReplicatedLogFactTypes> = {
+const quote = (command: Command): string => (command === null ? formatCommand(command) : `«${formatCommand(command)}»`)
+
+const facts: ReplicatedLogText['facts'] = {
+  storedNothing: node => `El registro en disco de ${node} está vacío.`,
+  storedLog: (node, { index, term }) =>
+    `El registro en disco de ${node} acaba con la entrada ${index} del mandato ${term}.`,
+  storedTooFew: (node, length, index) =>
+    `El registro en disco de ${node} acaba en la entrada ${length}, sin la entrada ${index}.`,
+  storedOtherTerm: (node, { index, term }, expectedTerm) =>
+    `El registro en disco de ${node} tiene en el índice ${index} una entrada del mandato ${term}, y no la del ${expectedTerm}.`,
+  storedEntry: (node, { index, term }, command, previousTerm) =>
+    `El registro en disco de ${node} tiene ${quote(command)} como entrada ${index} del mandato ${term}${index === 1 ? '' : `, tras una del mandato ${previousTerm}`}.`,
+  appliedEntry: (node, index, command) => `${node} aplica ${quote(command)} como entrada ${index}.`,
   acted(node, action) {
     switch (action.kind) {
       case 'become-leader':
@@ -302,6 +326,37 @@ const facts: MissionFactText<ReplicatedLogFactTypes> = {
       : timer === 'apply'
         ? `${node} tiene entradas confirmadas por aplicar.`
         : null,
+}
+
+const wrongMove: ReplicatedLogText['wrongMove'] = (node, mistake) => {
+  switch (mistake.code) {
+    case 'stale-vote':
+      return `${node} votó por ${mistake.from} en el mandato ${mistake.messageTerm}, aunque ya estaba en el ${mistake.term}.`
+    case 'second-vote':
+      return `${node} votó por ${mistake.from} en el mandato ${mistake.term}, aunque ya había votado por ${mistake.votedFor}.`
+    case 'outdated-candidate':
+      return `${node} votó por ${mistake.from}, cuyo registro (${formatLog(mistake.candidateLast)}) estaba menos actualizado que el suyo (${formatLog(mistake.last)}).`
+    case 'too-few-votes':
+      return `${node} pasó a liderar el mandato ${mistake.term} con ${mistake.votes} de los ${mistake.majority} votos necesarios.`
+    case 'stale-append':
+      return `${node} aceptó un AppendEntries de ${mistake.from} del mandato ${mistake.messageTerm}, aunque ya estaba en el ${mistake.term}.`
+    case 'no-previous-entry':
+      return `${node} aceptó un AppendEntries de ${mistake.from}, aunque le faltaba la entrada anterior, la ${mistake.prevLog.index} del mandato ${mistake.prevLog.term}.`
+    case 'kept-conflict':
+      return `${node} acusó recibo de la entrada ${mistake.entry.index} del mandato ${mistake.entriesTerm} de ${mistake.from}, pero conservó en ese índice la suya, del mandato ${mistake.entry.term}.`
+    case 'needless-truncation':
+      return `${node} truncó ${formatRange(mistake.first, mistake.last)}, aunque nada estaba en conflicto con el AppendEntries de ${mistake.from}.`
+    case 'not-persisted':
+      return `${node} acusó recibo del registro de ${mistake.from} hasta la entrada ${mistake.index} sin escribirlo antes en disco.`
+    case 'too-few-replicas':
+      return `${node} confirmó la entrada ${mistake.index} cuando solo sabía de ${mistake.replicas} de las ${mistake.majority} réplicas necesarias.`
+    case 'old-term-commit':
+      return `${node} confirmó la entrada ${mistake.entry.index} del mandato ${mistake.entry.term} antes de saber que una mayoría tenía una de su propio mandato, el ${mistake.term}.`
+    case 'appended-twice':
+      return `${node} añadió ${quote(mistake.operation)}, aunque esa petición ya estaba en su registro.`
+    case 'not-applied':
+      return `${node} respondió a ${quote(mistake.operation)} con su propia réplica, antes de que la petición estuviera confirmada y aplicada.`
+  }
 }
 
 const formatAppend = (node: string, first: number, last: number): string =>
@@ -340,6 +395,8 @@ const debrief: ReplicatedLogText['debrief'] = {
     delayedMessage: node => `El mensaje llegó tarde, sin conflicto. ${node} puede contar con las posteriores.`,
     matched: 'Coincidía con tu registro.',
     replicaCount: (replicas, nodes) => `Estaba en ${replicas} de ${nodes} discos.`,
+    logOnDisk: (node, { index, term }) =>
+      `El registro en disco de ${node} ${index === 0 ? 'estaba vacío' : `acababa con la entrada ${index} del mandato ${term}`}.`,
     oldTerm: term => `Pero tu mandato era el ${term}: las réplicas de una entrada anterior no la confirman.`,
     rival: node => `Pero ${node} no la tenía, su último mandato era mayor y aún podía ganar.`,
     leader: (node, term) => `${node} lideraba el mandato ${term}.`,
@@ -389,7 +446,7 @@ function quoteCommand(value: Json | undefined, other: Json | undefined): string 
   const text = formatCommand(command)
   if (command === null) return text
   const isAmbiguous = text === formatCommand(asCommand(other))
-  return isAmbiguous ? `«${text}» (petición ${command.seq} del cliente ${command.client})` : `«${text}»`
+  return isAmbiguous ? `${quote(command)} (petición ${command.seq} del cliente ${command.client})` : quote(command)
 }
 
 const invariantText: Record<InvariantId, InvariantText> = {
@@ -416,7 +473,7 @@ const invariantText: Record<InvariantId, InvariantText> = {
   'no-lost-commit': {
     statement: 'Una entrada confirmada permanece en los discos de una mayoría y nunca se sustituye.',
     prevention:
-      'Confirma una entrada de tu mandato actual solo cuando una mayoría la haya persistido. Persiste antes de acusar recibo.',
+      'Confirma una entrada de tu mandato actual solo cuando una mayoría la haya persistido. Persiste antes de acusar recibo, y trunca solo si hay conflicto.',
     sentence: values =>
       `${values['committedBy']} confirmó la entrada ${values['index']} del mandato ${values['term']}, ` +
       (values['conflictingTerm'] === null
@@ -462,23 +519,23 @@ export const spanish: ReplicatedLogText = {
     'grant-vote-again': 'Si el candidato al que votaste reenvía su RequestVote, concédele el voto otra vez.',
     'deny-stale-or-rival': 'Niega el voto a un RequestVote de un mandato anterior, o de uno en el que votaste por ti.',
     'grant-vote':
-      'Vota una vez por mandato, por un registro con un último mandato mayor, o igual y sin menos entradas.',
+      'Vota una vez, en tu mandato actual, por un registro con un último mandato mayor, o igual y sin menos entradas.',
     'deny-vote':
-      'Niega si ya votaste, o si tu registro está más actualizado: un último mandato mayor, o igual y más entradas.',
+      'Niega si el mandato acabó, si ya votaste, o si tu registro tiene un último mandato mayor, o igual y más entradas.',
     'become-leader': 'Pasa a ser el líder cuando una mayoría haya votado por ti, y añade un no-op.',
     'accept-unchanged':
-      'Acusa recibo de un latido que coincide con tu registro, y de las entradas que acabas de aceptar.',
+      'En tu mandato actual, acusa recibo de un latido que coincide con tu registro y de las entradas recién aceptadas.',
     'reject-stale-term': 'Rechaza un AppendEntries de un mandato anterior.',
     'reject-again': 'Tras un rechazo, sigue rechazando hasta que un AppendEntries coincida con tu registro.',
     accept:
-      'Si tienes la entrada anterior, con el mismo mandato, acepta. No trunques: el líder cuenta con las entradas aceptadas.',
+      'Si el mensaje es de tu mandato actual, la entrada anterior coincide y no hay conflicto, acepta sin truncar.',
     'truncate-and-accept':
-      'Si la entrada anterior coincide pero una posterior tiene distinto mandato, trunca ahí tu registro y acepta.',
-    reject:
-      'Si te falta la entrada anterior, o la tuya tiene otro mandato, rechaza. El líder reintentará desde un índice anterior.',
+      'Si el mensaje es de tu mandato actual y la entrada anterior coincide, pero hay un conflicto después, trunca ahí y acepta.',
+    reject: 'Rechaza si el mandato del mensaje acabó, si te falta la entrada anterior o si la tuya tiene otro mandato.',
     'catch-up':
       'Envía a un seguidor las entradas que le faltan, mandato a mandato. Tras un rechazo, empieza en un índice anterior.',
-    append: 'Como líder, añade cada petición una vez a tu registro, también las lecturas.',
+    append:
+      'Como líder, añade cada petición una vez a tu registro, también las lecturas: aquí no hay ReadIndex ni concesiones.',
     commit:
       'Confirma una entrada de tu propio mandato cuando la tenga una mayoría. Con ella se confirman las anteriores.',
     apply: 'Aplica lo confirmado, en el orden del registro.',
@@ -493,6 +550,7 @@ export const spanish: ReplicatedLogText = {
   },
   invariants: invariantText,
   facts,
+  wrongMove,
   positions,
   debrief,
   metrics: {

@@ -2,7 +2,7 @@
 
 import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { DEFAULT_FAULT_LIMITS, handlesMessagesManually, onceLeaderExists } from '../kit/defaults.ts'
+import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
@@ -75,7 +75,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes> =>
   defineMission<ReplicatedLogTypes>(t, {
     id: 'replicated-log',
-    version: 1,
+    version: 2,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -87,7 +87,8 @@ export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes>
     },
     protocol,
     workload,
-    faults: { plan: faultPlan, randomLimits: DEFAULT_FAULT_LIMITS, allowsClockFaults: true, leaderTracker },
+    // Reads go through the log, so safety does not depend on clocks.
+    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true, leaderTracker },
     scoring: {
       invariants,
       metrics,

@@ -11,6 +11,7 @@ import type {
   Message,
   Operation,
 } from '#shared/missions/replicated-log/state.ts'
+import { seedsUpTo } from '../../../sample-sizes.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
 describe('a follower', () => {
@@ -52,6 +53,16 @@ describe('a follower', () => {
       1,
       [['B', { kind: 'append-accepted', term: 3, matchIndex: 1 }]],
     ])
+  })
+
+  test('applies no index twice, even if a committed entry is truncated and replaced', () => {
+    const a = createNode([1, 1, 1])
+    a.self.memory.commitIndex = 3
+    a.perform({ kind: 'apply' })
+    const message = a.deliver('B', appendEntries(2, [1, 1], 1, 2, 2))
+    a.perform({ kind: 'truncate-and-accept', message, durable: true })
+    a.perform({ kind: 'apply' })
+    expect(a.self.memory).toMatchObject({ commitIndex: 2, lastApplied: 3 })
   })
 
   test('hints at the index before the conflicting term, or at the end of a short log', () => {
@@ -112,6 +123,16 @@ describe('a leader', () => {
     expect(needsCatchUp(a.self, messageOf<Message, 'append-rejected'>(a.self, rejection))).toBe(false)
   })
 
+  test.each([1, 2])('resends nothing acknowledged after a late rejection that hints at index %i', retryAfterIndex => {
+    const a = createNode([1, 1, 1])
+    a.winElection()
+    a.deliver('B', { kind: 'append-accepted', term: 2, matchIndex: 3 })
+    const rejection = a.deliver('B', { kind: 'append-rejected', term: 2, prevLogIndex: 3, retryAfterIndex })
+    expect(a.self.memory.nextIndex['B']).toBe(4)
+    // An immediate retry would be the same message again, so a follower that lost its entries would reject it for ever.
+    expect(needsCatchUp(a.self, messageOf<Message, 'append-rejected'>(a.self, rejection))).toBe(false)
+  })
+
   test('finds an operation in its log by client id and sequence number', () => {
     const read = (client: number, seq: number): Operation => ({ kind: 'read', key: 'x', client, seq })
     const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, offset) => ({
@@ -123,6 +144,23 @@ describe('a leader', () => {
       [read(1, 1), read(1, 2), read(1, 3), read(1, 4), read(3, 1)].map(operation => findOperation(log, operation)),
     ).toEqual([1, null, 3, null, null])
   })
+})
+
+test('random fault plans move clocks, which correct nodes survive', () => {
+  const kinds = new Set<string>()
+  for (const seed of seedsUpTo(8))
+    playHeadlessRound(mission, { seed, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'random' }, fact =>
+      kinds.add(fact.kind),
+    )
+  expect([kinds.has('clock-changed'), kinds.has('violated')]).toEqual([true, false])
+})
+
+test('the lesson uses Raft’s terms, and its rule card covers stale terms and requires a truncation', () => {
+  const { brief, ruleCard, glossary } = mission.lesson
+  for (const term of ['Raft', 'AppendEntries', 'commit index']) expect(brief).toContain(term)
+  expect(glossary['ReadIndex']).toMatch(/lease.*section 8/)
+  // Without either rule, a student who follows the card acknowledges entries that must not be counted.
+  expect(JSON.stringify(ruleCard.rules)).toMatch(/term below yours.*Truncate at a conflict/)
 })
 
 test('the default fault plan causes truncations, the metric counts them, and no operation is logged twice', () => {

@@ -172,6 +172,18 @@ describe('the debrief', () => {
     })
   })
 
+  test('counts only persisted replicas of a committed entry, and says what a disk had instead', () => {
+    const [a, b] = [createNode([1], 1, 3), createNode([1], 1, 3)]
+    const cluster = clusterOf(a.self, b.self, b.self)
+    const nodes = cluster.nodes.map((node, seat) =>
+      seat === 0 ? node : { ...node, syncedDisk: createNode([]).self.disk },
+    )
+    expect(review(a.self, { kind: 'commit', index: 1 }, { ...cluster, nodes })).toMatchObject({
+      actual: 'It was on 1 of 3 disks. B’s log on disk was empty.',
+      suitedActual: false,
+    })
+  })
+
   test('shows a partitioned leader which of its entries its successor lacks', () => {
     const [a, b] = [createNode([1]), createNode([1], 2)]
     for (const node of [a, b]) node.winElection()
