@@ -164,8 +164,11 @@ function createAction(
     ...(autofill && { autofill: (self, subject) => (respondsTo(subject) ? autofill(self, subject as never) : {}) }),
     ...(warning && { warning: (self, raw) => warning(self, resolve(self, raw)) }),
     ...(refusal && { refusal: (self, raw) => refusal(self, resolve(self, raw)) }),
-    ...(extraFactFields && { extraFactFields: (self, raw) => extraFactFields(self, resolve(self, raw)) }),
-    perform: (self, raw, out) => perform(self, resolve(self, raw), out),
+    ...(extraFactFields && {
+      extraFactFields: (self, raw, decidedAtMs = self.clockMs) =>
+        extraFactFields(self, resolve(self, raw), decidedAtMs),
+    }),
+    perform: (self, raw, out, decidedAtMs = self.clockMs) => perform(self, resolve(self, raw), out, decidedAtMs),
   }
 }
 

@@ -143,8 +143,12 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
    * Returns extra fields for the `acted` fact, computed from the state just before the action, e.g. the term of the
    * committed entry. Invariants read only facts, and a witness of a few facts must suffice to show a violation.
    */
-  extraFactFields?(self: Self<S>, action: A): { readonly [name: string]: Json }
-  perform(self: Self<S>, action: A, out: Effects<S>): void
+  extraFactFields?(self: Self<S>, action: A, decidedAtMs?: ClockMs): { readonly [name: string]: Json }
+  /**
+   * `decidedAtMs` is the node's clock as its player saw it when choosing the action. The default is `self.clockMs`. It
+   * is earlier if a student's action had to wait, because the node was paused or slow.
+   */
+  perform(self: Self<S>, action: A, out: Effects<S>, decidedAtMs?: ClockMs): void
 }
 
 /**

@@ -104,7 +104,8 @@ export type OutgoingMessage =
 /** An item in the backlog of a paused or slow node. */
 export type BacklogItem =
   | { kind: 'deliver'; packet: Packet }
-  | { kind: 'act'; action: RecordedAction }
+  /** `decidedAtMs` is the node's clock as the student saw it when pressing the button. */
+  | { kind: 'act'; action: RecordedAction; decidedAtMs: number }
   | { kind: 'request'; client: number; n: number }
   | { kind: 'synced'; restartCount: number }
   | { kind: 'start'; restarted: boolean }

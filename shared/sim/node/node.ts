@@ -10,7 +10,7 @@ import { sendOutgoing } from './effects.ts'
 import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import type { RuleIndex, Run } from '../model/run.ts'
 import type { ActionSpec, Effects, Mission, Rng, Rule } from '../model/mission.ts'
-import type { InboxMessage, Json, MissionTypes, NodeEvent, Self } from '../model/types.ts'
+import type { ClockMs, InboxMessage, Json, MissionTypes, NodeEvent, Self } from '../model/types.ts'
 import type { NodeWorld, Packet } from '../model/world.ts'
 import { hasFired, recordFired, rescheduleTimers } from './timers.ts'
 import type { Refusal } from '../model/refusals.ts'
@@ -104,7 +104,13 @@ export function checkAction(
 }
 
 /** Performs an action and returns true, or emits `refused` and returns false. `rule` is null for a student's action. */
-export function performAction(run: Run, seat: number, action: MissionTypes['action'], rule: string | null): boolean {
+export function performAction(
+  run: Run,
+  seat: number,
+  action: MissionTypes['action'],
+  rule: string | null,
+  decidedAtMs?: ClockMs,
+): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
   const spec = (run.mission.protocol.actions as ActionSpecs)[action.kind]
@@ -122,14 +128,15 @@ export function performAction(run: Run, seat: number, action: MissionTypes['acti
     atMs: 0,
     kind: 'acted',
     node: self.id,
-    action: spec.extraFactFields === undefined ? action : { ...action, ...spec.extraFactFields(self, action) },
+    action:
+      spec.extraFactFields === undefined ? action : { ...action, ...spec.extraFactFields(self, action, decidedAtMs) },
     rule,
     message: inboxIndex < 0 ? null : (node.origins[inboxIndex]?.message ?? null),
     request: action.request === undefined ? null : (node.requestIds[action.request] ?? null),
     before: predecessorsOf(node),
     because: [],
   })
-  spec.perform(self, action, run.effects[seat] as Effects<MissionTypes>)
+  spec.perform(self, action, run.effects[seat] as Effects<MissionTypes>, decidedAtMs)
   return true
 }
 

@@ -9,7 +9,7 @@ import { nodeAt, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
-import type { Json, MissionTypes } from '../model/types.ts'
+import type { ClockMs, Json, MissionTypes } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
 type LocalAction = { [name: string]: Json | undefined }
@@ -52,12 +52,12 @@ export function autofillFields(
 }
 
 /** Performs a student's action on a running node, or emits `refused`. */
-export function performStudentAction(run: Run, seat: number, action: RecordedAction): void {
+export function performStudentAction(run: Run, seat: number, action: RecordedAction, decidedAtMs: ClockMs): void {
   const node = nodeAt(run, seat)
   updateClockReading(run, node)
   const parsed = parseStudentAction(run, node, action)
   if (!parsed.ok) return emitRefusal(run, node, action as Json, parsed.refusal)
-  performAction(run, seat, parsed.action, null)
+  performAction(run, seat, parsed.action, null, decidedAtMs)
   rescheduleTimers(run, seat)
 }
 
