@@ -92,6 +92,8 @@ function modelMapping(
         ? {
             type,
             value: withKey(key, jepsenOp.returnsValue && result !== undefined ? formatValue(result) : jepsenOp.value),
+            // Jepsen's `add` returns nothing, so the counter's new value needs a field of its own.
+            ...(jepsenOp.f === 'add' && typeof result === 'number' && { extraFields: { count: toEdn(result) } }),
           }
         : { type }
     },

@@ -24,7 +24,8 @@ const OPERATIONS: { readonly [model: string]: string } = {
   mutex: 'acquire, release; any client may release',
   'owned-mutex':
     'acquire, release; only the holder may release; arg is the owner, absent for the client (Jepsen: the process)',
-  counter: 'read; increment, decrement: arg is the amount, 1 by default (Jepsen also: add)',
+  counter:
+    'read; increment, decrement: arg is the amount, 1 by default (Jepsen also: add); result, if any, is the new value',
   queue: 'enqueue: arg is the value, not null; dequeue: result null if it was empty; first in, first out',
   'unordered-queue': 'enqueue, dequeue as for queue, but in any order',
   set: 'add: arg is the element; read: result is an array of all elements',

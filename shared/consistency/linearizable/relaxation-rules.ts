@@ -179,16 +179,14 @@ export function counterBounds(
 }
 
 /**
- * A non-zero update helps every read that it can precede. Whether the amounts fit the values read is left to the
- * explanation, which adds them up.
+ * A non-zero update helps every operation that it can precede and that returned a value. Whether the amounts fit those
+ * values is left to the explanation, which adds them up.
  */
 const counter: ModelRules = {
   findUseful: (indeterminate, completed, before) =>
     new Set(
       indeterminate.filter(
-        op =>
-          counterDelta(op) !== 0 &&
-          completed.some(read => read.f === 'read' && read.result !== undefined && !before(read, op)),
+        op => counterDelta(op) !== 0 && completed.some(other => typeof other.result === 'number' && !before(other, op)),
       ),
     ),
 }

@@ -40,9 +40,10 @@ const registerStates: StatesAtCut = (operations, from, splitAt) =>
 
 /**
  * Returns the initial states plus all updates that returned before the cut. Additions commute, so updates that span the
- * cut can be applied after it.
+ * cut can be applied after it. Returns null if an update returned a value, which fixes its place in the order.
  */
 const counterStates: StatesAtCut = (operations, from, splitAt) => {
+  if (operations.some(({ f, result }) => f !== 'read' && typeof result === 'number')) return null
   const counted = operations.filter(op => returnedBefore(op, splitAt)).reduce((sum, op) => sum + counterDelta(op), 0)
   return from.map(state => Number(state) + counted)
 }

@@ -150,6 +150,7 @@ describe('model validation says what was expected', () => {
     ['mutex', request('acquire', null, false), 'acquire returns nothing: leave result out'],
     ['counter', request('add', 1), 'f must be "increment", "decrement" or "read"'],
     ['counter', request('increment', 1.5), 'the arg of increment must be a whole number, or left out for 1'],
+    ['counter', request('increment', 1, '3'), 'the result of increment must be the new value, or left out'],
     ['counter', request('read', null, '3'), 'the result of a read must be a whole number, or left out'],
     ['owned-mutex', request('acquire', [1]), 'the arg of acquire must be the owner, a number or a string, or left out'],
     ['set', request('remove', 1), 'f must be "add" or "read"'],
@@ -174,6 +175,7 @@ describe('model validation says what was expected', () => {
       ['kv', request('append', 'a', undefined, 'x')],
       ['mutex', request('release', null)],
       ['counter', request('decrement', null)],
+      ['counter', request('increment', 1, 7)],
       ['counter', request('read', null, -1)],
       ['queue', request('dequeue', null, null)],
     ]

@@ -107,8 +107,11 @@ export function describeOperation(operation: Operation, naming: ClientNaming): s
     `did ${operation.f} ${formatValue(operation.arg)}`,
     `do ${operation.f} ${formatValue(operation.arg)}`,
   ]
-  const previousValueText = returnsPrevious(operation) ? ` where it found ${formatValue(operation.result)}` : ''
-  return `${naming.client(operation.client)} ${operation.status === 'ok' ? phrases[0] + previousValueText : `asked to ${phrases[1]}`}`
+  const { f, result } = operation
+  const newValueText =
+    (f === 'increment' || f === 'decrement') && typeof result === 'number' ? ` and got ${result}` : ''
+  const resultText = returnsPrevious(operation) ? ` where it found ${formatValue(result)}` : newValueText
+  return `${naming.client(operation.client)} ${operation.status === 'ok' ? phrases[0] + resultText : `asked to ${phrases[1]}`}`
 }
 
 /** Describes the request as an infinitive, such as `write 4`. */
