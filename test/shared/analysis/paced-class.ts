@@ -3,7 +3,7 @@
 // knows at that moment.
 
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
-import { nodeEventOf } from '#shared/analysis/decisions/offers.ts'
+import { messageOfferKey, nodeEventOf } from '#shared/analysis/decisions/offers.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
@@ -73,6 +73,16 @@ function isCurrent({ protocol }: Mission, self: Self, event: NodeEvent): boolean
   return event.on === 'start' || (protocol.timers(self)[event.name] ?? Infinity) <= self.clockMs
 }
 
+/**
+ * Returns the event of the latest duplicate of a message, or else the event itself. A duplicate or a retry may replace
+ * the card that a student is thinking about, and a person does not start over then.
+ */
+function latestDuplicateOf(mission: Mission, { inbox }: Self, event: NodeEvent): NodeEvent {
+  if (event.on !== 'message' || event.message.handled) return event
+  const key = messageOfferKey(mission, event.message)
+  return { on: 'message', message: inbox.findLast(other => messageOfferKey(mission, other) === key) ?? event.message }
+}
+
 /** Returns a refusal that the buttons of the event's message or request offer. Empty if there is none. */
 function refusalsFor({ protocol }: Mission, self: Self, event: NodeEvent): Action[] {
   if (event.on !== 'message' && event.on !== 'request') return []
@@ -139,9 +149,11 @@ export function playPacedClass(
   /** Acts on the event that the student has been thinking about. With a lag, it first only chooses. */
   function finish(student: Student, current: NonNullable<Student['current']>): void {
     const { seat, rules, strategy } = student
-    const { event, chosen } = current
+    const { chosen } = current
     student.current = null
     if (chosen !== undefined) return chosen.forEach(action => press(seat, action))
+    const isUnchanged = rules.some(rule => applies(seat, rule, current.event))
+    const event = isUnchanged ? current.event : latestDuplicateOf(mission, sim.self(seat), current.event)
     const isDecision = pendingRules(mission, level, sim.self(seat), event).some(
       ([, rule]) => rule.category === 'decision',
     )
