@@ -1,22 +1,23 @@
-import { formatSecondsWithUnit } from '../../i18n/format.ts'
-import { formatSeconds } from '../../invariants/common/format.ts'
+import { formatClock, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { Json } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
-import type { ExactlyOnceTypes, Refusal } from './state.ts'
+import { QUEUE_CAPACITY } from './state.ts'
+import type { ActionInFact, ExactlyOnceTypes, Refusal } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'One of you is the bank; the others are tills, the nodes where clients pay. A till sends each charge to the bank, which books it in its ledger. Often the till times out. Was the charge lost, or the response? Every purchase must be paid exactly once, and every retry lengthens the bank’s queue.',
+    'One of you is the bank; the others are tills, the nodes where clients pay. A till sends each charge to the bank, which books it in its ledger. Often the till times out. Was the charge lost, or the response? The goal is exactly-once processing of each purchase, and every retry lengthens the bank’s queue.',
   ruleCard: {
     title: 'Rules of the shop',
     rules: [
       { strong: 'Tills send at least once.', rest: 'After a timeout they retry with the same idempotency key.' },
-      { strong: 'The bank books at most once.', rest: 'It looks up each key in its ledger.' },
-      { strong: 'Reply “paid”', rest: 'only after the bank responds “booked”.' },
+      { strong: 'The bank books at most once.', rest: 'Deduplication: it looks up each key in its ledger.' },
+      { strong: 'Reply “paid”', rest: 'only after the bank responds “booked” for that purchase.' },
       {
         strong: 'Exponential backoff:',
         rest: time => `a till waits ${time('initialTimeoutMs')}, then twice as long each time.`,
@@ -32,8 +33,8 @@ const lesson: Lesson = {
         title: 'Rules of the till',
         rules: [
           { strong: 'The purchase is the idempotency key,', rest: 'like c2-7. Use it on every attempt.' },
-          { strong: 'Reply “paid”', rest: 'only after the bank responds “booked”.' },
-          { strong: 'Never reply “not charged”', rest: 'once you have sent a charge.' },
+          { strong: 'Reply “paid”', rest: 'only after the bank responds “booked” for that purchase.' },
+          { strong: 'Never reply “not charged”:', rest: 'any attempt, at any till, may be booked.' },
           {
             strong: 'Exponential backoff:',
             rest: time => `retry after ${time('initialTimeoutMs')}, then double the timeout each time.`,
@@ -72,8 +73,8 @@ const lesson: Lesson = {
       atMs: 24_000,
       cue: 'Drop 30% of all messages. Ask a till to read its three scenarios aloud.',
       faultType: 'loss',
-      question: 'A till times out. Has the money moved?',
-      answers: ['Yes', 'No', 'The till cannot know'],
+      question: 'A till times out. What does it know about the money?',
+      answers: ['It has moved', 'It has not moved', 'Nothing: both are possible'],
     },
     {
       atMs: 100_000,
@@ -102,7 +103,8 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      question: 'A till retries until it receives “booked”. How often does its charge arrive?',
+      question:
+        'A till retries until it receives “booked”. What is the strongest guarantee about the delivery of its charge?',
       facts: 'no-lost-payment',
       answers: ['At most once', 'At least once', 'Exactly once'],
     },
@@ -134,23 +136,28 @@ const lesson: Lesson = {
       'An identifier for one operation. Every attempt carries the same one, so the receiver can detect duplicates.',
     idempotent: 'Having the same effect whether it is done once or several times.',
     duplicate: 'A message that repeats an earlier one, because of a retry or a network fault.',
+    deduplication: 'Detecting a duplicate by its idempotency key, and responding without repeating its effect.',
     ledger: 'The bank’s record on disk of every payment, with its key. To book a charge is to add it to the ledger.',
     timeout: 'How long a sender waits for a response. When it expires, the outcome is still unknown.',
     retry: 'Another attempt at a request that has not been confirmed.',
     'at least once': 'The sender retries until it gets a response. Nothing is lost, but a message may arrive twice.',
     'at most once': 'An operation is never performed a second time, but it may not be performed at all.',
     'exactly once':
-      'At-least-once delivery with at-most-once processing. A message may arrive twice, but takes effect once.',
+      'At-least-once delivery with at-most-once processing. A message may arrive twice, but takes effect once. This is the mission’s guarantee.',
     backoff:
       'Waiting longer before each retry; exponential if the wait is multiplied. Real systems add random jitter to spread retries out.',
     queue: 'The charges that the bank has accepted but not yet processed, in order of arrival.',
-    'load shedding': 'Rejecting some requests under overload, so that the others are served in time.',
-    backpressure: 'A signal from an overloaded receiver that makes its senders slow down.',
+    'load shedding':
+      'Rejecting some requests under overload, so that the others are served in time. The bank’s “busy” does this.',
+    backpressure:
+      'A signal from an overloaded receiver that makes its senders slow down. Unlike load shedding, it rejects nothing.',
     latency: 'The time from a client’s request to its reply.',
     'circuit breaker':
       'After repeated failures, a caller stops sending for a while. It then lets one request through as a test.',
   },
 }
+
+const clock = (ms: Json | undefined): string => formatClock(Number(ms), 'm:ss')
 
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   'no-double-charge': {
@@ -158,15 +165,17 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     prevention:
       'Use the purchase as the idempotency key on every attempt, and book a key only if it is not in the ledger on disk.',
     sentence: v =>
-      `${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['firstBookedAtMs'])} and again at ${formatSeconds(v['atMs'])}. ${
-        v['newKey'] === null ? 'The key was the same.' : `${v['atFault']} had sent it with a new key, ${v['newKey']}.`
+      `A client paid twice: ${v['bank']} booked purchase ${v['purchase']} at ${clock(v['firstBookedAtMs'])} and again at ${clock(v['atMs'])}. ${
+        v['newKey'] === null
+          ? `The key was the same${v['hadCrashed'] === true ? `, and ${v['bank']} had crashed in between` : ''}.`
+          : `${v['atFault']} had sent it with a new key, ${v['newKey']}.`
       }`,
   },
   'no-lost-payment': {
     statement: 'If a client is told "paid", the bank has persisted the payment.',
     prevention: 'A till replies "paid" only after "booked". The bank responds "booked" only for a key in its ledger.',
     sentence: v =>
-      `${v['till']} replied "paid" at ${formatSeconds(v['atMs'])}, but ${v['purchase']} was not booked.${
+      `${v['till']} told a client "paid" at ${clock(v['atMs'])}, but purchase ${v['purchase']} was not booked.${
         v['atFault'] === v['till'] ? '' : ` ${v['atFault']} had confirmed it.`
       }`,
   },
@@ -174,13 +183,13 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     statement: 'If a client is told "not charged", no money moves for that purchase.',
     prevention: 'A timeout does not mean failure. Retry with the same key until the bank confirms the charge.',
     sentence: v =>
-      `${v['atFault']} replied "not charged" at ${formatSeconds(v['repliedAtMs'])}. ${v['bank']} booked ${v['purchase']} at ${formatSeconds(v['bookedAtMs'])}.`,
+      `${v['atFault']} told a client "not charged" at ${clock(v['repliedAtMs'])}, but ${v['bank']} booked purchase ${v['purchase']} at ${clock(v['bookedAtMs'])}.`,
   },
   'short-line': {
     statement: 'At most six charges wait in the bank’s queue.',
     prevention: 'When the queue is full, reject new charges as "busy".',
     sentence: v =>
-      `${v['atFault']} accepted another charge at ${formatSeconds(v['atMs'])}, so ${v['waiting']} were waiting in its queue.`,
+      `${v['atFault']} accepted another charge at ${clock(v['atMs'])}, so ${v['waiting']} were waiting in its queue.`,
   },
 }
 
@@ -219,13 +228,46 @@ const facts: MissionFactText<ExactlyOnceTypes> = {
     timer === 'service' ? `${node} is ready to decide on the next charge.` : `${node} times out waiting for the bank.`,
 }
 
+/** Steps of a witness, which say what the ledger held. */
+const evidence = {
+  ledger: (bank: string, purchase: string, keys: readonly string[]): string =>
+    `${bank}'s ledger on disk has ${keys.length === 1 ? '1 entry' : `${keys.length} entries`} for purchase ${purchase}, with the ${keys.length === 1 ? 'key' : 'keys'} ${keys.join(', ')}.`,
+  falseBooked: (bank: string, till: string, key: string): string =>
+    `${bank} tells ${till} that ${key} is booked, but its ledger on disk has no such entry.`,
+  falsePaid: (till: string, purchase: string): string =>
+    `${till} tells the client that ${purchase} is paid, but the bank's ledger on disk has no entry for it.`,
+}
+
+const attempts = (count: number): string => `${count} ${count === 1 ? 'attempt' : 'attempts'}`
+
+function describeWrongMove(node: string, action: ActionInFact): string | null {
+  switch (action.kind) {
+    case 'charge-with-new-key':
+      return `${node} sent ${action.attemptCount === 0 ? 'its first charge' : 'a retry'} for purchase ${action.key} with a new idempotency key, so the bank could not recognise a duplicate.`
+    case 'reply-paid':
+      return `${node} replied “paid” for purchase ${action.key} after ${attempts(action.attemptCount)} without a confirmation, although the charge could have been lost or still be queued.`
+    case 'reply-not-charged':
+      return `${node} replied “not charged” for purchase ${action.key} after ${attempts(action.attemptCount)}, although it could not rule out a booking.`
+    case 'book':
+      return `${node} booked the key ${action.key}, although that key was already in its ledger.`
+    case 'ack-duplicate':
+      return `${node} confirmed the key ${action.key} as a duplicate, although that key was not in its ledger.`
+    case 'enqueue':
+      return `${node} queued a charge instead of shedding it, although ${action.waiting} were waiting and the limit is ${QUEUE_CAPACITY}.`
+    case 'set-queue-capacity':
+      return `${node} set its queue capacity to ${action.queueCapacity} instead of ${QUEUE_CAPACITY}.`
+    default:
+      return null
+  }
+}
+
 const describeHead = (key: string, similarKey: string | null): string =>
   similarKey === null ? `I am processing ${key}.` : `I am processing ${key}, and ${similarKey} is in my ledger.`
 
 const debrief = {
   bets: {
     status: (purchase: string): string => `You have no “booked” for ${purchase}. Where is it now?`,
-    statuses: { absent: 'Not at the bank', queued: 'In its queue', booked: 'In its ledger' },
+    statuses: { absent: 'Not at the bank', queued: 'Only in its queue', booked: 'In its ledger' },
     queueLength: 'How many charges is the bank queueing or processing now?',
     tillWaiting: 'Does a till still wait for a payment that you have booked?',
     clients: 'How many clients wait at the tills now?',
@@ -434,18 +476,20 @@ export const english = {
   },
   rules: {
     charge: 'When a client wants to pay, send a charge with the purchase as its idempotency key.',
-    'reply-paid': 'When the bank responds “booked”, reply “paid”.',
+    'reply-paid': 'When the bank responds “booked” for a purchase, reply “paid” to its client.',
     retry: (time: DurationFormatter) =>
       `After ${time('initialTimeoutMs')} without a response, retry with the same key. Double the timeout each time.`,
     'enqueue-while-short': 'While the queue is short, accept every charge.',
     enqueue: 'If the queue has a free slot, accept the charge.',
-    reject: 'If the queue is full, reject the charge as “busy”.',
+    reject: 'If the queue is full, shed load: reject the charge as “busy”.',
     'book-distinct': 'Book a charge that resembles nothing in your ledger.',
     book: 'If a charge’s key is not in your ledger, book it, however similar it looks.',
     'ack-duplicate': 'If a charge’s key is already in your ledger, only respond “booked” again.',
   },
   invariants,
   facts,
+  evidence,
+  describeWrongMove,
   debrief,
   metrics: {
     charges: 'Attempts per payment',

@@ -1,11 +1,12 @@
-import { formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatClock, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
 import type { DebriefText, ExactlyOnceText } from './en.ts'
+import { QUEUE_CAPACITY } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Uno de vosotros es el banco; los demás son cajas, los nodos donde pagan los clientes. La caja envía cada cobro al banco, que lo anota en su libro mayor. A menudo vence el tiempo de espera. ¿Se perdió el cobro o la respuesta? Cada compra debe pagarse exactamente una vez, y cada reintento alarga la cola del banco.',
+    'Uno de vosotros es el banco; los demás son cajas, los nodos donde pagan los clientes. La caja envía cada cobro al banco, que lo anota en su libro mayor. A menudo vence el tiempo de espera. ¿Se perdió el cobro o la respuesta? Cada compra debe procesarse exactamente una vez, y cada reintento alarga la cola del banco.',
   ruleCard: {
     title: 'Reglas de la tienda',
     rules: [
@@ -13,8 +14,8 @@ const lesson: Lesson = {
         strong: 'Las cajas envían al menos una vez.',
         rest: 'Si vence el tiempo de espera, reintentan con la misma clave de idempotencia.',
       },
-      { strong: 'El banco anota como máximo una vez.', rest: 'Busca cada clave en su libro mayor.' },
-      { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco.' },
+      { strong: 'El banco anota como máximo una vez.', rest: 'Deduplicación: busca cada clave en su libro mayor.' },
+      { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco para esa compra.' },
       {
         strong: 'Espera exponencial:',
         rest: time => `una caja espera ${time('initialTimeoutMs')}, y luego el doble cada vez.`,
@@ -30,8 +31,8 @@ const lesson: Lesson = {
         title: 'Reglas de la caja',
         rules: [
           { strong: 'La compra es la clave de idempotencia,', rest: 'como c2-7. Úsala en cada intento.' },
-          { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco.' },
-          { strong: 'Nunca respondas «no cobrado»', rest: 'si ya enviaste un cobro.' },
+          { strong: 'Responde «pagado»', rest: 'solo tras recibir «anotado» del banco para esa compra.' },
+          { strong: 'Nunca respondas «no cobrado»:', rest: 'cualquier intento, de cualquier caja, puede anotarse.' },
           {
             strong: 'Espera exponencial:',
             rest: time => `reintenta a los ${time('initialTimeoutMs')}, y luego espera el doble cada vez.`,
@@ -70,8 +71,8 @@ const lesson: Lesson = {
       atMs: 24_000,
       cue: 'Descarta el 30 % de los mensajes. Pide a una caja que lea en voz alta sus tres escenarios.',
       faultType: 'loss',
-      question: 'A una caja le vence el tiempo de espera. ¿Se ha movido el dinero?',
-      answers: ['Sí', 'No se ha movido', 'La caja no puede saberlo'],
+      question: 'A una caja le vence el tiempo de espera. ¿Qué sabe del dinero?',
+      answers: ['Que se ha movido', 'Que no se ha movido', 'Nada: ambas cosas son posibles'],
     },
     {
       atMs: 100_000,
@@ -100,7 +101,8 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      question: 'Una caja reintenta hasta recibir «anotado». ¿Cuántas veces llega su cobro?',
+      question:
+        'Una caja reintenta hasta recibir «anotado». ¿Cuál es la garantía más fuerte sobre la entrega de su cobro?',
       facts: 'no-lost-payment',
       answers: ['Como máximo una vez', 'Al menos una vez', 'Exactamente una vez'],
     },
@@ -132,6 +134,7 @@ const lesson: Lesson = {
       'El identificador de una operación. Es el mismo en cada intento, y así el receptor detecta los duplicados.',
     idempotente: 'Que tiene el mismo efecto tanto si se hace una vez como si se hace varias.',
     duplicado: 'Un mensaje que repite otro anterior, por un reintento o por un fallo de la red.',
+    deduplicación: 'Detectar un duplicado por su clave de idempotencia, y responder sin repetir su efecto.',
     'libro mayor':
       'El registro en disco de todos los pagos del banco, con sus claves. Anotar un cobro es añadirlo al libro.',
     'tiempo de espera':
@@ -141,20 +144,21 @@ const lesson: Lesson = {
       'El emisor reintenta hasta recibir respuesta. Nada se pierde, pero un mensaje puede llegar dos veces.',
     'como máximo una vez': 'Una operación nunca se ejecuta por segunda vez, pero puede no ejecutarse.',
     'exactamente una vez':
-      'Entrega al menos una vez y procesamiento como máximo una vez. El mensaje puede repetirse; su efecto, no.',
+      'Entrega al menos una vez y procesamiento como máximo una vez. El mensaje puede repetirse; su efecto, no. Es la garantía de esta misión.',
     'espera exponencial':
       'Multiplicar la espera antes de cada reintento (backoff). Los sistemas reales añaden azar (jitter) para repartir los reintentos.',
     cola: 'Los cobros que el banco ha aceptado y aún no ha procesado, por orden de llegada.',
     'descarte de carga':
-      'Rechazar algunas peticiones durante una sobrecarga, para atender las demás a tiempo (load shedding).',
-    contrapresión: 'Una señal de un receptor sobrecargado que hace frenar a los emisores (backpressure).',
+      'Rechazar algunas peticiones durante una sobrecarga, para atender las demás a tiempo (load shedding). Es lo que hace el «ocupado» del banco.',
+    contrapresión:
+      'Una señal de un receptor sobrecargado que hace frenar a los emisores (backpressure). A diferencia del descarte de carga, no rechaza nada.',
     latencia: 'El tiempo entre la petición de un cliente y su respuesta.',
     disyuntor:
       'Tras varios fallos, el emisor deja de enviar durante un tiempo. Luego deja pasar una petición de prueba (circuit breaker).',
   },
 }
 
-const atTime = (ms: Json | undefined): string => `a los ${formatSecondsWithUnit(Number(ms), 'exact', ',')}`
+const atTime = (ms: Json | undefined): string => `en ${formatClock(Number(ms), 'm:ss')}`
 
 const invariants: ExactlyOnceText['invariants'] = {
   'no-double-charge': {
@@ -162,9 +166,9 @@ const invariants: ExactlyOnceText['invariants'] = {
     prevention:
       'Usa la compra como clave de idempotencia en cada intento, y anota una clave solo si no está en el libro mayor del disco.',
     sentence: v =>
-      `${v['bank']} anotó ${v['purchase']} ${atTime(v['firstBookedAtMs'])} y otra vez ${atTime(v['atMs'])}. ${
+      `Un cliente pagó dos veces: ${v['bank']} anotó la compra ${v['purchase']} ${atTime(v['firstBookedAtMs'])} y otra vez ${atTime(v['atMs'])}. ${
         v['newKey'] === null
-          ? 'La clave era la misma.'
+          ? `La clave era la misma${v['hadCrashed'] === true ? `, y ${v['bank']} se había caído entre medias` : ''}.`
           : `${v['atFault']} la había enviado con una clave nueva, ${v['newKey']}.`
       }`,
   },
@@ -173,7 +177,7 @@ const invariants: ExactlyOnceText['invariants'] = {
     prevention:
       'Una caja responde «pagado» solo tras «anotado». El banco responde «anotado» solo si la clave está en su libro mayor.',
     sentence: v =>
-      `${v['till']} respondió «pagado» ${atTime(v['atMs'])}, pero ${v['purchase']} no estaba anotada.${
+      `${v['till']} dijo «pagado» a un cliente ${atTime(v['atMs'])}, pero la compra ${v['purchase']} no estaba anotada.${
         v['atFault'] === v['till'] ? '' : ` ${v['atFault']} la había confirmado.`
       }`,
   },
@@ -182,7 +186,7 @@ const invariants: ExactlyOnceText['invariants'] = {
     prevention:
       'Que venza el tiempo de espera no implica un fallo. Reintenta con la misma clave hasta que el banco confirme el cobro.',
     sentence: v =>
-      `${v['atFault']} respondió «no cobrado» ${atTime(v['repliedAtMs'])}. ${v['bank']} anotó ${v['purchase']} ${atTime(v['bookedAtMs'])}.`,
+      `${v['atFault']} dijo «no cobrado» a un cliente ${atTime(v['repliedAtMs'])}, pero ${v['bank']} anotó la compra ${v['purchase']} ${atTime(v['bookedAtMs'])}.`,
   },
   'short-line': {
     statement: 'En la cola del banco esperan seis cobros como máximo.',
@@ -229,13 +233,45 @@ const facts: ExactlyOnceText['facts'] = {
       : `${node} agota su tiempo de espera sin respuesta del banco.`,
 }
 
+const evidence: ExactlyOnceText['evidence'] = {
+  ledger: (bank, purchase, keys) =>
+    `El libro mayor de ${bank} en disco tiene ${keys.length === 1 ? '1 anotación' : `${keys.length} anotaciones`} de la compra ${purchase}, con ${keys.length === 1 ? 'la clave' : 'las claves'} ${keys.join(', ')}.`,
+  falseBooked: (bank, till, key) =>
+    `${bank} dice a ${till} que ${key} está anotada, pero su libro mayor en disco no tiene esa anotación.`,
+  falsePaid: (till, purchase) =>
+    `${till} dice al cliente que ${purchase} está pagada, pero el libro mayor en disco no la tiene anotada.`,
+}
+
+const attempts = (count: number): string => `${count} ${count === 1 ? 'intento' : 'intentos'}`
+
+const describeWrongMove: ExactlyOnceText['describeWrongMove'] = (node, action) => {
+  switch (action.kind) {
+    case 'charge-with-new-key':
+      return `${node} envió ${action.attemptCount === 0 ? 'su primer cobro' : 'un reintento'} de la compra ${action.key} con una clave de idempotencia nueva, así que el banco no podía reconocer un duplicado.`
+    case 'reply-paid':
+      return `${node} respondió «pagado» a la compra ${action.key} tras ${attempts(action.attemptCount)} sin confirmar, aunque el cobro podía haberse perdido o seguir en cola.`
+    case 'reply-not-charged':
+      return `${node} respondió «no cobrado» a la compra ${action.key} tras ${attempts(action.attemptCount)}, aunque no podía descartar una anotación.`
+    case 'book':
+      return `${node} anotó la clave ${action.key}, aunque ya estaba en su libro mayor.`
+    case 'ack-duplicate':
+      return `${node} confirmó la clave ${action.key} como duplicada, aunque no estaba en su libro mayor.`
+    case 'enqueue':
+      return `${node} encoló un cobro en vez de descartarlo, aunque esperaban ${action.waiting} y el límite es ${QUEUE_CAPACITY}.`
+    case 'set-queue-capacity':
+      return `${node} fijó la capacidad de su cola en ${action.queueCapacity} en vez de ${QUEUE_CAPACITY}.`
+    default:
+      return null
+  }
+}
+
 const describeHead = (key: string, similarKey: string | null): string =>
   similarKey === null ? `Proceso ${key}.` : `Proceso ${key}, y ${similarKey} está en mi libro mayor.`
 
 const debrief: DebriefText = {
   bets: {
     status: purchase => `No tienes un «anotado» de ${purchase}. ¿Dónde está ahora?`,
-    statuses: { absent: 'Fuera del banco', queued: 'En su cola', booked: 'En su libro' },
+    statuses: { absent: 'Fuera del banco', queued: 'Solo en su cola', booked: 'En su libro' },
     queueLength: '¿Cuántos cobros tiene ahora el banco, en cola o en proceso?',
     tillWaiting: '¿Espera aún alguna caja un pago que ya has anotado?',
     clients: '¿Cuántos clientes esperan ahora en las cajas?',
@@ -428,18 +464,20 @@ export const spanish: ExactlyOnceText = {
   },
   rules: {
     charge: 'Cuando un cliente quiere pagar, envía un cobro con la compra como clave de idempotencia.',
-    'reply-paid': 'Cuando recibas «anotado» del banco, responde «pagado».',
+    'reply-paid': 'Cuando recibas «anotado» del banco para una compra, responde «pagado» a su cliente.',
     retry: time =>
       `Tras ${time('initialTimeoutMs')} sin respuesta, reintenta con la misma clave. Dobla el tiempo de espera cada vez.`,
     'enqueue-while-short': 'Mientras la cola sea corta, acepta todo cobro.',
     enqueue: 'Si queda sitio en la cola, acepta el cobro.',
-    reject: 'Si la cola está llena, rechaza el cobro con «ocupado».',
+    reject: 'Si la cola está llena, descarta carga: rechaza el cobro con «ocupado».',
     'book-distinct': 'Anota un cobro que no se parezca a nada de tu libro mayor.',
     book: 'Si la clave de un cobro no está en tu libro mayor, anótalo, por mucho que se parezca.',
     'ack-duplicate': 'Si la clave de un cobro ya está en tu libro mayor, solo repite «anotado».',
   },
   invariants,
   facts,
+  evidence,
+  describeWrongMove,
   debrief,
   metrics: {
     charges: 'Intentos por pago',

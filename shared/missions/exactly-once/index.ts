@@ -49,6 +49,8 @@ const workload: Workload<ExactlyOnceTypes> = {
   sessionFrom: ({ purchaseNumber }) => purchaseNumber,
   dependencies: ({ bank }) => ({ nodes: [bank] }),
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
+  // Clients never read their account, so there is no object whose history could be checked.
+  guarantee: { name: 'exactly-once processing', invariants: ['no-lost-payment', 'no-hidden-charge'] },
 }
 
 /** The faults produce, one after another, each reason for which a till can time out. */
@@ -112,7 +114,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
   defineMission<ExactlyOnceTypes>(t, {
     id: 'exactly-once',
-    version: 1,
+    version: 2,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

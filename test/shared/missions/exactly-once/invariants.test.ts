@@ -43,8 +43,14 @@ describe('no-double-charge', () => {
       persist(check, 1_000 * count, Array<Charge>(count).fill(same)),
     )
     expect(violations(check)).toEqual([
-      { witness: [first, second], sentence: 'A booked c1-1 at 1 s and again at 2 s. The key was the same.' },
-      { witness: [first, third], sentence: 'A booked c1-1 at 1 s and again at 3 s. The key was the same.' },
+      {
+        witness: [first, second],
+        sentence: 'A client paid twice: A booked purchase c1-1 at 0:01 and again at 0:02. The key was the same.',
+      },
+      {
+        witness: [first, third],
+        sentence: 'A client paid twice: A booked purchase c1-1 at 0:01 and again at 0:03. The key was the same.',
+      },
     ])
   })
 
@@ -61,7 +67,11 @@ describe('no-double-charge', () => {
       persist(check, 2_000, ledger),
     ]
     expect(violations(check)).toEqual([
-      { witness, sentence: 'A booked c1-1 at 1 s and again at 2 s. C had sent it with a new key, k1C2.' },
+      {
+        witness,
+        sentence:
+          'A client paid twice: A booked purchase c1-1 at 0:01 and again at 0:02. C had sent it with a new key, k1C2.',
+      },
     ])
   })
 
@@ -88,7 +98,7 @@ describe('no-lost-payment', () => {
     const answer = check.reply(1_000, 'B', reply('paid'))
     persist(check, 1_001, [charge('c1-2'), charge('c1-1')])
     expect(violations(check)).toEqual([
-      { witness: [answer], sentence: 'B replied "paid" at 1 s, but c1-1 was not booked.' },
+      { witness: [answer], sentence: 'B told a client "paid" at 0:01, but purchase c1-1 was not booked.' },
     ])
   })
 
@@ -115,8 +125,8 @@ describe('no-hidden-charge', () => {
     for (const check of [early, late]) check.reply(12_000, 'B', reply('not-charged'))
     persist(late, 90_000, [charge('c1-1')])
     expect([...violations(early), ...violations(late)].map(({ sentence }) => sentence)).toEqual([
-      'B replied "not charged" at 12 s. A booked c1-1 at 5 s.',
-      'B replied "not charged" at 12 s. A booked c1-1 at 90 s.',
+      'B told a client "not charged" at 0:12, but A booked purchase c1-1 at 0:05.',
+      'B told a client "not charged" at 0:12, but A booked purchase c1-1 at 1:30.',
     ])
   })
 })

@@ -3,6 +3,7 @@ import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildSliders } from '#client/model/student/sliders.ts'
 import { missionForRole } from '#shared/missions/resolve-text.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
+import { describeChain, describeFact } from '#shared/describe/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
@@ -18,6 +19,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { playPacedClass } from '../../analysis/paced-class.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
 
 const mission = missions['exactly-once']!
@@ -231,6 +233,30 @@ test.each([
 ])('%s gives the %s a debrief headline that correct play never produces', (rules, role, actual) => {
   expect(headlinesOf(rules)).toContainEqual(expect.stringMatching(`^${role} .*${actual}`))
   expect(headlinesOf('good').filter(headline => headline.endsWith(actual))).toEqual([])
+})
+
+describe('the root cause', () => {
+  /** Plays a round in which all students hold a misconception, and describes its first cause. */
+  function firstCauseOf(misconception: string) {
+    const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 1_000, strategyOf: () => misconception })
+    const cause = watcher.causes()[0]!
+    return {
+      decision: describeChain(cause, mission)[0].sentence,
+      witness: cause.effect.because.map(n => describeFact(facts[n]!, mission, cause.effect)).join(' '),
+    }
+  }
+
+  test('of a hidden charge is the reply "not charged"', () => {
+    const { decision, witness } = firstCauseOf('silence-means-no')
+    expect(decision).toMatch(/^[A-E] replied “not charged” for purchase c\d-\d after 1 attempt,/)
+    expect(witness).toMatch(/ledger on disk has 1 entry for purchase c\d-\d/)
+  })
+
+  test('of a lost payment has a witness which says that the ledger lacks the confirmed key', () => {
+    const { decision, witness } = firstCauseOf('same-amount')
+    expect(decision).toMatch(/as a duplicate, although that key was not in its ledger\.$/)
+    expect(witness).toMatch(/is booked, but its ledger on disk has no such entry\./)
+  })
 })
 
 const headlines = new Map<string, string[]>()
