@@ -9,34 +9,18 @@ import { formatSeconds } from '../common/format.ts'
 
 /**
  * The acquisition or release of a lock. A holder that acquires the lock again holds it until the new expiry time.
- *
- * - `untilMs`: the true time at which the lock expires, as a lease does (Gray and Cheriton, "Leases", 1989); null if it
- *   never does.
- * - `clockMs`: the acquisition time on the lock service's clock. If it is given, `untilMs` is on that clock too.
- * - `grant`: the grant's number, if grants are numbered. Releasing an earlier grant then does not release the current
- *   one, and each premature grant is a separate violation.
- * - `requestNumber`: the number of the holder's request that was granted. Only a newer request shows that the holder
- *   has given up its earlier grants.
+ * `untilMs` is the true time at which the lock expires, as a lease does (Gray and Cheriton, "Leases", 1989), or null if
+ * it never does.
  */
 export type LockEvent =
-  | {
-      change: 'taken'
-      lock: string
-      holder: string
-      untilMs: SimMs | null
-      clockMs?: number
-      grant?: number
-      requestNumber?: number
-    }
-  | { change: 'left'; lock: string; holder: string; grant?: number }
+  | { change: 'taken'; lock: string; holder: string; untilMs: SimMs | null }
+  | { change: 'left'; lock: string; holder: string }
 
 interface Holder {
   holder: string
   fact: FactNo
   atMs: SimMs
   untilMs: SimMs | null
-  grant: number | null
-  requestNumber?: number
 }
 interface Holders {
   locks: JsonMap<Holder[]>
@@ -45,8 +29,8 @@ interface Holders {
 /**
  * Checks mutual exclusion: a lock never has two holders at once (Dijkstra, "Solution of a problem in concurrent
  * programming control", 1965). A lease that expires in the same millisecond as the next one begins does not overlap it.
- * Reports one violation per lock and pair of holders, and per grant if grants are numbered. Time per fact is linear in
- * the number of concurrent holders, which is one until the invariant is violated.
+ * Reports one violation per lock and pair of holders. Time per fact is linear in the number of concurrent holders,
+ * which is one until the invariant is violated.
  */
 export const oneHolder = (
   lockEvents: Extractor<LockEvent>,
@@ -60,45 +44,24 @@ export const oneHolder = (
   ...overrides,
   init: () => ({ locks: {} }),
   folds: createEventHandlers(lockEvents, (state, event, fact, checker) => {
-    const { lock, holder, grant = null } = event
-    const holders = getOrCreate(state.locks, lock, () => [])
+    const { lock, holder } = event
+    const others = (getEntry(state.locks, lock) ?? []).filter(entry => entry.holder !== holder)
     if (event.change === 'left') {
-      setEntry(
-        state.locks,
-        lock,
-        holders.filter(entry => entry.holder !== holder || entry.grant !== grant),
-      )
+      setEntry(state.locks, lock, others)
       return
     }
-    const { clockMs = fact.atMs, untilMs, requestNumber } = event
-    const isReplaced = (entry: Holder): boolean =>
-      entry.holder === holder && (requestNumber ?? Infinity) > (entry.requestNumber ?? -Infinity)
-    const active = holders.filter(entry => !isReplaced(entry) && (entry.untilMs === null || entry.untilMs > clockMs))
-    for (const entry of active.filter(other => other.holder !== holder)) {
-      checker.reportViolation(
-        `${lock} ${entry.holder} ${holder}${grant === null ? '' : ` ${grant}`}`,
-        [entry.fact, fact.n],
-        {
-          lock,
-          first: entry.holder,
-          firstMs: entry.atMs,
-          untilMs: entry.untilMs === null ? null : entry.untilMs - clockMs + fact.atMs,
-          second: holder,
-          secondMs: fact.atMs,
-        },
-      )
+    const active = others.filter(({ untilMs }) => untilMs === null || untilMs > fact.atMs)
+    for (const entry of active) {
+      checker.reportViolation(`${lock} ${entry.holder} ${holder}`, [entry.fact, fact.n], {
+        lock,
+        first: entry.holder,
+        firstMs: entry.atMs,
+        untilMs: entry.untilMs,
+        second: holder,
+        secondMs: fact.atMs,
+      })
     }
-    setEntry(state.locks, lock, [
-      ...active,
-      {
-        holder,
-        fact: fact.n,
-        atMs: fact.atMs,
-        untilMs,
-        grant,
-        ...(requestNumber === undefined ? {} : { requestNumber }),
-      },
-    ])
+    setEntry(state.locks, lock, [...active, { holder, fact: fact.n, atMs: fact.atMs, untilMs: event.untilMs }])
   }),
   // Exercised when a lock is acquired by a different holder than last time.
   coverage: defineCoverage<{ last: JsonMap<string> }>({

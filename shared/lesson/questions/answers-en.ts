@@ -109,8 +109,8 @@ export const answers: MissionAnswers = {
   ],
   lease: [
     {
-      option: 1,
-      why: 'Silence does not distinguish a crashed holder from a slow one. But a correct holder stops by itself when its lease expires.',
+      option: 2,
+      why: 'A silent holder may be alive, but it stops when its lease expires. Its clock may run slow, so the lock service adds a drift margin.',
     },
     {
       option: 2,
@@ -118,7 +118,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 0,
-      why: 'The request was sent before the lock service started the lease. So the lease expires at the worker first, whatever the two clocks show.',
+      why: 'Only that request certainly left before the lock service started the lease; a retry may leave later. So the lease expires at the worker first.',
     },
     {
       option: 1,

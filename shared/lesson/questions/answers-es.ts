@@ -112,8 +112,8 @@ export const answers: MissionAnswers = {
   ],
   lease: [
     {
-      option: 1,
-      why: 'El silencio no distingue a un titular caído de uno lento. Pero un titular correcto se detiene por sí mismo cuando caduca su concesión.',
+      option: 2,
+      why: 'Un titular que calla puede estar vivo, pero para cuando caduca su concesión. Su reloj puede ir lento, así que se añade un margen de deriva.',
     },
     {
       option: 2,
@@ -121,7 +121,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 0,
-      why: 'La petición salió antes de que el servicio de cerrojos iniciara la concesión. Así caduca primero para el operario, marquen lo que marquen los relojes.',
+      why: 'Solo esa petición salió seguro antes de que empezara la concesión; un reintento puede salir después. Así caduca primero para el operario.',
     },
     {
       option: 1,

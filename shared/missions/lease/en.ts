@@ -1,25 +1,32 @@
-import { formatSecondsWithUnit } from '../../i18n/format.ts'
-import { formatSeconds } from '../../invariants/common/format.ts'
+import { formatClock, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { Json } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
-import type { Action, LeaseTypes, Message } from './state.ts'
+import type { Action, ActionInFact, LeaseTypes, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'One of you is the lock service, one is the file server, and the others are workers. Clients ask to increment a counter in the file. A worker acquires the lock, reads, works and writes. The lock is a lease, so it expires. But a paused worker may resume and still believe that it holds the lock.',
+    'You are a lock service, a file server and workers. Clients increment a counter in the file, and it must be linearizable: no update is lost. For mutual exclusion, a worker acquires the lock, reads, works and writes. The lock is a lease, so it expires. A paused worker may not notice that, so the file server checks fencing tokens.',
   ruleCard: {
     title: 'Rules of the lease',
     rules: [
-      { strong: 'The lock is a lease:', rest: time => `it expires after ${time('leaseMs')}.` },
       {
-        strong: 'A worker counts from its request,',
-        rest: 'the lock service from its grant. So the worker stops first.',
+        strong: 'The lock is a lease:',
+        rest: time =>
+          `it expires after ${time('leaseMs')}, and is free after a drift margin of ${time('driftMarginMs')}.`,
       },
-      { strong: 'Write only while the lease is valid.', rest: 'Check your clock just before.' },
+      {
+        strong: 'A worker counts from when it sent',
+        rest: 'the request that was granted. So it stops first.',
+      },
+      {
+        strong: 'Write only while the lease is valid.',
+        rest: 'A pause after that check can still make the write late.',
+      },
       { strong: 'Each grant has a higher fencing token.', rest: 'Every read and write carries it.' },
       { strong: 'The file server rejects', rest: 'any token below one that it has seen.' },
     ],
@@ -31,14 +38,17 @@ const lesson: Lesson = {
       ruleCard: {
         title: 'Rules of the worker',
         rules: [
-          { strong: 'The lock is a lease:', rest: time => `it lasts ${time('leaseMs')} from your last request.` },
+          {
+            strong: 'The lock is a lease:',
+            rest: time => `it lasts ${time('leaseMs')} from when you sent the request that was granted.`,
+          },
           { strong: 'Write only while it is valid.', rest: 'If it has expired, request another.' },
           {
             strong: time => `Work takes ${time('workMs')}.`,
             rest: time => `Begin with ${time('marginMs')} left, or request a new lease.`,
           },
           { strong: 'No client waiting?', rest: 'Release the lock for the others.' },
-          { strong: 'A write can arrive late.', rest: 'Its fencing token lets the file server reject it.' },
+          { strong: 'A pause can make any write late.', rest: 'Its fencing token lets the file server reject it.' },
         ],
       },
     },
@@ -50,7 +60,11 @@ const lesson: Lesson = {
         rules: [
           { strong: 'A lease lasts', rest: time => `${time('leaseMs')} from your grant, or until it is released.` },
           { strong: 'While it is valid,', rest: 'queue the others. A silent holder may be alive.' },
-          { strong: 'When it ends,', rest: 'grant the lock to the first in the queue.' },
+          { strong: 'Released? Grant the lock', rest: 'to the first in the queue.' },
+          {
+            strong: time => `Expired? First wait ${time('driftMarginMs')}:`,
+            rest: 'the drift margin. The holder’s clock may be slow.',
+          },
           { strong: 'Each grant has a higher fencing token.', rest: 'The latest is persisted.' },
         ],
       },
@@ -84,8 +98,13 @@ const lesson: Lesson = {
       atMs: 20_000,
       cue: 'Pause the lock holder while it works. Ask the student who plays the lock service what they see.',
       faultType: 'pause',
-      question: 'The holder is silent. When may the lock be granted to the next worker?',
-      answers: ['At once', 'When the lease has expired', 'Only when the holder releases it'],
+      question: 'The holder is silent. When is the earliest safe time to grant the lock again?',
+      answers: [
+        'At once',
+        'The moment the lease expires',
+        'A little after the lease expires',
+        'Only when the holder releases it',
+      ],
     },
     {
       atMs: 100_000,
@@ -94,13 +113,23 @@ const lesson: Lesson = {
       question: 'The holder checked its clock and wrote in time. Who can stop the delayed write?',
       answers: ['The holder', 'The lock service', 'The file server'],
     },
+    {
+      atMs: 170_000,
+      cue: 'Pause the holder just after it has checked its lease. Its write leaves late, and only the fencing token stops it.',
+      faultType: 'pause',
+    },
   ],
   questions: [
     {
       question:
         'The clocks differ by a few seconds but run at the same rate. From when must a worker measure its lease?',
       facts: 'lease-kept',
-      answers: ['From its request', 'From the arrival of the grant', 'From the timestamp in the grant'],
+      answers: [
+        'From sending the request that was granted',
+        'From sending its latest retry',
+        'From the arrival of the grant',
+        'From the timestamp in the grant',
+      ],
     },
     {
       question: 'Would a ten-minute lease make fencing tokens unnecessary?',
@@ -123,6 +152,11 @@ const lesson: Lesson = {
     lock: 'The exclusive right to change a resource. While one worker holds it, the others must wait.',
     'lock service': 'The node that grants the lock and queues the workers that are waiting for it.',
     lease: 'A lock that expires after a fixed time, so that a holder that has crashed cannot block the others forever.',
+    'drift margin':
+      'The time that the lock service waits after a lease has expired. It covers clocks that run up to 5% fast or slow.',
+    'mutual exclusion': 'At most one worker holds the lock at any time.',
+    linearizable:
+      'Each increment appears to take effect at one instant between its request and its reply, so no two return the same count.',
     'fencing token':
       'A number that increases with each grant. The storage rejects any token below the highest that it has seen.',
     sequencer: 'The name of the fencing token in Google’s Chubby lock service.',
@@ -134,40 +168,47 @@ const lesson: Lesson = {
   },
 }
 
+const clock = (ms: Json | undefined): string => formatClock(Number(ms), 'm:ss')
+const seconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms))
+
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   'no-lost-update': {
     statement: 'No two increments return the same count.',
     prevention:
       'The file server must reject every fencing token below the highest that it has seen in a read or a write.',
     sentence: values =>
-      `${values['first']} returned the count ${values['count']} at ${formatSeconds(values['firstMs'])}. ${values['second']} returned the same count at ${formatSeconds(values['atMs'])}: an update was lost.`,
+      `Two clients received the count ${values['count']}, from ${values['first']} at ${clock(values['firstMs'])} and from ${values['second']} at ${clock(values['atMs'])}: a lost update.${values['staleToken'] === null ? '' : ` ${values['store']} had accepted the stale fencing token ${values['staleToken']}.`}`,
   },
   'fencing-monotonic': {
     statement: 'The file server accepts no fencing token below the highest that it has seen.',
     prevention:
       'Persist the highest token, and reject every write with a lower one. This needs no clock, and a longer lease is no substitute.',
     sentence: values =>
-      `${values['store']} accepted a write with token ${values['token']} at ${formatSeconds(values['atMs'])}. It had seen token ${values['highest']} at ${formatSeconds(values['seenMs'])}.`,
+      `${values['store']} accepted a write with fencing token ${values['token']} at ${clock(values['atMs'])}. It had seen token ${values['highest']} at ${clock(values['seenMs'])}.`,
   },
   'one-holder': {
     statement: 'No two workers hold a lease at the same time.',
     prevention:
-      'Grant the lock only after it has been released or its lease has expired. A silent holder may still be running.',
+      'Grant the lock only after it has been released, or its lease and the drift margin have passed. A silent holder may still be running.',
     sentence: values =>
-      `${values['lock']} granted the lock to ${values['second']} at ${formatSeconds(values['secondMs'])}. ${values['first']}'s lease was valid until ${formatSeconds(values['untilMs'])}.`,
+      `${values['lock']} granted the lock to ${values['second']} while ${values['first']}'s lease had ${seconds(values['remainingMs'])} left, so two workers held it at once.${
+        values['assumption'] === null
+          ? ''
+          : ` Leases assume bounded clock drift, but ${values['isLockFast'] === true ? `${values['lock']}'s clock gained` : `${values['first']}'s clock lost`} too much time.`
+      }`,
   },
   'lease-kept': {
-    statement: 'No worker sends a write after its lease has expired.',
+    statement: 'No worker decides to write after its lease has expired.',
     prevention:
-      'Measure the lease from your request, and check it just before you write. A write sent in time can still arrive late: only the fencing token stops that.',
+      'Count from when you sent the request that was granted, and check the lease before each write. A pause or a delay can still make the write late: only the fencing token stops that.',
     sentence: values =>
-      `${values['node']} wrote with token ${values['token']} at ${formatSeconds(values['atMs'])}. That lease had expired at ${formatSeconds(values['expiresAtMs'])}.`,
+      `${values['node']} wrote without a valid lease${values['wasPaused'] === true ? ' after a pause' : ''}: the one with fencing token ${values['token']} had expired ${seconds(values['lateByMs'])} earlier.`,
   },
   'writes-apart': {
     statement: 'Writes under different leases never interleave.',
     prevention: 'Once the file server has seen a token, it must always reject lower ones.',
     sentence: values =>
-      `${values['resource']} stored writes with token ${values['outerGrant']} at ${formatSeconds(values['firstMs'])} and at ${formatSeconds(values['againMs'])}. Between them it stored a write from ${values['inner']}, with token ${values['innerGrant']}.`,
+      `${values['resource']} stored writes with token ${values['outerGrant']} at ${clock(values['firstMs'])} and at ${clock(values['againMs'])}. Between them it stored a write from ${values['inner']}, with token ${values['innerGrant']}.`,
   },
 }
 
@@ -176,6 +217,7 @@ const actionPhrases = {
   'begin-batch': 'begins its work',
   'finish-batch': 'has finished its work',
   write: 'decides to write',
+  'send-write': 'sends the write that it had decided on',
   release: 'releases the lock',
   retry: 'has no reply, and retries',
   'decline-grant': 'declines a grant that it does not need',
@@ -193,7 +235,7 @@ const actionPhrases = {
   'resend-reply': 'answers a duplicate as it did before',
 }
 const leaseStartPhrases = {
-  'acquire-sent': 'from its request',
+  'acquire-sent': 'from the request that was granted',
   'grant-received': 'from the arrival of the grant',
   'grant-timestamp': 'from the lock service’s timestamp',
 }
@@ -202,6 +244,7 @@ const timerPhrases: { readonly [name: string]: string } = {
   idle: 'has a client request but no lock',
   ready: 'holds the lock and is ready to work',
   'work-done': 'reaches the end of its work',
+  send: 'is ready to send its write',
   'lease-expired': 'sees that its lease has expired',
   retry: 'times out waiting for a reply',
 }
@@ -228,17 +271,17 @@ function describeMessage(message: Message): string {
     case 'queued':
       return `queue position ${message.position}`
     case 'granted':
-      return `a grant with token ${message.token}`
+      return `a grant with fencing token ${message.token}`
     case 'release':
       return `the release of token ${message.token}`
     case 'read':
-      return `a read with token ${message.token}`
+      return `a read with fencing token ${message.token}`
     case 'read-reply':
-      return `the count ${message.count}`
+      return `the count ${message.count}, read with token ${message.token}`
     case 'write':
-      return `a write of ${message.count} with token ${message.token}`
+      return `a write of ${message.count} with fencing token ${message.token}`
     case 'write-ack':
-      return `an acknowledgement that ${message.count} is stored`
+      return `an acknowledgement that ${message.count} is stored with token ${message.token}`
     case 'stale-token':
       return `a rejection of token ${message.token}`
   }
@@ -249,6 +292,31 @@ const facts: MissionFactText<LeaseTypes> = {
   sent: (from, to, message) => `${from} sends ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} receives ${describeMessage(message)} from ${from}.`,
   timerFired: (node, timer) => (timerPhrases[timer] === undefined ? null : `${node} ${timerPhrases[timer]}.`),
+}
+
+function describeWrongMove(node: string, action: ActionInFact): string | null {
+  switch (action.kind) {
+    case 'accept-grant':
+      return `${node} counted its lease ${leaseStartPhrases[action.start]}, not from the request that was granted, and so was wrong by ${seconds(Math.abs(action.excessMs))}.`
+    case 'write':
+      return `${node} decided to write ${seconds(-action.remainingMs)} after its lease had expired.`
+    case 'retry':
+      return (
+        action.check && `${node} retried its write ${seconds(-action.check.remainingMs)} after its lease had expired.`
+      )
+    case 'grant':
+    case 'grant-next':
+      return action.remainingMs > 0
+        ? `${node} granted the lock to ${action.to}, although by its own clock ${action.holder}'s lease had ${seconds(action.remainingMs)} left.`
+        : `${node} granted the lock to ${action.to} only ${seconds(-action.remainingMs)} after ${action.holder}'s lease had expired, within the drift margin.`
+    case 'serve-read':
+    case 'accept-write':
+      return `${node} accepted ${action.from}'s ${action.kind === 'serve-read' ? 'read' : 'write'} with fencing token ${action.token}, although it had already seen token ${action.fence}.`
+    case 'set-fence-tolerance':
+      return `${node} chose to accept fencing tokens up to ${action.fenceTolerance} below the highest, although none is safe.`
+    default:
+      return null
+  }
 }
 
 const view = {
@@ -266,9 +334,10 @@ const view = {
   inBatch: (count: number): string => `Your write of ${count} includes it. You reply once that is stored.`,
   yourLeaseExpires: 'your lease expires',
   leaseExpires: (node: string): string => `${node}'s lease expires`,
+  driftMarginEnds: 'the drift margin ends',
   prompt: {
     noLock: 'A client waits, and you do not have the lock.',
-    rejected: (token: number): string => `The file server rejected token ${token}. Your client is waiting.`,
+    rejected: (token: number): string => `The file server rejected fencing token ${token}. Your client is waiting.`,
     awaitingLock: 'You are waiting for the lock.',
     awaitingFile: 'You are waiting for the file server.',
     working: 'You are working. Watch your lease.',
@@ -285,14 +354,15 @@ const view = {
     acquire: (from: string): string => `${from} asks for the lock`,
     lockStatus: (holder: string | null, waiting: number): string =>
       `${holder === null ? 'The lock is free' : `${holder} holds the lease`}. ${waiting} queued.`,
+    inDriftMargin: (waiting: number): string => `The drift margin has not passed. ${waiting} queued.`,
     wait: (from: string, position: number): string => `${from} queues you at position ${position}`,
-    granted: (from: string, token: number): string => `${from} grants you the lock, token ${token}`,
+    granted: (from: string, token: number): string => `${from} grants you the lock, fencing token ${token}`,
     leaseStartQuestion: 'When does your lease start?',
     release: (from: string, token: number): string => `${from} releases token ${token}`,
     read: (from: string, token: number): string => `${from} reads with token ${token}`,
     write: (from: string, count: number, token: number): string => `${from} writes ${count} with token ${token}`,
     highestToken: (token: number): string =>
-      token === 0 ? 'You have seen no token yet.' : `You have seen token ${token}.`,
+      token === 0 ? 'You have seen no fencing token yet.' : `You have seen fencing token ${token}.`,
     readReply: (from: string, count: number): string => `${from} says the file holds ${count}`,
     stored: (from: string, count: number): string => `${from} has stored your ${count}`,
     staleToken: (from: string, token: number, fence: number): string =>
@@ -303,7 +373,8 @@ const view = {
     head: ['Token', 'To', 'The lock was'],
     empty: 'None yet. Each grant gets a higher fencing token.',
   },
-  lockFree: 'release',
+  lockFree: 'free',
+  lockInDriftMargin: 'in the drift margin',
   lockHeldBy: (node: string): string => `still with ${node}`,
   writes: {
     title: 'The last writes',
@@ -318,8 +389,8 @@ const drawing = {
   remaining: 'left',
   overdue: 'past expiry',
   noLease: 'no lease',
-  free: 'release',
-  sinceAcquire: 'elapsed since your last request',
+  free: 'free',
+  sinceAcquire: 'elapsed since the granted request',
   sinceGrant: 'elapsed since your grant',
   paused: 'you were paused',
   remainingByYourClock: 'left, by your clock',
@@ -334,6 +405,7 @@ const drawing = {
   ready: 'No work in progress',
   working: (count: number, time: string): string => `You work on ${count}: ${time} more`,
   finished: (count: number): string => `Your work: ${count}, not written`,
+  sending: (count: number): string => `Your write of ${count} is about to leave`,
   writing: (count: number): string => `You wrote ${count}. No answer yet`,
   noLock: 'You do not have the lock',
   acquiring: (lock: string): string => `You asked ${lock} for the lock`,
@@ -346,10 +418,10 @@ const drawing = {
   heldBy: (node: string): string => `${node} has the lock`,
   releasedBy: (node: string): string => `${node} released it`,
   neverReleased: (node: string): string => `${node} never released it`,
-  latestToken: (token: number): string => `Token ${token}`,
+  latestToken: (token: number): string => `Fencing token ${token}`,
   queue: 'Queue:',
   emptyQueue: 'The queue is empty',
-  highestToken: (token: number): string => `The highest token you have seen: ${token}`,
+  highestToken: (token: number): string => `Highest fencing token seen: ${token}`,
   fileCount: (count: number): string => `The file holds ${count}`,
   readBy: (node: string): string => `${node} reads`,
   rejected: 'rejected',
@@ -365,7 +437,7 @@ const buttons = {
   take: 'Take the lease',
   readsFile: 'reads the file',
   leaseStarts: {
-    'acquire-sent': { label: 'Your request', consequence: 'when it left' },
+    'acquire-sent': { label: 'Your request', consequence: 'the granted one' },
     'grant-received': { label: 'This grant', consequence: 'when it came' },
     'grant-timestamp': { label: 'Its clock', consequence: 'as it says' },
   },
@@ -377,6 +449,7 @@ const buttons = {
   batchSize: (clients: number, time: string): string => `adds ${clients}, takes ${time}`,
   finish: 'Finish the work',
   write: (count: number): string => `Write ${count}`,
+  send: 'Send the write',
   toFile: (file: string, token: number): string => `to ${file}, token ${token}`,
   reply: 'Reply: done',
   toClients: 'to your clients',
@@ -416,16 +489,17 @@ const debrief = {
   decision: {
     beforeExpiry: (time: string): string => `${time} before your lease expired`,
     afterExpiry: (time: string): string => `${time} after your lease expired`,
-    write: (when: string): string => `You wrote ${when}.`,
+    write: (when: string): string => `You decided to write ${when}.`,
     discard: (when: string): string => `You dropped your work ${when}.`,
     begin: (time: string): string => `You began to work with ${time} left.`,
     leaseStart: {
-      'acquire-sent': 'You counted your lease from your request.',
+      'acquire-sent': 'You counted your lease from the request that was granted.',
       'grant-received': 'You counted your lease from the arrival of the grant.',
       'grant-timestamp': 'You read the lock service’s timestamp on your own clock.',
     },
     grant: (holder: string | null): string =>
       holder === null ? 'The lock was free, and you granted it.' : `You granted the lock during ${holder}'s lease.`,
+    grantInDriftMargin: 'You granted the lock before the drift margin had passed.',
     enqueue: 'You queued a worker.',
     'accept-write': (token: number, fence: number): string =>
       `You had seen token ${fence}, and accepted token ${token}.`,
@@ -459,6 +533,13 @@ const debrief = {
       'stale-token': (time: string) => [`You wrote ${time} too late.`, 'The fencing token stopped you.'],
       'write-ack': (time: string) => [`You wrote ${time} too late.`, 'Nothing stopped you.'],
     },
+    heldUpWrite: {
+      'stale-token': (time: string) => [
+        `You checked in time, but your write left ${time} late.`,
+        'The fencing token stopped it.',
+      ],
+      'write-ack': (time: string) => [`You checked in time, but your write left ${time} late.`, 'Nothing stopped it.'],
+    },
     delayedWrite: ['You wrote in time, and it arrived late.', 'Only the token stopped it.'],
     delayedDuplicate: ['You wrote in time, and a duplicate arrived late.', 'Only the token stopped it.'],
     otherHolder: (holder: string) => ['You believed that the lock was yours.', `${holder} had it.`],
@@ -491,13 +572,14 @@ const debrief = {
   botLog: {
     acquired: 'The lock is mine.',
     leaseStart: {
-      'acquire-sent': 'I count from when I asked.',
+      'acquire-sent': 'I count from the request that was granted.',
       'grant-received': 'I count from when the grant came.',
       'grant-timestamp': 'I count from the timestamp in the grant.',
     },
     remaining: (time: string): string => `My lease has ${time} left.`,
     expired: (time: string): string => `My lease expired ${time} ago.`,
     lockFree: 'The lock is free.',
+    inDriftMargin: 'The lease has expired, but its drift margin has not passed.',
     lockHeld: (node: string, time: string): string => `${node}'s lease has ${time} left.`,
     tokenArrives: (token: number, fence: number): string => `Token ${token} comes, and I have seen ${fence}.`,
     actions: {
@@ -538,7 +620,7 @@ export const english = {
   },
   rules: {
     acquire: 'When a client is waiting, request the lock.',
-    'accept-grant': 'Measure your lease from your last request, and read the file.',
+    'accept-grant': 'Count your lease from when you sent the request that was granted, and read the file.',
     'decline-grant': 'Decline a grant that you do not need.',
     'record-read': 'Note the count. If your unacknowledged write was stored, reply to its clients.',
     'begin-first-batch': (time: DurationFormatter) =>
@@ -547,18 +629,21 @@ export const english = {
       `If more clients are waiting and ${time('marginMs')} are left, begin again.`,
     'finish-batch': (time: DurationFormatter) => `After ${time('workMs')} your work is done.`,
     write: 'Write only while your lease is valid.',
+    'send-write': (time: DurationFormatter) => `Send the write ${time('sendMs')} after you have decided on it.`,
     reply: 'When your write has been stored, reply to your clients.',
     'abandon-lease': 'If your token is rejected, release the lock and discard your work.',
     reacquire: 'If the lease has expired or is too short, discard your work and request a new one.',
     release: 'When no client is waiting, release the lock.',
-    retry: (time: DurationFormatter) => `Retry after ${time('retryMs')} without a reply.`,
+    retry: (time: DurationFormatter) =>
+      `Retry after ${time('retryMs')} without a reply, unless your lease has expired.`,
     'resend-grant': 'Answer a retried request with the same token.',
     'free-lock': 'When the holder releases the lock, mark it as free.',
     'grant-after-release': 'When the lock is released, grant it to the first worker in the queue.',
-    grant: 'If the lock is free and the queue is empty, grant the lock.',
-    enqueue: 'If the lock is held or others are waiting, queue the worker.',
-    'grant-next': 'When the lease is released or expires, grant the lock to the first worker in the queue.',
-    'serve-read': 'Answer a read, and persist its token if it is the highest.',
+    grant: 'If no lease or drift margin is running and the queue is empty, grant the lock.',
+    enqueue: 'If a lease or its drift margin is running, or others are waiting, queue the worker.',
+    'grant-next': (time: DurationFormatter) =>
+      `When the lease has been expired for ${time('driftMarginMs')}, or is released, grant the lock to the first worker in the queue.`,
+    'serve-read': 'Answer a read if you have seen no higher token, and persist its token.',
     'reject-read': 'Reject a read whose token is below the highest.',
     'resend-reply': 'Give a duplicate message the same reply, and change nothing.',
     'accept-write': 'Accept a write if you have seen no higher token.',
@@ -566,6 +651,7 @@ export const english = {
   },
   invariants,
   facts,
+  describeWrongMove,
   debrief,
   metrics: {
     'add-time': 'Median request latency',

@@ -1,4 +1,4 @@
-import { formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatClock, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
 import type { MissionFactText } from '../kit/view.ts'
@@ -7,16 +7,23 @@ import type { Action, LeaseTypes, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Alguien es el servicio de cerrojos, alguien el servidor de archivos, y los demás son operarios. Los clientes piden incrementar un contador del archivo. Un operario obtiene el cerrojo, lee, trabaja y escribe. El cerrojo es una concesión (lease): caduca. Pero un operario en pausa puede reanudarse y seguir creyendo que tiene el cerrojo.',
+    'Sois un servicio de cerrojos, un servidor de archivos y operarios. Los clientes incrementan un contador, que debe ser linealizable: ninguna actualización se pierde. Para la exclusión mutua, un operario obtiene el cerrojo, lee, trabaja y escribe. El cerrojo es una concesión (lease): caduca. Un operario en pausa puede no notarlo, así que el servidor comprueba los fencing tokens.',
   ruleCard: {
     title: 'Reglas de la concesión',
     rules: [
-      { strong: 'El cerrojo es una concesión:', rest: time => `caduca tras ${time('leaseMs')}.` },
       {
-        strong: 'El operario cuenta desde que la pide,',
-        rest: 'el servicio desde que la da. Así el operario para primero.',
+        strong: 'El cerrojo es una concesión:',
+        rest: time =>
+          `caduca tras ${time('leaseMs')}, y queda libre tras un margen de deriva de ${time('driftMarginMs')}.`,
       },
-      { strong: 'Escribe solo mientras esté vigente.', rest: 'Mira el reloj justo antes.' },
+      {
+        strong: 'El operario cuenta desde que envió',
+        rest: 'la petición que fue concedida. Así para primero.',
+      },
+      {
+        strong: 'Escribe solo mientras esté vigente.',
+        rest: 'Una pausa tras comprobarlo aún puede retrasar la escritura.',
+      },
       { strong: 'Cada concesión lleva un fencing token mayor.', rest: 'Va en cada lectura y escritura.' },
       { strong: 'El servidor de archivos rechaza', rest: 'todo token menor que uno ya visto.' },
     ],
@@ -28,14 +35,17 @@ const lesson: Lesson = {
       ruleCard: {
         title: 'Reglas del operario',
         rules: [
-          { strong: 'El cerrojo es una concesión:', rest: time => `dura ${time('leaseMs')} desde tu última petición.` },
+          {
+            strong: 'El cerrojo es una concesión:',
+            rest: time => `dura ${time('leaseMs')} desde que enviaste la petición que fue concedida.`,
+          },
           { strong: 'Escribe solo mientras esté vigente.', rest: 'Si caducó, pide otra.' },
           {
             strong: time => `Trabajar lleva ${time('workMs')}.`,
             rest: time => `Empieza si quedan ${time('marginMs')}, o pide otra.`,
           },
           { strong: '¿No hay clientes?', rest: 'Libera el cerrojo para los demás.' },
-          { strong: 'Una escritura puede llegar tarde.', rest: 'Su fencing token permite rechazarla.' },
+          { strong: 'Una pausa puede retrasar cualquier escritura.', rest: 'Su fencing token permite rechazarla.' },
         ],
       },
     },
@@ -50,7 +60,11 @@ const lesson: Lesson = {
             rest: time => `${time('leaseMs')} desde que la das, o hasta que la liberen.`,
           },
           { strong: 'Mientras esté vigente,', rest: 'pon a los demás en cola. Un titular que calla puede estar vivo.' },
-          { strong: 'Cuando acabe,', rest: 'concede el cerrojo al primero de la cola.' },
+          { strong: '¿Liberada? Concede el cerrojo', rest: 'al primero de la cola.' },
+          {
+            strong: time => `¿Caducada? Espera antes ${time('driftMarginMs')}:`,
+            rest: 'el margen de deriva. El reloj del titular puede ir lento.',
+          },
           { strong: 'Cada concesión lleva un fencing token mayor.', rest: 'El último se persiste.' },
         ],
       },
@@ -85,8 +99,13 @@ const lesson: Lesson = {
       atMs: 20_000,
       cue: 'Pausa al titular del cerrojo mientras trabaja. Pregunta qué ve a quien hace de servicio de cerrojos.',
       faultType: 'pause',
-      question: 'El titular calla. ¿Cuándo se puede conceder el cerrojo al siguiente operario?',
-      answers: ['Enseguida', 'Cuando caduque la concesión', 'Solo cuando el titular lo libere'],
+      question: 'El titular calla. ¿Cuál es el primer momento seguro para volver a conceder el cerrojo?',
+      answers: [
+        'Enseguida',
+        'Justo cuando caduca la concesión',
+        'Un poco después de que caduque',
+        'Solo cuando el titular lo libere',
+      ],
     },
     {
       atMs: 100_000,
@@ -95,13 +114,23 @@ const lesson: Lesson = {
       question: 'El titular miró su reloj y escribió a tiempo. ¿Quién puede detener la escritura retrasada?',
       answers: ['El titular', 'El servicio de cerrojos', 'El servidor de archivos'],
     },
+    {
+      atMs: 170_000,
+      cue: 'Pausa al titular justo después de que compruebe su concesión. Su escritura sale tarde, y solo la detiene el fencing token.',
+      faultType: 'pause',
+    },
   ],
   questions: [
     {
       question:
         'Los relojes difieren unos segundos, pero van al mismo ritmo. ¿Desde cuándo debe medir su concesión un operario?',
       facts: 'lease-kept',
-      answers: ['Desde su petición', 'Desde que le llega la concesión', 'Desde la marca de tiempo de la concesión'],
+      answers: [
+        'Desde que envió la petición concedida',
+        'Desde que envió su último reintento',
+        'Desde que le llega la concesión',
+        'Desde la marca de tiempo de la concesión',
+      ],
     },
     {
       question: 'Con una concesión de diez minutos, ¿sobrarían los fencing tokens?',
@@ -135,6 +164,11 @@ const lesson: Lesson = {
     'servicio de cerrojos': 'El nodo que concede el cerrojo y pone en cola a los operarios que lo esperan.',
     concesión:
       'Un cerrojo que caduca tras un tiempo fijo (lease). Así un titular que se cae no bloquea a los demás para siempre.',
+    'margen de deriva':
+      'Lo que espera el servicio de cerrojos tras caducar una concesión. Cubre relojes que adelantan o atrasan hasta un 5 %.',
+    'exclusión mutua': 'En cada momento, como máximo un operario tiene el cerrojo.',
+    linealizable:
+      'Cada incremento parece ocurrir en un instante entre su petición y su respuesta, así que nunca hay dos con el mismo valor.',
     'fencing token':
       'Un número que crece con cada concesión. El almacén rechaza todo token menor que el más alto que ha visto.',
     sequencer: 'El nombre del fencing token en Chubby, el servicio de cerrojos de Google.',
@@ -147,7 +181,8 @@ const lesson: Lesson = {
   },
 }
 
-const formatTime = (ms: Json | undefined): string => `los ${formatSecondsWithUnit(Number(ms), 'exact', ',')}`
+const clock = (ms: Json | undefined): string => formatClock(Number(ms), 'm:ss')
+const seconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'short', ',')
 
 const invariants: LeaseText['invariants'] = {
   'no-lost-update': {
@@ -155,34 +190,38 @@ const invariants: LeaseText['invariants'] = {
     prevention:
       'El servidor de archivos debe rechazar todo fencing token menor que el más alto que haya visto en una lectura o una escritura.',
     sentence: values =>
-      `${values['first']} devolvió el valor ${values['count']} a ${formatTime(values['firstMs'])}. ${values['second']} devolvió el mismo a ${formatTime(values['atMs'])}: se perdió una actualización.`,
+      `Dos clientes recibieron el valor ${values['count']}, de ${values['first']} en ${clock(values['firstMs'])} y de ${values['second']} en ${clock(values['atMs'])}: una actualización perdida.${values['staleToken'] === null ? '' : ` ${values['store']} había aceptado el fencing token obsoleto ${values['staleToken']}.`}`,
   },
   'fencing-monotonic': {
     statement: 'El servidor de archivos no acepta un fencing token menor que el más alto que ha visto.',
     prevention:
       'Persiste el token más alto y rechaza toda escritura con uno menor. No hace falta reloj, y una concesión más larga no lo sustituye.',
     sentence: values =>
-      `${values['store']} aceptó una escritura con el token ${values['token']} a ${formatTime(values['atMs'])}. Había visto el token ${values['highest']} a ${formatTime(values['seenMs'])}.`,
+      `${values['store']} aceptó una escritura con el fencing token ${values['token']} en ${clock(values['atMs'])}. Había visto el token ${values['highest']} en ${clock(values['seenMs'])}.`,
   },
   'one-holder': {
     statement: 'Nunca hay dos operarios con una concesión a la vez.',
     prevention:
-      'Concede el cerrojo solo cuando lo liberen o caduque su concesión. Un titular que calla puede seguir en marcha.',
+      'Concede el cerrojo solo cuando lo liberen, o cuando hayan pasado su concesión y el margen de deriva. Un titular que calla puede seguir en marcha.',
     sentence: values =>
-      `${values['lock']} dio el cerrojo a ${values['second']} a ${formatTime(values['secondMs'])}. La concesión de ${values['first']} duraba hasta ${formatTime(values['untilMs'])}.`,
+      `${values['lock']} dio el cerrojo a ${values['second']} cuando a la concesión de ${values['first']} le quedaban ${seconds(values['remainingMs'])}, así que dos operarios lo tuvieron a la vez.${
+        values['assumption'] === null
+          ? ''
+          : ` Las concesiones suponen una deriva acotada, pero el reloj de ${values['isLockFast'] === true ? `${values['lock']} se adelantó` : `${values['first']} se atrasó`} demasiado.`
+      }`,
   },
   'lease-kept': {
-    statement: 'Ningún operario envía una escritura con la concesión caducada.',
+    statement: 'Ningún operario decide escribir con la concesión caducada.',
     prevention:
-      'Mide la concesión desde tu petición y compruébala justo antes de escribir. Una escritura enviada a tiempo aún puede llegar tarde: solo la detiene el fencing token.',
+      'Cuenta desde que enviaste la petición que fue concedida, y comprueba la concesión antes de cada escritura. Una pausa o un retraso aún pueden hacerla llegar tarde: solo la detiene el fencing token.',
     sentence: values =>
-      `${values['node']} escribió con el token ${values['token']} a ${formatTime(values['atMs'])}. Esa concesión había caducado a ${formatTime(values['expiresAtMs'])}.`,
+      `${values['node']} escribió sin una concesión vigente${values['wasPaused'] === true ? ' tras una pausa' : ''}: la del fencing token ${values['token']} había caducado ${seconds(values['lateByMs'])} antes.`,
   },
   'writes-apart': {
     statement: 'Las escrituras de concesiones distintas nunca se intercalan.',
     prevention: 'Cuando el servidor de archivos ha visto un token, debe rechazar siempre los menores.',
     sentence: values =>
-      `${values['resource']} guardó escrituras con el token ${values['outerGrant']} a ${formatTime(values['firstMs'])} y a ${formatTime(values['againMs'])}. Entre ellas guardó una de ${values['inner']}, con el token ${values['innerGrant']}.`,
+      `${values['resource']} guardó escrituras con el token ${values['outerGrant']} en ${clock(values['firstMs'])} y en ${clock(values['againMs'])}. Entre ellas guardó una de ${values['inner']}, con el token ${values['innerGrant']}.`,
   },
 }
 
@@ -191,6 +230,7 @@ const actionPhrases = {
   'begin-batch': 'empieza su trabajo',
   'finish-batch': 'ha acabado su trabajo',
   write: 'decide escribir',
+  'send-write': 'envía la escritura que había decidido',
   release: 'libera el cerrojo',
   retry: 'no tiene respuesta y reintenta',
   'decline-grant': 'declina una concesión que no necesita',
@@ -208,7 +248,7 @@ const actionPhrases = {
   'resend-reply': 'responde a un duplicado igual que antes',
 }
 const leaseStartPhrases = {
-  'acquire-sent': 'desde su petición',
+  'acquire-sent': 'desde la petición que fue concedida',
   'grant-received': 'desde que le llegó',
   'grant-timestamp': 'desde la marca de tiempo del servicio de cerrojos',
 }
@@ -217,6 +257,7 @@ const timerPhrases: { readonly [name: string]: string } = {
   idle: 'tiene un cliente y no tiene el cerrojo',
   ready: 'tiene el cerrojo y puede empezar a trabajar',
   'work-done': 'llega al final de su trabajo',
+  send: 'ya puede enviar su escritura',
   'lease-expired': 've que su concesión caducó',
   retry: 'agota el tiempo de espera de una respuesta',
 }
@@ -243,17 +284,17 @@ function describeMessage(message: Message): string {
     case 'queued':
       return `el puesto ${message.position} de la cola`
     case 'granted':
-      return `una concesión con el token ${message.token}`
+      return `una concesión con el fencing token ${message.token}`
     case 'release':
       return `la liberación del token ${message.token}`
     case 'read':
-      return `una lectura con el token ${message.token}`
+      return `una lectura con el fencing token ${message.token}`
     case 'read-reply':
-      return `la cuenta ${message.count}`
+      return `la cuenta ${message.count}, leída con el token ${message.token}`
     case 'write':
-      return `una escritura de ${message.count} con el token ${message.token}`
+      return `una escritura de ${message.count} con el fencing token ${message.token}`
     case 'write-ack':
-      return `la confirmación de que ${message.count} está guardado`
+      return `la confirmación de que ${message.count} está guardado con el token ${message.token}`
     case 'stale-token':
       return `el rechazo del token ${message.token}`
   }
@@ -264,6 +305,32 @@ const facts: MissionFactText<LeaseTypes> = {
   sent: (from, to, message) => `${from} envía a ${to} ${describeMessage(message)}.`,
   delivered: (to, from, message) => `${to} recibe de ${from} ${describeMessage(message)}.`,
   timerFired: (node, timer) => (timerPhrases[timer] === undefined ? null : `${node} ${timerPhrases[timer]}.`),
+}
+
+const describeWrongMove: LeaseText['describeWrongMove'] = (node, action) => {
+  switch (action.kind) {
+    case 'accept-grant':
+      return `${node} contó su concesión ${leaseStartPhrases[action.start]}, y no desde la petición que fue concedida, así que se equivocó en ${seconds(Math.abs(action.excessMs))}.`
+    case 'write':
+      return `${node} decidió escribir ${seconds(-action.remainingMs)} después de caducar su concesión.`
+    case 'retry':
+      return (
+        action.check &&
+        `${node} reintentó su escritura ${seconds(-action.check.remainingMs)} después de caducar su concesión.`
+      )
+    case 'grant':
+    case 'grant-next':
+      return action.remainingMs > 0
+        ? `${node} dio el cerrojo a ${action.to}, aunque según su propio reloj a la concesión de ${action.holder} le quedaban ${seconds(action.remainingMs)}.`
+        : `${node} dio el cerrojo a ${action.to} solo ${seconds(-action.remainingMs)} después de caducar la concesión de ${action.holder}, dentro del margen de deriva.`
+    case 'serve-read':
+    case 'accept-write':
+      return `${node} aceptó la ${action.kind === 'serve-read' ? 'lectura' : 'escritura'} de ${action.from} con el fencing token ${action.token}, aunque ya había visto el token ${action.fence}.`
+    case 'set-fence-tolerance':
+      return `${node} eligió aceptar fencing tokens hasta ${action.fenceTolerance} por debajo del más alto, aunque ninguno es seguro.`
+    default:
+      return null
+  }
 }
 
 const view: LeaseText['view'] = {
@@ -281,9 +348,10 @@ const view: LeaseText['view'] = {
   inBatch: count => `Tu escritura de ${count} lo incluye. Responderás cuando se guarde.`,
   yourLeaseExpires: 'tu concesión caduca',
   leaseExpires: node => `la concesión de ${node} caduca`,
+  driftMarginEnds: 'el margen de deriva acaba',
   prompt: {
     noLock: 'Un cliente espera y no tienes el cerrojo.',
-    rejected: token => `El archivo rechazó el token ${token}. Tu cliente aún espera.`,
+    rejected: token => `El archivo rechazó el fencing token ${token}. Tu cliente aún espera.`,
     awaitingLock: 'Esperas el cerrojo.',
     awaitingFile: 'Esperas la respuesta del archivo.',
     working: 'Trabajas. Vigila tu concesión.',
@@ -300,13 +368,15 @@ const view: LeaseText['view'] = {
     acquire: from => `${from} pide el cerrojo`,
     lockStatus: (holder, waiting) =>
       `${holder === null ? 'El cerrojo está libre' : `${holder} tiene la concesión`}. ${waiting} en cola.`,
+    inDriftMargin: waiting => `El margen de deriva no ha pasado. ${waiting} en cola.`,
     wait: (from, position) => `${from} te pone en cola, puesto ${position}`,
-    granted: (from, token) => `${from} te da el cerrojo, token ${token}`,
+    granted: (from, token) => `${from} te da el cerrojo, fencing token ${token}`,
     leaseStartQuestion: '¿Cuándo empieza tu concesión?',
     release: (from, token) => `${from} libera el token ${token}`,
     read: (from, token) => `${from} lee con el token ${token}`,
     write: (from, count, token) => `${from} escribe ${count} con el token ${token}`,
-    highestToken: token => (token === 0 ? 'Aún no has visto ningún token.' : `Has visto el token ${token}.`),
+    highestToken: token =>
+      token === 0 ? 'Aún no has visto ningún fencing token.' : `Has visto el fencing token ${token}.`,
     readReply: (from, count) => `${from}: el archivo dice ${count}`,
     stored: (from, count) => `${from} ha guardado tu ${count}`,
     staleToken: (from, token, fence) => `${from} rechaza el token ${token}: ha visto el ${fence}`,
@@ -317,6 +387,7 @@ const view: LeaseText['view'] = {
     empty: 'Aún ninguna. Cada concesión lleva un fencing token mayor.',
   },
   lockFree: 'estaba libre',
+  lockInDriftMargin: 'en el margen de deriva',
   lockHeldBy: node => `era de ${node}`,
   writes: {
     title: 'Las últimas escrituras',
@@ -332,7 +403,7 @@ const drawing: LeaseText['drawing'] = {
   overdue: 'tras caducar',
   noLease: 'sin concesión',
   free: 'libre',
-  sinceAcquire: 'gastado, desde tu última petición',
+  sinceAcquire: 'gastado, desde la petición concedida',
   sinceGrant: 'gastado, desde que lo diste',
   paused: 'estabas en pausa',
   remainingByYourClock: 'lo que queda, según tu reloj',
@@ -347,6 +418,7 @@ const drawing: LeaseText['drawing'] = {
   ready: 'No hay trabajo en curso',
   working: (count, time) => `Preparas el ${count}: faltan ${time}`,
   finished: count => `Tu trabajo: ${count}, sin escribir`,
+  sending: count => `Tu escritura de ${count} va a salir`,
   writing: count => `Escribiste ${count}. Aún sin respuesta`,
   noLock: 'No tienes el cerrojo',
   acquiring: lock => `Pediste el cerrojo a ${lock}`,
@@ -359,10 +431,10 @@ const drawing: LeaseText['drawing'] = {
   heldBy: node => `${node} tiene el cerrojo`,
   releasedBy: node => `${node} lo liberó`,
   neverReleased: node => `${node} no lo liberó`,
-  latestToken: token => `Token n.º ${token}`,
+  latestToken: token => `Fencing token n.º ${token}`,
   queue: 'En cola:',
   emptyQueue: 'No hay nadie en cola',
-  highestToken: token => `El token más alto que has visto: ${token}`,
+  highestToken: token => `Fencing token más alto visto: ${token}`,
   fileCount: count => `El archivo dice ${count}`,
   readBy: node => `${node} lee`,
   rejected: 'rechazada',
@@ -378,7 +450,7 @@ const buttons: LeaseText['buttons'] = {
   take: 'Tomar la concesión',
   readsFile: 'lee el archivo',
   leaseStarts: {
-    'acquire-sent': { label: 'Tu petición', consequence: 'cuando salió' },
+    'acquire-sent': { label: 'Tu petición', consequence: 'la concedida' },
     'grant-received': { label: 'Este mensaje', consequence: 'cuando llegó' },
     'grant-timestamp': { label: 'Su reloj', consequence: 'lo que dice' },
   },
@@ -390,6 +462,7 @@ const buttons: LeaseText['buttons'] = {
   batchSize: (clients, time) => `suma ${clients}, tarda ${time}`,
   finish: 'Acabar el trabajo',
   write: count => `Escribir ${count}`,
+  send: 'Enviar la escritura',
   toFile: (file, token) => `a ${file}, token ${token}`,
   reply: 'Responder: hecho',
   toClients: 'a tus clientes',
@@ -428,11 +501,11 @@ const debrief: LeaseText['debrief'] = {
   decision: {
     beforeExpiry: time => `${time} antes de caducar tu concesión`,
     afterExpiry: time => `${time} después de caducar tu concesión`,
-    write: when => `Escribiste ${when}.`,
+    write: when => `Decidiste escribir ${when}.`,
     discard: when => `Descartaste tu trabajo ${when}.`,
     begin: time => `Empezaste a trabajar cuando quedaban ${time}.`,
     leaseStart: {
-      'acquire-sent': 'Contaste tu concesión desde tu petición.',
+      'acquire-sent': 'Contaste tu concesión desde la petición que fue concedida.',
       'grant-received': 'Contaste tu concesión desde que te llegó.',
       'grant-timestamp': 'Leíste la marca de tiempo del cerrojo en tu propio reloj.',
     },
@@ -440,6 +513,7 @@ const debrief: LeaseText['debrief'] = {
       holder === null
         ? 'El cerrojo estaba libre y lo concediste.'
         : `Diste el cerrojo durante la concesión de ${holder}.`,
+    grantInDriftMargin: 'Diste el cerrojo antes de que pasara el margen de deriva.',
     enqueue: 'Pusiste a un operario en la cola.',
     'accept-write': (token, fence) => `Habías visto el token ${fence} y aceptaste el ${token}.`,
     reject: (token, fence) => `Habías visto el token ${fence} y rechazaste el ${token}.`,
@@ -471,6 +545,13 @@ const debrief: LeaseText['debrief'] = {
       'stale-token': time => [`Escribiste ${time} tarde.`, 'El fencing token te paró.'],
       'write-ack': time => [`Escribiste ${time} tarde.`, 'Nada te paró.'],
     },
+    heldUpWrite: {
+      'stale-token': time => [
+        `Comprobaste a tiempo, pero tu escritura salió ${time} tarde.`,
+        'El fencing token la paró.',
+      ],
+      'write-ack': time => [`Comprobaste a tiempo, pero tu escritura salió ${time} tarde.`, 'Nada la paró.'],
+    },
     delayedWrite: ['Escribiste a tiempo, y llegó tarde.', 'Solo la paró el token.'],
     delayedDuplicate: ['Escribiste a tiempo, y un duplicado llegó tarde.', 'Solo la paró el token.'],
     otherHolder: holder => ['Creías que el cerrojo era tuyo.', `Lo tenía ${holder}.`],
@@ -495,13 +576,14 @@ const debrief: LeaseText['debrief'] = {
   botLog: {
     acquired: 'El cerrojo es mío.',
     leaseStart: {
-      'acquire-sent': 'Cuento desde que lo pedí.',
+      'acquire-sent': 'Cuento desde la petición que fue concedida.',
       'grant-received': 'Cuento desde que me llegó.',
       'grant-timestamp': 'Cuento desde la marca de tiempo del mensaje.',
     },
     remaining: time => `A mi concesión le quedan ${time}.`,
     expired: time => `Mi concesión caducó hace ${time}.`,
     lockFree: 'El cerrojo está libre.',
+    inDriftMargin: 'La concesión caducó, pero su margen de deriva no ha pasado.',
     lockHeld: (node, time) => `A la concesión de ${node} le quedan ${time}.`,
     tokenArrives: (token, fence) => `Llega el token ${token}, y he visto el ${fence}.`,
     actions: {
@@ -540,25 +622,27 @@ export const spanish: LeaseText = {
   },
   rules: {
     acquire: 'Cuando espere un cliente, pide el cerrojo.',
-    'accept-grant': 'Mide tu concesión desde tu última petición, y lee el archivo.',
+    'accept-grant': 'Cuenta tu concesión desde que enviaste la petición que fue concedida, y lee el archivo.',
     'decline-grant': 'Declina una concesión que no necesitas.',
     'record-read': 'Anota el valor. Si tu escritura sin confirmar se guardó, responde a sus clientes.',
     'begin-first-batch': time => `Tras leer, empieza si quedan ${time('marginMs')} de concesión.`,
     'begin-batch': time => `Si esperan más clientes y quedan ${time('marginMs')}, empieza otra vez.`,
     'finish-batch': time => `Tras ${time('workMs')} tu trabajo está listo.`,
     write: 'Escribe solo mientras tu concesión esté vigente.',
+    'send-write': time => `Envía la escritura ${time('sendMs')} después de decidirla.`,
     reply: 'Cuando tu escritura se haya guardado, responde a tus clientes.',
     'abandon-lease': 'Si rechazan tu token, libera el cerrojo y descarta tu trabajo.',
     reacquire: 'Si la concesión caducó o queda poco, descarta tu trabajo y pide otra.',
     release: 'Cuando no espere ningún cliente, libera el cerrojo.',
-    retry: time => `Reintenta tras ${time('retryMs')} sin respuesta.`,
+    retry: time => `Reintenta tras ${time('retryMs')} sin respuesta, salvo que tu concesión haya caducado.`,
     'resend-grant': 'Responde a una petición repetida con el mismo token.',
     'free-lock': 'Cuando el titular libere el cerrojo, márcalo como libre.',
     'grant-after-release': 'Cuando liberen el cerrojo, concédelo al primero de la cola.',
-    grant: 'Si el cerrojo está libre y la cola vacía, concédelo.',
-    enqueue: 'Si el cerrojo está ocupado o hay otros esperando, pon al operario en la cola.',
-    'grant-next': 'Cuando la concesión se libere o caduque, concede el cerrojo al primero de la cola.',
-    'serve-read': 'Responde a una lectura, y persiste su token si es el más alto.',
+    grant: 'Si no corre una concesión ni su margen de deriva y la cola está vacía, concede el cerrojo.',
+    enqueue: 'Si corre una concesión o su margen de deriva, o hay otros esperando, pon al operario en la cola.',
+    'grant-next': time =>
+      `Cuando la concesión lleve ${time('driftMarginMs')} caducada, o se libere, concede el cerrojo al primero de la cola.`,
+    'serve-read': 'Responde a una lectura si no has visto un token más alto, y persiste su token.',
     'reject-read': 'Rechaza una lectura con un token menor que el más alto.',
     'resend-reply': 'Da la misma respuesta a un mensaje duplicado, sin cambiar nada.',
     'accept-write': 'Acepta una escritura si no has visto un token más alto.',
@@ -566,6 +650,7 @@ export const spanish: LeaseText = {
   },
   invariants,
   facts,
+  describeWrongMove,
   debrief,
   metrics: {
     'add-time': 'Latencia mediana',

@@ -12,7 +12,7 @@ import type { LeaseText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
-import { assignRoles, fileServerId, lockServiceId, nodesWithRole, timings } from './state.ts'
+import { assignRoles, fileServerId, INITIAL_COUNT, lockServiceId, nodesWithRole, timings } from './state.ts'
 import type { LeaseTypes } from './state.ts'
 import { createView } from './view.ts'
 
@@ -32,6 +32,13 @@ const workload: Workload<LeaseTypes> = {
     dependencies: [lockServiceId(roles), fileServerId(roles)],
   }),
   dependencies: ({ dependencies }) => ({ nodes: dependencies }),
+  history: {
+    model: 'counter',
+    init: INITIAL_COUNT,
+    call: () => ({ f: 'increment', key: null, arg: 1 }),
+    response: (_operation, { count }) => ({ status: 'ok', result: count }),
+  },
+  guarantee: 'linearizable',
 }
 
 const holderIsWorking = { kind: 'holder-at-work' } as const
@@ -42,11 +49,21 @@ const duplicateToFileServer = {
   params: { from: ['all'], to: ['file'], share: 100 },
   durationMs: 280_000,
 } as const
+/** Lasts until the next holder has read the file. */
+const pauseHolder = {
+  do: 'fault',
+  jitterMs: 10_000,
+  when: holderIsWorking,
+  type: 'pause',
+  params: { nodes: ['holder'] },
+  durationMs: 45_000,
+} as const
 
 /**
  * Throughout the round, each message to the file server arrives three times, and some of the duplicates are slow. They
- * bring it stale tokens without making anyone wait. One holder is paused until its lease has expired. A later one
- * writes in time, but its write is delayed by 40 s. The rest of the round lets the cluster work off its backlog.
+ * bring it stale tokens without making anyone wait. One holder is paused during its work, until its lease has expired.
+ * A later one writes in time, but its write is delayed by 40 s. A third is paused between the check of its lease and
+ * the sending of its write. The rest of the round lets the cluster work off its backlog.
  */
 const faultPlan: readonly MissionStep[] = [
   { ...duplicateToFileServer, atMs: 0 },
@@ -59,15 +76,7 @@ const faultPlan: readonly MissionStep[] = [
     params: { from: ['all'], to: ['file'], ...uniformDelay, extraMs: 34_000, spreadMs: 6_000, share: 30 },
     durationMs: 269_000,
   },
-  {
-    do: 'fault',
-    atMs: 20_000,
-    jitterMs: 10_000,
-    when: holderIsWorking,
-    type: 'pause',
-    params: { nodes: ['holder'] },
-    durationMs: 40_000,
-  },
+  { ...pauseHolder, atMs: 20_000 },
   {
     do: 'fault',
     atMs: 100_000,
@@ -77,11 +86,14 @@ const faultPlan: readonly MissionStep[] = [
     params: { from: ['holder'], to: ['file'], ...uniformDelay, extraMs: 40_000, spreadMs: 0, share: 100 },
     durationMs: 30_000,
   },
+  { ...pauseHolder, atMs: 170_000 },
 ]
 
 interface LockTrackerState {
   holder: NodeId | null
   isWorking: boolean
+  /** Whether a holder has been paused during its work. */
+  wasWorkInterrupted: boolean
   /** The workers that have requested the lock manually, and so must be played by students. */
   students: { [node: NodeId]: true }
   everPaused: { [node: NodeId]: true }
@@ -90,18 +102,26 @@ interface LockTrackerState {
 /**
  * Tracks the lock holder for the fault plan. If students play workers, the plan waits for one of them, preferably one
  * who has not been paused yet. A fault that hit a bot would deprive them of the experience that the mission is about.
+ * Once a holder has been paused during its work, later faults wait for the second between a check and the send.
  */
 const lockTracker: LockTracker = {
-  init: (): LockTrackerState => ({ holder: null, isWorking: false, students: {}, everPaused: {} }),
+  init: (): LockTrackerState => ({
+    holder: null,
+    isWorking: false,
+    wasWorkInterrupted: false,
+    students: {},
+    everPaused: {},
+  }),
   fold(state: LockTrackerState, fact) {
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
     if (fact.kind === 'paused') state.everPaused[fact.node] = true
+    if (fact.kind === 'paused' && fact.node === state.holder) state.wasWorkInterrupted ||= state.isWorking
     if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact
     if (action.kind === 'acquire' && rule === null) state.students[node] = true
     if (action.kind === 'accept-grant') state.holder = node
-    if (node === state.holder) state.isWorking = action.kind === 'begin-batch'
+    if (node === state.holder) state.isWorking = action.kind === (state.wasWorkInterrupted ? 'write' : 'begin-batch')
   },
   holder: ({ holder }: LockTrackerState) => holder,
   isInCriticalSection({ holder, isWorking, students, everPaused }: LockTrackerState) {
@@ -114,7 +134,7 @@ const lockTracker: LockTracker = {
 export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
   defineMission<LeaseTypes>(t, {
     id: 'lease',
-    version: 1,
+    version: 2,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,
@@ -126,9 +146,9 @@ export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
     workload,
     faults: {
       plan: faultPlan,
-      randomLimits: DEFAULT_FAULT_LIMITS,
-      // Leases are safe only if all clocks run at the same rate.
-      allowsClockFaults: false,
+      // Random drifts stay well within the bound that leases assume, even where they overlap. An instructor can exceed it.
+      randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },
+      allowsClockFaults: true,
       lockTracker,
     },
     scoring: {

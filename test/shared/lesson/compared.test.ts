@@ -60,8 +60,8 @@ describe('with clocks that jump and drift', () => {
     expect(violatedInvariants(withClockFaults(id), ROUNDS, 'random')).toEqual([]),
   )
 
-  test('a worker outlives its lease, but fencing tokens protect the file', () =>
-    expect(violatedInvariants(withClockFaults('lease'), 20, 'random')).toEqual(['lease-kept']))
+  test('two workers hold a lease at once, but fencing tokens protect the file', () =>
+    expect(violatedInvariants(withClockFaults('lease'), 20, 'random')).toEqual(['one-holder']))
 
   test('a partitioned leader whose clock is set back serves stale requests, but election safety holds', () => {
     const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const

@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildSliders } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
+import { checkHistory } from '#shared/consistency/index.ts'
+import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
+import { describeChain } from '#shared/describe/facts.ts'
+import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -15,6 +21,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
@@ -42,11 +49,13 @@ function startCluster(students: readonly string[]) {
     clockOffsetsMs: [5_000, -5_000, 0, 2_000],
   }
   const earned = watchEarned(busyMission, { seed: 1, settings })
+  const watcher = watchResult(busyMission, { seed: 1, settings }, () => sim)
   const sink = (fact: Fact): void => {
     facts.push(fact)
+    watcher.onFact(fact)
     earned.onFact(fact)
   }
-  const sim = startSimulation({ mission: busyMission, faults, sink }, 1, settings)
+  const sim: Simulation = startSimulation({ mission: busyMission, faults, sink }, 1, settings)
   const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const buttonsOf = (id: string) => {
@@ -63,6 +72,11 @@ function startCluster(students: readonly string[]) {
     self,
     wait,
     until,
+    result: () => watcher.result(),
+    /** Returns the sentences of the first root cause: decision, fault and effect. */
+    chain: () => describeChain(watcher.causes()[0]!, mission).map(({ sentence }) => sentence),
+    linearizability: () =>
+      checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict,
     labels: (id: string) => buttonsOf(id).map(({ label }) => label),
     /** Waits until the button is offered, and presses it. */
     press(id: string, kind: string): void {
@@ -73,7 +87,7 @@ function startCluster(students: readonly string[]) {
       if (parsed.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
     },
     fault: (type: string, params: Json, durationMs: number) =>
-      sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${sim.world.nowMs}`, type, params, durationMs }),
+      sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${facts.length}`, type, params, durationMs }),
     hasReceived: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     replyCount: () => facts.filter(({ kind }) => kind === 'replied').length,
     violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))],
@@ -147,6 +161,7 @@ describe('a paused holder', () => {
       true,
     ])
     expect(cluster.headline('C')).toBe('You accepted token 1. You had seen token 2.')
+    expect(cluster.linearizability()).toBe('violated')
   })
 
   test('is still fenced off after a power failure of the file server', () => {
@@ -158,6 +173,112 @@ describe('a paused holder', () => {
     cluster.press('B', 'write')
     cluster.until(() => cluster.hasReceived('B', 'stale-token'))
     expect(cluster.self('C').disk.count).toBe(INITIAL_COUNT)
+  })
+})
+
+/** B has finished its work, and has about 30 s of its lease left. */
+function startWithFinishedWork(...otherStudents: string[]): Cluster {
+  const cluster = startCluster(['B', 'D', ...otherStudents])
+  cluster.press('B', 'acquire')
+  if (otherStudents.includes('A')) cluster.press('A', 'grant')
+  cluster.until(() => cluster.labels('B').some(label => label.startsWith('Write')))
+  return cluster
+}
+
+describe('a write that was decided within the lease', () => {
+  test.each([100, 40_000])('is not a violation if it was pressed %i ms into a pause, and is fenced off', afterMs => {
+    const cluster = startWithFinishedWork()
+    cluster.fault('pause', { nodes: ['B'] }, 45_000)
+    cluster.press('D', 'acquire')
+    cluster.wait(afterMs)
+    cluster.press('B', 'write')
+    cluster.until(() => cluster.hasReceived('B', 'stale-token'))
+    expect([cluster.violated(), cluster.result().moves.wrong]).toEqual([[], 0])
+    expect(cluster.headline('B')).toMatch(/^You checked in time.* The fencing token stopped it\.$/)
+  })
+
+  test('is not a violation if a slow node delays it', () => {
+    const cluster = startWithFinishedWork()
+    cluster.wait(cluster.self('B').memory.lease!.expiresAtMs - cluster.self('B').clockMs - 500)
+    cluster.fault('slow-node', { nodes: ['B'], workMs: 5_000 }, 30_000)
+    cluster.press('B', 'write')
+    cluster.until(() => cluster.hasReceived('B', 'write-ack'))
+    expect(cluster.violated()).toEqual([])
+  })
+
+  test('leaves late if a correct bot is paused after its check, and only the fencing token stops it', () => {
+    for (const seed of seedsUpTo(2)) {
+      const violated: string[] = []
+      const steps: { [node: string]: string } = {}
+      const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' } as const
+      playHeadlessRound(mission, plan, fact => {
+        if (fact.kind === 'violated') violated.push(fact.invariant)
+        const step = fact.kind === 'acted' ? fact.action.kind : fact.kind === 'paused' ? 'paused' : null
+        if (step !== null && fact.node !== null) steps[fact.node] = `${steps[fact.node] ?? ''} ${step}`
+      })
+      expect(violated).toEqual([])
+      expect(Object.values(steps).join(), `seed ${seed}`).toMatch(/ write paused send-write abandon-lease/)
+    }
+  })
+})
+
+test.each([
+  [1_000, []],
+  [3_000, ['lease-kept']],
+])('a write that is pressed %i ms after the lease has expired violates %o', (lateByMs, violated) => {
+  const cluster = startWithFinishedWork()
+  cluster.wait(cluster.self('B').memory.lease!.expiresAtMs - cluster.self('B').clockMs + lateByMs)
+  cluster.press('B', 'write')
+  cluster.wait(2_000)
+  expect([cluster.violated(), cluster.result().moves.wrong]).toEqual([violated, violated.length])
+})
+
+describe('clock faults', () => {
+  /** Plays until D has the lock, which B never releases. B's ACQUIRE took only 1 s, so little but the margin is spare. */
+  function playUntilRegrant(injectFaults: (cluster: Cluster) => void): Cluster {
+    const cluster = startCluster(['B', 'D'])
+    cluster.press('B', 'acquire')
+    cluster.wait(1_500)
+    injectFaults(cluster)
+    cluster.press('D', 'acquire')
+    cluster.until(() => cluster.self('D').memory.lease !== null)
+    return cluster
+  }
+
+  test('within the drift bound cause no overlap', () => {
+    const cluster = playUntilRegrant(({ fault }) => {
+      fault('clock-drift', { nodes: ['A'], msPerSecond: 50 }, 60_000)
+      fault('clock-drift', { nodes: ['B'], msPerSecond: -50 }, 60_000)
+    })
+    const worker = cluster.self('B')
+    expect(worker.clockMs - worker.memory.lease!.expiresAtMs).toBeGreaterThan(0)
+    expect([cluster.violated(), cluster.self('A').clockMs - worker.clockMs > 13_000]).toEqual([[], true])
+  })
+
+  test.each([
+    ['A', 40_000, "A's clock gained"],
+    ['B', -40_000, "B's clock lost"],
+  ])('at %s that exceed it cause an overlap that is charged to nobody', (node, byMs, reason) => {
+    const cluster = playUntilRegrant(({ fault }) => fault('clock-bump', { nodes: [node], byMs }, 1_000))
+    expect([cluster.violated(), cluster.result().safety.violations]).toEqual([['one-holder'], 0])
+    expect(cluster.chain()).toEqual([
+      expect.stringContaining('Nobody made a mistake'),
+      expect.stringContaining(`At ${node}, the clock jumps`),
+      expect.stringContaining(`assume bounded clock drift, but ${reason}`),
+    ])
+  })
+
+  test('within the bound cause an overlap that is charged to a lock service that skips the drift margin', () => {
+    const cluster = startWithFinishedWork('A')
+    cluster.fault('clock-drift', { nodes: ['A'], msPerSecond: 50 }, 60_000)
+    cluster.fault('clock-drift', { nodes: ['B'], msPerSecond: -50 }, 60_000)
+    cluster.press('D', 'acquire')
+    cluster.press('A', 'enqueue')
+    cluster.until(() => cluster.self('A').clockMs >= cluster.self('A').disk.grant!.grantedAtMs + 40_000)
+    cluster.press('A', 'grant-next')
+    cluster.wait(500)
+    expect([cluster.violated(), cluster.result().safety.violations]).toEqual([['one-holder'], 1])
+    expect(cluster.chain()[0]).toMatch(/^A granted the lock to D only .* within the drift margin\.$/)
   })
 })
 
@@ -291,7 +412,7 @@ describe('the lock service', () => {
     cluster.press('D', 'acquire')
     cluster.wait(3_000)
     cluster.fault('partition', { side: ['D'] }, 60_000)
-    cluster.wait(40_000)
+    cluster.wait(45_000)
     expect(cluster.self('A').disk.grant?.token).toBe(1)
   })
 })

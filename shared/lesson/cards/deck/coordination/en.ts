@@ -57,10 +57,10 @@ export const english = {
   lease: {
     idea: ['A lease is a lock that expires.', 'Nobody has to reach its holder.'],
     speakerNotes:
-      'The holder counts from when it sent the request. The lock service counts from when it granted the lease. So the holder stops first.',
-    question: 'The holder is partitioned. When may another node have the lock?',
+      'The holder counts from when it sent the request that was granted. The lock service counts from when it granted the lease. So the holder stops first.',
+    question: 'The holder is partitioned. When is the earliest safe time to grant the lock again?',
     answer:
-      'When the lease has expired by the lock service’s clock, and a little later: the two clocks may run at different speeds.',
+      'When the lease has expired by the lock service’s clock, and a drift margin later: the two clocks may run at different speeds.',
     vote: {
       options: [
         'At once',

@@ -58,10 +58,10 @@ export const spanish: typeof english = {
   lease: {
     idea: ['Una concesión es un cerrojo que caduca.', 'No hace falta contactar con su titular.'],
     speakerNotes:
-      'El titular cuenta desde que envió la petición. El servicio de cerrojos cuenta desde que la concedió. Así el titular se detiene primero.',
-    question: 'El titular está aislado. ¿Cuándo puede otro tomar el cerrojo?',
+      'El titular cuenta desde que envió la petición que fue concedida. El servicio de cerrojos cuenta desde que la concedió. Así el titular se detiene primero.',
+    question: 'El titular está aislado. ¿Cuál es el primer momento seguro para volver a conceder el cerrojo?',
     answer:
-      'Cuando la concesión caduca según el reloj del servicio de cerrojos, y un poco después: los dos relojes pueden ir a distinto ritmo.',
+      'Cuando la concesión caduca según el reloj del servicio de cerrojos, y un margen de deriva después: los dos relojes pueden ir a distinto ritmo.',
     vote: {
       options: [
         'Enseguida',
