@@ -146,7 +146,7 @@ export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
     workload,
     faults: {
       plan: faultPlan,
-      // Random drifts stay well within the bound that leases assume, even where they overlap. An instructor can exceed it.
+      // Random drifts stay well within the bound that leases assume. Only an instructor exceeds it.
       randomLimits: { ...DEFAULT_FAULT_LIMITS, 'clock-drift': { params: { msPerSecond: [-20, 20] } } },
       allowsClockFaults: true,
       lockTracker,

@@ -234,7 +234,7 @@ test.each([
 })
 
 describe('clock faults', () => {
-  /** Plays until D has the lock, which B never releases. B's ACQUIRE took only 1 s, so little but the margin is spare. */
+  /** Plays until D has the lock, which B never releases. Only the drift margin and 1 s separate the leases. */
   function playUntilRegrant(injectFaults: (cluster: Cluster) => void): Cluster {
     const cluster = startCluster(['B', 'D'])
     cluster.press('B', 'acquire')
