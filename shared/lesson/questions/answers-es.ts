@@ -65,7 +65,10 @@ export const answers: MissionAnswers = {
     },
   ],
   'logical-clocks': [
-    { option: 2, why: 'Ninguno sabía del otro, así que ninguno ocurrió antes que el otro. Son concurrentes.' },
+    {
+      option: 2,
+      why: 'Ningún nodo sabía del otro, así que ninguna operación ocurrió antes que la otra. Son concurrentes.',
+    },
     {
       option: 0,
       why: 'Cada lado recibe las operaciones del otro, y todos los nodos las ordenan por reloj de Lamport y desempatan por nodo.',

@@ -1,5 +1,5 @@
 import type { Translation } from '../../i18n/catalogue.ts'
-import { formatSeconds } from '../../i18n/format.ts'
+import { formatClock, formatSeconds } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { Json } from '../../sim/model/types.ts'
@@ -8,11 +8,11 @@ import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { LogicalClocksTypes, Refusal, CausalRelation } from './state.ts'
+import type { Action, LogicalClocksTypes, Mistake, Refusal, CausalRelation } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Your nodes replicate an order book: a log of operations that create, pay, ship or cancel orders. Operations come from clients and from peers, in any order. Your wall clocks disagree, so timestamp each event with a logical clock instead. Never apply an operation before the operations that it depends on.',
+    'Your nodes replicate an order book: a log of operations that create, pay, ship or cancel orders. Operations come from clients and from peers, in any order. Your wall clocks disagree, so timestamp each event with a logical clock instead. Guarantee causal consistency: never apply an operation before its dependencies.',
   ruleCard: {
     title: 'Rules of logical clocks',
     rules: [
@@ -20,7 +20,7 @@ const lesson: Lesson = {
         strong: 'Add 1 to your clock at every event:',
         rest: 'when you timestamp a new operation, and when you apply one. Holding one back is not an event.',
       },
-      { strong: 'When you receive a timestamp,', rest: 'take the maximum of its clock and yours, then add 1.' },
+      { strong: 'When you apply an operation,', rest: 'take the maximum of its clock and yours, then add 1.' },
       {
         strong: 'The vector clock',
         rest: 'counts the events that you know of at each node. Take the maximum of each entry, then add 1 to yours.',
@@ -39,7 +39,7 @@ const lesson: Lesson = {
       cue: 'Point out that the wall clocks all differ. Ask whose time should order the log.',
       question:
         'Two nodes each timestamp an operation at the same moment, and neither knows of the other operation. Which happened first?',
-      answers: ['The lower node', 'The faster clock', 'Neither', 'It cannot be known'],
+      answers: ['The one at the lower node', 'The one at the higher node', 'Neither', 'Each before the other'],
     },
     {
       atMs: 55_000,
@@ -51,7 +51,12 @@ const lesson: Lesson = {
       cue: 'Partition the cluster into halves. Both sides continue, because logical clocks need no coordination.',
       faultType: 'partition',
       question: 'What will the logs of the two sides look like after the partition heals?',
-      answers: ['The same', 'Like the larger side', 'Like the later one', 'They stay apart'],
+      answers: [
+        'The same, with all operations',
+        'The same, without one side’s operations',
+        'All operations, in different orders',
+        'Each keeps only its own operations',
+      ],
     },
     { atMs: 185_000, cue: 'The partition has healed. Let the nodes retransmit, then compare their logs.' },
     { atMs: 250_000, cue: 'Ask for two concurrent operations with different Lamport clocks.' },
@@ -64,24 +69,24 @@ const lesson: Lesson = {
       answers: ['By their vector clocks', 'By their Lamport clocks', 'By the wall clock', 'Nobody could tell'],
     },
     {
-      question: 'Where did a Lamport clock stand still or go back? Which event was counted wrongly?',
+      question: 'Where did a Lamport clock first fail to grow? Which event was counted wrongly?',
       facts: 'clock-condition',
       answers: ['Timestamping a new operation', 'Applying a received operation', 'No clock did'],
     },
     {
-      question: 'Which operation was held back, and what was it waiting for?',
+      question: 'Which operation was held back first, and what was it waiting for?',
       facts: 'causal-delivery',
       answers: [
         'For an operation that it depends on',
         'For an acknowledgement',
-        'For a lower clock',
+        'For a timeout',
         'Nothing was held back',
       ],
     },
     {
       question: 'After the last fault ended, how long did the logs take to converge?',
       facts: 'settled',
-      answers: ['Less than 10 s', 'Less than a minute', 'Longer', 'They never converged'],
+      answers: ['Less than 10 s', 'From 10 s to a minute', 'More than a minute', 'They never converged'],
     },
   ],
   glossary: {
@@ -101,6 +106,8 @@ const lesson: Lesson = {
     dependency: 'An operation that happened before another, and so must be applied first.',
     'hold back': 'To leave an operation in your inbox until you have applied its dependencies.',
     'causal order': 'An order in which every operation comes after its dependencies.',
+    'causal consistency':
+      'What clients can rely on here: every node applies operations in causal order, and reports that order correctly. It is weaker than linearizability.',
     acknowledgement: 'A message that confirms that an operation was applied. Ack for short.',
     retransmit: 'To send a message again because no acknowledgement has arrived.',
     'replication lag': 'The time from the creation of an operation until every node has applied it.',
@@ -192,47 +199,91 @@ const describeRelation = (v: { readonly [name: string]: Json }, key: 'answer' | 
     ? `${v['first']} and ${v['second']} were concurrent`
     : `${v['first']} happened ${v[key]} ${v['second']}`
 
-/** Formats the two events of a violation: `A3@B`, the application of A3 at B, becomes `A3 at B`. */
-const withEventNames = (v: { readonly [name: string]: Json }) => ({
-  ...v,
-  first: String(v['first']).replace('@', ' at '),
-  second: String(v['second']).replace('@', ' at '),
-})
+/** Describes an event: `A3` is the creation of the operation A3, and `A3@B` its application at B. */
+function describeEvent(name: Json | undefined, node: Json | undefined): string {
+  const [id, appliedAt] = String(name).split('@')
+  return `${node}'s ${appliedAt === undefined ? 'creation' : 'application'} of ${id}`
+}
+
+const describeEvents = (v: { readonly [name: string]: Json }): [string, string] => [
+  describeEvent(v['first'], v['firstNode']),
+  describeEvent(v['second'], v['secondNode']),
+]
 
 const invariantText: { readonly [Id in InvariantId]: InvariantText } = {
   ...invariants,
   'clock-condition': {
     ...invariants['clock-condition'],
-    sentence: v => invariants['clock-condition'].sentence(withEventNames(v)),
+    sentence: v =>
+      `${describeEvents(v).join(' happened before ')}, but their Lamport clocks are ${v['firstClock']} and ${v['secondClock']}.`,
     statement: 'If one event happened before another, it has the lower Lamport clock.',
-    prevention: 'Add 1 at every event. When you receive a timestamp, first take the maximum of both clocks.',
+    prevention: 'Add 1 at every event. When you apply an operation, first take the maximum of both clocks.',
   },
   'vector-exactness': {
     ...invariants['vector-exactness'],
-    sentence: v => invariants['vector-exactness'].sentence(withEventNames(v)),
+    sentence: v =>
+      v['happened'] === 'before'
+        ? `${describeEvents(v).join(' happened before ')}, but the vector ${v['firstVector']} is not below ${v['secondVector']}.`
+        : `${describeEvents(v).join(' and ')} were concurrent, but the vector ${v['firstVector']} is ${v['below'] === 'first' ? 'below' : 'above'} ${v['secondVector']}.`,
     prevention:
       'At every event, take the maximum of each entry of your vector and the received one, then add 1 to your entry.',
   },
   'causal-delivery': {
     ...invariants['causal-delivery'],
     prevention: 'Hold back an operation until you have applied all its dependencies.',
+    sentence: v =>
+      `${v['node']}'s log had ${v['operation']} but not ${v['lacks']}, on which ${v['operation']} depends.`,
+  },
+  'same-outcome': {
+    ...invariants['same-outcome'],
+    sentence: v => `${v['first']} and ${v['second']} had applied the same operations, but their order books differed.`,
+  },
+  'applied-everywhere': {
+    ...invariants['applied-everywhere'],
+    sentence: v =>
+      `${v['maker']} created ${v['operation']} at ${formatClock(Number(v['madeMs']), 'm:ss')}, but ${v['node']} had not applied it ${formatSeconds(Number(v['withinMs']))} s ${v['healedMs'] === null ? 'later' : 'after the last fault ended'}.`,
   },
   'right-answer': {
     statement:
       'A client that asks how two operations are ordered gets the correct answer: before, after or concurrent.',
     prevention: 'Compare the vector clocks. A lower Lamport clock does not mean that an event happened before another.',
     sentence: v =>
-      `${v['node']} answered that ${describeRelation(v, 'answer')}. In fact ${v['truth'] === 'concurrent' ? 'neither happened before the other' : describeRelation(v, 'truth')}.`,
+      `${v['node']} told a client that ${describeRelation(v, 'answer')}. In fact ${v['truth'] === 'concurrent' ? 'neither happened before the other' : describeRelation(v, 'truth')}.`,
   },
+}
+
+function wrongMove(node: string, kind: Action['kind'], mistake: Mistake): string {
+  const verb = kind === 'apply' ? 'applied' : 'created'
+  switch (mistake.code) {
+    case 'wrong-clock':
+      return `${node} ${verb} ${mistake.id} with Lamport clock ${mistake.clock} instead of ${mistake.correct}, which is 1 more than the highest clock that it knew.`
+    case 'wrong-vector':
+      return `${node} ${verb} ${mistake.id} with the vector [${mistake.vector.join(' ')}], but the events that it knew give [${mistake.correct.join(' ')}].`
+    case 'missing-dependency':
+      return `${node} applied ${mistake.id}, although it lacked ${mistake.missing} of the operations on which ${mistake.id} depends.`
+    case 'wrong-answer':
+      return `${node} answered that ${describeRelation(mistake, 'answer')}, although their vectors were ${mistake.vectors.map(vector => `[${vector.join(' ')}]`).join(' and ')}.`
+  }
+}
+
+const evidence = {
+  creates: (node: string, id: string, timestamp: string): string =>
+    `${node} creates ${id} with timestamp ${timestamp}.`,
+  applies: (node: string, id: string, timestamp: string): string =>
+    `${node} applies ${id} with timestamp ${timestamp}.`,
+  stored: (node: string, count: number, lastId: string | null): string =>
+    lastId === null
+      ? `${node}'s log on disk is empty.`
+      : `${node}'s log on disk has ${operations(count)} and ends with ${lastId}.`,
 }
 
 const facts: MissionFactText<LogicalClocksTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'create-operation':
-        return `${node} timestamps an operation with clock ${action.timestamp[0]} and broadcasts it.`
+        return `${node} creates an operation.`
       case 'apply':
-        return `${node} applies an operation; its clock is now ${action.timestamp[0]}.`
+        return `${node} applies an operation.`
       case 'ack':
         return `${node} acknowledges a duplicate operation.`
       case 'record-ack':
@@ -324,16 +375,19 @@ export const english = {
   },
   rules: {
     apply:
-      'Apply an operation once you have applied its dependencies. Take the maximum of both timestamps, then add 1.',
+      'Apply an operation once you have applied its dependencies. Take the maximum of both timestamps, entry by entry. Then add 1 to the Lamport clock and to your own entry.',
     ack: 'When you receive a duplicate operation, acknowledge it again.',
     'record-ack': 'Record which peers have acknowledged each of your operations.',
-    'create-operation': 'Give each new operation the next timestamp. Then send it to all peers.',
+    'create-operation':
+      'To timestamp a new operation, add 1 to your Lamport clock and to your own entry. Then send it to all peers.',
     answer: 'When a client asks which operation came first, compare the vector clocks.',
     retransmit: (time: DurationFormatter) =>
       `Retransmit unacknowledged operations every ${time('retransmitIntervalMs')}, or at the interval that you set.`,
   },
   invariants: invariantText,
   facts,
+  evidence,
+  wrongMove,
   debrief,
   metrics: {
     spreading: 'Replication lag',

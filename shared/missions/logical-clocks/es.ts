@@ -1,51 +1,49 @@
-import { formatSeconds, formatSecondsWithUnit } from '../../i18n/format.ts'
-import { formatNames, parseNames } from '../../invariants/common/format.ts'
+import { formatClock, formatSeconds } from '../../i18n/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { DebriefText, LogicalClocksText } from './en.ts'
 import type { Verb } from './state.ts'
 
-const seconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'exact', ',')
-/** Formats the name of an event: `A3`, or `A3@B` for its application at B. */
-const eventName = (name: Json | undefined): string => String(name).replace('@', ' en ')
-const describeEvent = (v: { readonly [name: string]: Json }, which: 'first' | 'second'): string =>
-  `«${eventName(v[which])}» en ${v[`${which}Node`]} (${seconds(v[`${which}Ms`])})`
+/** Describes an event: `A3` is the creation of the operation A3, and `A3@B` its application at B. */
+function describeEvent(v: { readonly [name: string]: Json }, which: 'first' | 'second'): string {
+  const [id, appliedAt] = String(v[which]).split('@')
+  return `${appliedAt === undefined ? 'creación' : 'aplicación'} de ${id} en ${v[`${which}Node`]}`
+}
+
 const comparisons: { readonly [relation: string]: string } = { before: 'antes que', after: 'después que' }
 
 const invariants: LogicalClocksText['invariants'] = {
   'clock-condition': {
     statement: 'Si un suceso ocurrió antes que otro, tiene el reloj de Lamport menor.',
-    prevention: 'Suma 1 en cada suceso. Al recibir una marca de tiempo, toma primero el máximo de los dos relojes.',
+    prevention: 'Suma 1 en cada suceso. Al aplicar una operación, toma primero el máximo de los dos relojes.',
     sentence: v =>
-      `${describeEvent(v, 'first')} sucedió antes que ${describeEvent(v, 'second')}, pero sus relojes de Lamport son ${v['firstClock']} y ${v['secondClock']}.`,
+      `La ${describeEvent(v, 'first')} sucedió antes que la ${describeEvent(v, 'second')}, pero sus relojes de Lamport son ${v['firstClock']} y ${v['secondClock']}.`,
   },
   'vector-exactness': {
     statement: 'Un vector está por debajo de otro justo cuando su suceso fue antes que el otro.',
     prevention: 'En cada suceso, toma el máximo de cada componente de tu vector y del recibido, y suma 1 a la tuya.',
-    sentence(v) {
-      if (v['happened'] === 'before')
-        return `${describeEvent(v, 'first')} sucedió antes que ${describeEvent(v, 'second')}, pero su vector ${v['firstVector']} no está por debajo de ${v['secondVector']}.`
-      const [low, high] = v['below'] === 'first' ? (['first', 'second'] as const) : (['second', 'first'] as const)
-      return `Ninguno de ${describeEvent(v, 'first')} y ${describeEvent(v, 'second')} sucedió antes que el otro, pero el vector de «${eventName(v[low])}», ${v[`${low}Vector`]}, está por debajo del de «${eventName(v[high])}», ${v[`${high}Vector`]}.`
-    },
+    sentence: v =>
+      v['happened'] === 'before'
+        ? `La ${describeEvent(v, 'first')} sucedió antes que la ${describeEvent(v, 'second')}, pero el vector ${v['firstVector']} no está por debajo de ${v['secondVector']}.`
+        : `La ${describeEvent(v, 'first')} y la ${describeEvent(v, 'second')} fueron concurrentes, pero el vector ${v['firstVector']} está por ${v['below'] === 'first' ? 'debajo' : 'encima'} de ${v['secondVector']}.`,
   },
   'causal-delivery': {
     statement: 'Ninguna operación se aplica en un nodo antes que otra de su pasado causal.',
     prevention: 'Retén una operación hasta que hayas aplicado todas sus dependencias.',
     sentence: v =>
-      `«${eventName(v['lacks'])}» (${seconds(v['knownMs'])}) fue antes de que ${v['maker']} hiciera «${eventName(v['operation'])}» (${seconds(v['madeMs'])}), y ${v['node']} aplicó «${eventName(v['operation'])}» a los ${seconds(v['atMs'])} sin haber aplicado «${eventName(v['lacks'])}».`,
+      `El registro de ${v['node']} tenía ${v['operation']} pero no ${v['lacks']}, de la que ${v['operation']} depende.`,
   },
   'same-outcome': {
     statement: 'Los nodos que recibieron las mismas operaciones tienen el mismo estado.',
     prevention: 'Combina las operaciones de modo que no importe en qué orden llegan, ni cuántas veces.',
     sentence: v =>
-      `${v['first']} a los ${seconds(v['firstMs'])} y ${v['second']} a los ${seconds(v['secondMs'])} tenían las mismas operaciones (${formatNames(parseNames(v['updates']), 'y', 'más') || 'ninguna'}), pero no el mismo estado.`,
+      `${v['first']} y ${v['second']} habían aplicado las mismas operaciones, pero sus libros de pedidos eran distintos.`,
   },
   'applied-everywhere': {
     statement: 'Todo nodo aplica cada operación en 60 s desde su creación o desde el final del último fallo.',
     prevention:
       'Retransmite cada operación hasta que todos la confirmen, o compara periódicamente tu registro con los demás.',
     sentence: v =>
-      `${v['maker']} hizo «${eventName(v['operation'])}» a los ${seconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, y el último fallo terminó a los ${seconds(v['healedMs'])}`}; ${seconds(v['withinMs'])} después ${v['node']} no la había aplicado.`,
+      `${v['maker']} creó ${v['operation']} en el minuto ${formatClock(Number(v['madeMs']), 'm:ss')}, pero ${v['node']} no la había aplicado ${formatSeconds(Number(v['withinMs']))} s después${v['healedMs'] === null ? '' : ' de terminar el último fallo'}.`,
   },
   'right-answer': {
     statement:
@@ -53,7 +51,7 @@ const invariants: LogicalClocksText['invariants'] = {
     prevention:
       'Compara los relojes vectoriales. Un reloj de Lamport menor no significa que un suceso ocurriera antes que otro.',
     sentence: v =>
-      `${v['node']} respondió que ${v['answer'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${comparisons[String(v['answer'])]} ${v['second']}`}. En realidad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${comparisons[String(v['truth'])]} ${v['second']}`}.`,
+      `${v['node']} dijo a un cliente que ${v['answer'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${comparisons[String(v['answer'])]} ${v['second']}`}. En realidad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${comparisons[String(v['truth'])]} ${v['second']}`}.`,
   },
 }
 
@@ -65,13 +63,38 @@ const verbs: { readonly [V in Verb]: string } = {
 }
 const relations = { before: 'antes', after: 'después', concurrent: 'concurrentes' } as const
 
+const wrongMove: LogicalClocksText['wrongMove'] = (node, kind, mistake) => {
+  const verb = kind === 'apply' ? 'aplicó' : 'creó'
+  switch (mistake.code) {
+    case 'wrong-clock':
+      return `${node} ${verb} ${mistake.id} con el reloj de Lamport ${mistake.clock} en vez de ${mistake.correct}, que es 1 más que el mayor reloj que conocía.`
+    case 'wrong-vector':
+      return `${node} ${verb} ${mistake.id} con el vector [${mistake.vector.join(' ')}], pero los sucesos que conocía dan [${mistake.correct.join(' ')}].`
+    case 'missing-dependency':
+      return `${node} aplicó ${mistake.id}, aunque no tenía ${mistake.missing} de las operaciones de las que ${mistake.id} depende.`
+    case 'wrong-answer': {
+      const { first, second, answer, vectors } = mistake
+      return `${node} respondió que ${answer === 'concurrent' ? `${first} y ${second} eran concurrentes` : `${first} sucedió ${comparisons[answer]} ${second}`}, aunque sus vectores eran ${vectors.map(vector => `[${vector.join(' ')}]`).join(' y ')}.`
+    }
+  }
+}
+
+const evidence: LogicalClocksText['evidence'] = {
+  creates: (node, id, timestamp) => `${node} crea ${id} con la marca de tiempo ${timestamp}.`,
+  applies: (node, id, timestamp) => `${node} aplica ${id} con la marca de tiempo ${timestamp}.`,
+  stored: (node, count, lastId) =>
+    lastId === null
+      ? `El registro en disco de ${node} está vacío.`
+      : `El registro en disco de ${node} tiene ${operations(count)} y termina con ${lastId}.`,
+}
+
 const facts: LogicalClocksText['facts'] = {
   acted(node, action) {
     switch (action.kind) {
       case 'create-operation':
-        return `${node} marca una operación con el reloj ${action.timestamp[0]} y la envía a todos.`
+        return `${node} crea una operación.`
       case 'apply':
-        return `${node} aplica una operación; su reloj es ahora ${action.timestamp[0]}.`
+        return `${node} aplica una operación.`
       case 'ack':
         return `${node} confirma una operación duplicada.`
       case 'record-ack':
@@ -146,7 +169,7 @@ export const spanish: LogicalClocksText = {
   title: '¿Qué suceso fue antes?',
   lesson: {
     brief:
-      'Vuestros nodos replican un libro de pedidos: un registro de operaciones que crean, pagan, envían o anulan pedidos. Las operaciones llegan de clientes y de otros nodos, en cualquier orden. Vuestros relojes físicos no coinciden, así que marcad cada suceso con un reloj lógico. Nunca apliquéis una operación antes que sus dependencias.',
+      'Vuestros nodos replican un libro de pedidos: un registro de operaciones que crean, pagan, envían o anulan pedidos. Las operaciones llegan de clientes y de otros nodos, en cualquier orden. Vuestros relojes físicos no coinciden, así que marcad cada suceso con un reloj lógico. Garantizad la consistencia causal: ninguna operación antes que sus dependencias.',
     ruleCard: {
       title: 'Reglas de los relojes lógicos',
       rules: [
@@ -154,7 +177,7 @@ export const spanish: LogicalClocksText = {
           strong: 'Suma 1 a tu reloj en cada suceso:',
           rest: 'al marcar una operación nueva y al aplicar una. Retenerla no es un suceso.',
         },
-        { strong: 'Al recibir una marca de tiempo,', rest: 'toma el máximo de su reloj y el tuyo, y suma 1.' },
+        { strong: 'Al aplicar una operación,', rest: 'toma el máximo de su reloj y el tuyo, y suma 1.' },
         {
           strong: 'El reloj vectorial',
           rest: 'cuenta los sucesos que conoces de cada nodo. Toma el máximo de cada componente, y suma 1 a la tuya.',
@@ -173,7 +196,7 @@ export const spanish: LogicalClocksText = {
         cue: 'Señala que todos los relojes físicos difieren. Pregunta qué hora debería ordenar el registro.',
         question:
           'Dos nodos marcan cada uno una operación en el mismo momento, y ninguno conoce la del otro. ¿Cuál sucedió antes?',
-        answers: ['El nodo menor', 'El reloj adelantado', 'Ninguno', 'No se puede saber'],
+        answers: ['La del nodo menor', 'La del nodo mayor', 'Ninguna', 'Cada una antes que la otra'],
       },
       {
         atMs: 55_000,
@@ -185,7 +208,12 @@ export const spanish: LogicalClocksText = {
         cue: 'Divide el clúster con una partición. Los dos lados siguen, porque los relojes lógicos no necesitan coordinación.',
         faultType: 'partition',
         question: '¿Cómo serán los registros de los dos lados cuando termine la partición?',
-        answers: ['Iguales', 'Como el del lado mayor', 'Como el último', 'Seguirán distintos'],
+        answers: [
+          'Iguales, con todas las operaciones',
+          'Iguales, sin las de un lado',
+          'Con todas, en distinto orden',
+          'Cada uno solo con las suyas',
+        ],
       },
       { atMs: 185_000, cue: 'La partición ha terminado. Deja que los nodos retransmitan, y compara sus registros.' },
       { atMs: 250_000, cue: 'Pide dos operaciones concurrentes con relojes de Lamport distintos.' },
@@ -203,19 +231,24 @@ export const spanish: LogicalClocksText = {
         ],
       },
       {
-        question: '¿Dónde se paró o retrocedió un reloj de Lamport? ¿Qué suceso se contó mal?',
+        question: '¿Dónde dejó de crecer por primera vez un reloj de Lamport? ¿Qué suceso se contó mal?',
         facts: 'clock-condition',
         answers: ['Marcar una operación nueva', 'Aplicar una operación recibida', 'Ningún reloj lo hizo'],
       },
       {
-        question: '¿Qué operación se retuvo, y a qué esperaba?',
+        question: '¿Qué operación se retuvo primero, y a qué esperaba?',
         facts: 'causal-delivery',
-        answers: ['A una operación de la que depende', 'A una confirmación', 'A un reloj menor', 'No se retuvo nada'],
+        answers: [
+          'A una operación de la que depende',
+          'A una confirmación',
+          'A un tiempo de espera',
+          'No se retuvo nada',
+        ],
       },
       {
         question: 'Tras el último fallo, ¿cuánto tardaron los registros en converger?',
         facts: 'settled',
-        answers: ['Menos de 10 s', 'Menos de un minuto', 'Más', 'Nunca convergieron'],
+        answers: ['Menos de 10 s', 'De 10 s a un minuto', 'Más de un minuto', 'Nunca convergieron'],
       },
     ],
     glossary: {
@@ -236,6 +269,8 @@ export const spanish: LogicalClocksText = {
       dependencia: 'Una operación que sucedió antes que otra, y que por eso debe aplicarse primero.',
       retener: 'Dejar una operación en tu bandeja hasta haber aplicado sus dependencias.',
       'orden causal': 'Un orden en el que cada operación va después de sus dependencias.',
+      'consistencia causal':
+        'La garantía para los clientes: cada nodo aplica las operaciones en orden causal, e informa bien de ese orden. Es más débil que la linealizabilidad.',
       confirmación: 'Un mensaje que indica que una operación se ha aplicado.',
       retransmitir: 'Enviar un mensaje otra vez porque no ha llegado su confirmación.',
       'retraso de replicación': 'El tiempo desde que se crea una operación hasta que todos los nodos la han aplicado.',
@@ -327,16 +362,19 @@ export const spanish: LogicalClocksText = {
   },
   rules: {
     apply:
-      'Aplica una operación cuando hayas aplicado sus dependencias. Toma el máximo de las dos marcas de tiempo, y suma 1.',
+      'Aplica una operación cuando hayas aplicado sus dependencias. Toma el máximo de las dos marcas de tiempo, componente a componente. Luego suma 1 al reloj de Lamport y a tu componente.',
     ack: 'Cuando recibas una operación duplicada, confírmala otra vez.',
     'record-ack': 'Anota qué nodos han confirmado cada una de tus operaciones.',
-    'create-operation': 'Da a cada operación nueva la siguiente marca de tiempo, y envíala a todos.',
+    'create-operation':
+      'Para marcar una operación nueva, suma 1 a tu reloj de Lamport y a tu componente. Luego envíala a todos.',
     answer: 'Cuando un cliente pregunte qué operación fue antes, compara los relojes vectoriales.',
     retransmit: time =>
       `Retransmite las operaciones sin confirmar cada ${time('retransmitIntervalMs')}, o con el intervalo que elijas.`,
   },
   invariants,
   facts,
+  evidence,
+  wrongMove,
   debrief,
   metrics: {
     spreading: 'Retraso de replicación',

@@ -42,6 +42,8 @@ const workload: Workload<LogicalClocksTypes> = {
   },
   // A node replies to both kinds of request without waiting for a quorum.
   dependencies: () => 'itself',
+  // A comparison is the only request that reads the order of operations.
+  guarantee: { name: 'causal consistency', invariants: ['right-answer'] },
 }
 
 /** Messages are reordered for most of the round, and lost for part of it. A partition and a crash follow. */
@@ -72,7 +74,7 @@ const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes> =>
   defineMission<LogicalClocksTypes>(t, {
     id: 'logical-clocks',
-    version: 7,
+    version: 8,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload,

@@ -22,7 +22,8 @@ interface ClockEvent {
   timestamp: Timestamp
 }
 
-function eventOf({ node, action, message }: FactOf<'acted', LogicalClocksTypes>): ClockEvent | null {
+/** Returns the event that an action is, or null if it neither creates nor applies an operation. */
+export function eventOf({ node, action, message }: FactOf<'acted', LogicalClocksTypes>): ClockEvent | null {
   if (action.kind === 'create-operation')
     return { name: `${node}${action.request}`, node, applies: null, timestamp: action.timestamp }
   if (action.kind !== 'apply') return null

@@ -38,7 +38,7 @@ describe('clock-condition', () => {
     expect(run.verdicts).toMatchObject([
       {
         witness: [created, late],
-        sentence: '"A1" at A (1 s) happened before "A1 at B" at B (4 s), yet their timestamps are 5 and 5.',
+        sentence: "A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
       },
     ])
   })
@@ -70,7 +70,7 @@ describe('vector-exactness', () => {
       {
         witness: [created, late],
         sentence:
-          '"A1" at A (1 s) happened before "A1 at B" at B (4 s), yet its vector [1, 0, 0] is not less than [0, 1, 0].',
+          "A's creation of A1 happened before B's application of A1, but the vector [1, 0, 0] is not below [0, 1, 0].",
       },
     ])
   })
@@ -104,7 +104,7 @@ describe('causal-delivery', () => {
     expect(run.verdicts).toMatchObject([
       {
         witness: [known, created, early],
-        sentence: '"A1" (3 s) came before B made "B1" (4 s), and C applied "B1" at 6 s without having applied "A1".',
+        sentence: "C's log had B1 but not A1, on which B1 depends.",
       },
     ])
   })
@@ -137,9 +137,7 @@ describe('same-outcome', () => {
     const first = stores(run, 1_000, 'A', [create, cancel])
     const second = stores(run, 2_000, 'B', [cancel, create])
     expect(run.verdicts).toMatchObject([{ witness: [first, second] }])
-    expect(run.verdicts[0]?.sentence).toMatch(
-      /^A at 1 s and B at 2 s had the same updates \(A1 and B1\), but the states .*cancelled.* and .*open.*\.$/,
-    )
+    expect(run.verdicts[0]?.sentence).toBe('A and B had applied the same operations, but their order books differed.')
   })
 
   test('holds for different sets of operations, and for operations that commute', () => {
@@ -205,10 +203,10 @@ describe('right-answer', () => {
 
   test('describes the answer and the true relation', () => {
     expect(answerWith('C1', 'B1', 'before').run.verdicts[0]?.sentence).toBe(
-      'C answered that C1 happened before B1. In fact neither happened before the other.',
+      'C told a client that C1 happened before B1. In fact neither happened before the other.',
     )
     expect(answerWith('A1', 'B1', 'concurrent').run.verdicts[0]?.sentence).toBe(
-      'C answered that A1 and B1 were concurrent. In fact A1 happened before B1.',
+      'C told a client that A1 and B1 were concurrent. In fact A1 happened before B1.',
     )
   })
 
