@@ -2,6 +2,7 @@
 // oldest event that needs a response, thinks for 0.5 to 1.5 times the class's pace, and then acts on what the node
 // knows at that moment.
 
+import { isDeepStrictEqual } from 'node:util'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 import { nodeEventOf } from '#shared/analysis/decisions/offers.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
@@ -83,6 +84,15 @@ function refusalsFor({ protocol }: Mission, self: Self, event: NodeEvent): Actio
     .map(([kind]) => ({ kind, [event.on]: subject.n }))
 }
 
+/** Omits the fields that the page fills in from L1 on, which the node computes only when the button is pressed. */
+function withoutAutofill({ protocol }: Mission, self: Self, action: Action): Action {
+  const subject =
+    self.inbox.find(({ n }) => n === action.message) ?? self.requests.find(({ n }) => n === action.request)
+  const filled = protocol.actions[action.kind]?.autofill?.(self, subject ?? null) ?? {}
+  const chosen = Object.entries(action).filter(([name, value]) => !isDeepStrictEqual(value, filled[name]))
+  return { ...Object.fromEntries(chosen), kind: action.kind }
+}
+
 /** Returns a seeded generator of numbers from 0 to 1 (a multiplicative congruential one, after Park and Miller). */
 function createRandom(seed: number): () => number {
   let state = (seed * 7_919 + 104_729) % 2_147_483_647
@@ -156,7 +166,8 @@ export function playPacedClass(
       if (!applies(seat, rule, event)) continue
       const actions = rule.act(sim.self(seat), event, rng)
       if (lagMs > 0) {
-        student.current = { event, doneAtMs: sim.world.nowMs + Math.round(lagMs * speed), chosen: actions }
+        const pressed = level === 'L0' ? actions : actions.map(item => withoutAutofill(mission, sim.self(seat), item))
+        student.current = { event, doneAtMs: sim.world.nowMs + Math.round(lagMs * speed), chosen: pressed }
         student.events.unshift(event)
         return
       }
