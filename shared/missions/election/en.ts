@@ -1,7 +1,7 @@
 // The mission's text in English. es.ts has the same shape.
 
 import type { Translation } from '../../i18n/catalogue.ts'
-import { formatProgress, formatSeconds } from '../../i18n/format.ts'
+import { formatClock, formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
@@ -9,7 +9,7 @@ import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { ElectionTypes } from './state.ts'
+import type { Action, ElectionTypes, Mistake } from './state.ts'
 
 const facts: MissionFactText<ElectionTypes> = {
   acted(node, action) {
@@ -55,9 +55,9 @@ const facts: MissionFactText<ElectionTypes> = {
           ? `${from} votes for ${to} in term ${message.term}.`
           : `${from} denies ${to} its vote in term ${message.term}.`
       case 'heartbeat':
-        return `${from} sends heartbeat ${message.seq} to ${to} as leader of term ${message.term}.`
+        return `${from} sends ${to} a heartbeat for term ${message.term}.`
       case 'heartbeat-ack':
-        return `${from}, in term ${message.term}, acknowledges ${to}'s heartbeat ${message.seq}.`
+        return `${from}, in term ${message.term}, acknowledges ${to}'s heartbeat.`
     }
   },
   delivered(to, from, message) {
@@ -69,11 +69,32 @@ const facts: MissionFactText<ElectionTypes> = {
           ? `${from}'s vote for term ${message.term} reaches ${to}.`
           : `${from}'s denial reaches ${to}. ${from} is in term ${message.term}.`
       case 'heartbeat':
-        return `${to} receives heartbeat ${message.seq} from ${from}, the leader of term ${message.term}.`
+        return `${to} receives ${from}'s heartbeat for term ${message.term}.`
       case 'heartbeat-ack':
-        return `${to} receives ${from}'s acknowledgement of heartbeat ${message.seq}. ${from} is in term ${message.term}.`
+        return `${to} receives ${from}'s acknowledgement. ${from} is in term ${message.term}.`
     }
   },
+}
+
+function wrongMove(node: string, kind: Action['kind'], mistake: Mistake): string {
+  switch (mistake.code) {
+    case 'not-persisted':
+      return `${node} ${kind === 'adopt-term' ? 'adopted' : 'voted in'} term ${mistake.term} without writing that to disk.`
+    case 'early-vote':
+      return `${node} ${kind === 'start-election' ? 'started an election' : `voted for ${mistake.candidate}`} only ${formatSeconds(mistake.waitedMs)} s after ${mistake.after === 'restart' ? 'its restart' : 'a heartbeat'}, but had to wait ${formatSeconds(mistake.delayMs)} s for the leader's lease to expire.`
+    case 'second-vote':
+      return `${node} voted for ${mistake.candidate} in term ${mistake.term}, although it had already voted for ${mistake.firstChoice === node ? 'itself' : mistake.firstChoice}.`
+    case 'old-term':
+      return `${node} voted for ${mistake.candidate} in term ${mistake.term}, although it was already in term ${mistake.currentTerm}.`
+    case 'invalid-vote':
+      return `${node} counted a reply from ${mistake.voter} that did not grant it a vote in term ${mistake.term}.`
+    case 'no-majority':
+      return `${node} became leader of term ${mistake.term} with ${mistake.votes} of the ${mistake.majority} votes that it needed.`
+    case 'not-leader':
+      return `${node} ${kind === 'serve' ? 'served a request' : 'sent a heartbeat'} in term ${mistake.term}, although it was not the leader.`
+    case 'no-lease':
+      return `${node} served a request in term ${mistake.term}, ${mistake.expiredForMs === null ? 'before a majority had acknowledged a heartbeat' : `${formatSeconds(mistake.expiredForMs)} s after its lease had expired`}.`
+  }
 }
 
 /** A review pairs a `decision` or a `belief` of the student with the `actual` state of the cluster. */
@@ -144,13 +165,17 @@ export type DebriefText = Translation<typeof debrief>
 
 const lesson: Lesson = {
   brief:
-    'Your cluster needs exactly one leader to serve client requests. No node sees the whole network: you know only which messages reached you, and when. A silent leader may be crashed, slow or partitioned. Elect a new one by majority vote, and make sure that the old one stops serving.',
+    'Your cluster needs exactly one leader to serve client requests. No node sees the whole network: you know only which messages reached you, and when. A silent leader may be crashed, slow or partitioned. Elect a new one by majority vote, and guarantee mutual exclusion: the old one must stop serving first.',
   ruleCard: {
     title: 'Election rules',
     rules: [
-      { strong: 'Vote once per term.', rest: 'Persist your vote before you send it.' },
-      { strong: 'A higher term wins.', rest: 'Adopt it and become a follower.' },
-      { strong: 'Lead only with a majority,', rest: 'counting your own vote.' },
+      {
+        strong: 'Vote once per term,',
+        rest: time =>
+          `and persist it first. Neither vote nor start an election within ${time('voteDelayMs')} of a heartbeat or a restart.`,
+      },
+      { strong: 'A higher term wins.', rest: 'Adopt it and become a follower. Deny votes for earlier terms.' },
+      { strong: 'Lead only with a majority', rest: 'of votes for your current term, counting your own.' },
       {
         strong: 'Serve only with a lease:',
         rest: time =>
@@ -169,41 +194,40 @@ const lesson: Lesson = {
       answers: ['Nothing does', 'Its lease expires', 'A client tells it', 'It sees a higher term'],
     },
     {
-      atMs: 80_000,
+      atMs: 110_000,
       cue: 'Heal the partition, so that the old leader learns of the new term.',
       question: 'Which message first showed it the new term?',
       answers: ['A heartbeat', 'A RequestVote', 'A vote', 'An acknowledgement'],
     },
-    { atMs: 100_000, cue: 'Crash the leader. What does it still know after it restarts?', faultType: 'crash' },
     {
-      atMs: 146_000,
-      cue: 'Pause the leader for 30 seconds.',
+      atMs: 145_000,
+      cue: 'Cut the power to all nodes. What does each still know after it restarts?',
+      faultType: 'power-cut',
+    },
+    {
+      atMs: 215_000,
+      cue: 'Pause the leader for 55 seconds.',
       faultType: 'pause',
       question: 'It will resume believing that it is the leader. What stops it from serving requests?',
       answers: ['Nothing', 'Its lease, timed by its own clock', 'The other nodes', 'The client'],
     },
-    {
-      atMs: 195_000,
-      cue: 'Isolate the leader. Who notices first: the leader or the followers?',
-      faultType: 'partition',
-    },
-    { atMs: 230_000, cue: 'Heal all faults, and time how long the nodes take to agree on a leader.' },
+    { atMs: 270_000, cue: 'Heal all faults, and time how long the nodes take to agree on a leader.' },
   ],
   questions: [
     {
-      question: 'When did two nodes both believe that they were the leader? What did each of them know?',
+      question: 'What first made two nodes believe that they both led? What did each of them know?',
       facts: 'two-believe',
-      answers: ['During a partition', 'After a pause or a crash', 'With no fault at all', 'Never'],
+      answers: ['A partition', 'A pause', 'Something else', 'It never happened'],
     },
     {
-      question: 'Which vote elected the first leader? Could the election have gone another way?',
+      question: 'Which vote elected the first leader? Could another node have won that term?',
       facts: 'one-vote',
-      answers: ['Yes, another could have won', 'No, the votes were clear', 'Nobody can know'],
+      answers: ['Yes, it had a rival', 'No, it was the only candidate', 'No leader was elected'],
     },
     {
-      question: 'How long was there no leader after the first partition? What would a shorter timeout have cost?',
+      question: 'How long was there no leader after the partition began? What would a shorter timeout have cost?',
       facts: 'leaderless',
-      answers: ['Needless elections', 'Two leaders in a term', 'Lost requests', 'Nothing'],
+      answers: ['Needless elections', 'Two leaders in a term', 'Two votes in a term', 'Nothing'],
     },
     {
       question: 'Did a stale leader serve a request? Which rule would have prevented it?',
@@ -212,7 +236,7 @@ const lesson: Lesson = {
         'No stale leader did',
         'Yes: serve only with a lease',
         'Yes: vote once per term',
-        'Yes: wait longer for a leader',
+        'Yes: persist your term',
       ],
     },
   ],
@@ -230,6 +254,8 @@ const lesson: Lesson = {
     lease:
       'The right to serve requests for a limited time. It expires unless a majority keeps acknowledging heartbeats.',
     timeout: 'How long a node waits for a heartbeat before it starts an election.',
+    'mutual exclusion':
+      'What clients can rely on here: once a new leader has served a request, no earlier leader serves another.',
     'split vote': 'An election with several candidates in which none gets a majority.',
     'stale leader': 'A node that still acts as leader after another has been elected in a later term.',
     partition: 'A network fault that splits the nodes into groups that cannot reach each other.',
@@ -258,6 +284,10 @@ const view = {
   timeLeft: (time: string): string => `${time} left`,
   voteCount: (votes: number, majority: number): string => formatProgress(votes, majority),
   staleTerm: (term: number): string => `Term ${term} is over.`,
+  voteDelayed: {
+    heartbeat: 'You heard a leader not long ago. Its lease may still be valid.',
+    restart: 'You just restarted. A lease may still be valid.',
+  },
   notVoted: (term: number): string => `You have not voted in term ${term}.`,
   voted: (node: string, term: number): string => `You voted for ${node} in term ${term}.`,
   youAreIn: (term: number): string => `You are in term ${term}.`,
@@ -304,6 +334,7 @@ const buttons = {
   warnOldTerm: (term: number): string => `Term ${term} is over. Press again to vote in it anyway.`,
   warnSecondVote: (node: string, term: number): string =>
     `You voted for ${node} in term ${term}. Press again to vote twice.`,
+  warnEarlyVote: 'A lease may still be valid. Press again to vote anyway.',
   deny: 'Deny',
   replyWithTerm: (term: number): string => `say term ${term}`,
   count: 'Count',
@@ -340,22 +371,19 @@ const invariantText: Record<InvariantId, InvariantText> = {
     prevention:
       'Serve requests only while you hold a lease: a majority has acknowledged a heartbeat that you sent in the last 14 s (28 s at L0).',
     sentence: values =>
-      `${values['node']} served a request as leader of term ${values['term']}, after ${values['leader']} had served one as leader of term ${values['laterTerm']}.`,
+      `A client was served by ${values['node']}, the stale leader of term ${values['term']}, after ${values['leader']} had served a request in term ${values['laterTerm']}.`,
   },
   'steps-down': {
-    statement:
-      'A leader that sees a higher term, except in a RequestVote, stops serving requests and steps down within 10 s.',
+    statement: 'A leader that sees a higher term, except in a RequestVote, steps down within 10 s.',
     prevention: 'When you see a higher term, adopt it and become a follower.',
     sentence: values =>
-      values['served'] === true
-        ? `${values['node']} had received term ${values['higherTerm']} from ${values['from']}, but still served a request as leader of term ${values['term']}.`
-        : `${values['node']} had received term ${values['higherTerm']} from ${values['from']}, but still led term ${values['term']} 10 s later.`,
+      `${values['node']} had received term ${values['higherTerm']} from ${values['from']}, but still led term ${values['term']} 10 s later.`,
   },
   'leader-returns': {
     statement: 'Within 240 s of the last heal, a leader holds a lease.',
     prevention: 'Start an election when your election timeout expires, and pick a new random timeout each time.',
     sentence: values =>
-      `The cluster was healthy from ${formatSeconds(Number(values['sinceMs']), 'whole')} s into the round, but no leader held a lease in the next 240 s.`,
+      `The cluster was healthy from ${formatClock(Number(values['sinceMs']), 'm:ss')}, but no leader held a lease in the next 240 s.`,
   },
 }
 
@@ -382,22 +410,23 @@ export const english = {
     'step-down': 'If you are a candidate and your term already has a leader, become a follower.',
     'ack-heartbeat': 'Acknowledge every heartbeat, and include your current term.',
     'grant-vote': (time: DurationFormatter) =>
-      `Grant one vote per term, to the first candidate that asks, unless you received a heartbeat in the last ${time('voteDelayMs')}.`,
+      `Grant one vote per term, to the first candidate that asks, unless its term is below yours, or you received a heartbeat or restarted in the last ${time('voteDelayMs')}.`,
     'deny-vote': 'Otherwise deny the vote, and include your current term.',
-    'count-vote': 'While you are a candidate, count the votes for your current term.',
+    'count-vote': 'While you are a candidate, count the granted votes for your current term.',
     'become-leader': 'Become leader when more than half of all nodes, including you, have voted for you.',
     heartbeat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('heartbeatIntervalMs')}.`,
-    'record-ack': 'A leader records which heartbeat each follower has acknowledged.',
+    'record-ack': 'A leader records which heartbeat each follower has acknowledged in its term.',
     'resend-request-vote': (time: DurationFormatter) =>
-      `While you are a candidate, resend RequestVote every ${time('voteRetryMs')}, because messages can be lost.`,
-    'start-election':
-      'When your election timeout expires, start an election for the next term. To avoid repeated split votes, pick a new random timeout, unless it was set by hand.',
+      `While you are a candidate, resend RequestVote every ${time('voteRetryMs')} to the peers that have not answered in your term, because messages can be lost.`,
+    'start-election': (time: DurationFormatter) =>
+      `When your election timeout expires, but never within ${time('voteDelayMs')} of a heartbeat or a restart, start an election for the next term. To avoid repeated split votes, pick a new random timeout, unless it was set by hand.`,
     serve: (time: DurationFormatter) =>
       `Serve a request only as a leader with a lease: a majority has acknowledged a heartbeat that you sent in the last ${time('leaseMs')}.`,
     redirect: 'If you are not the leader, redirect the client to the last leader that you heard from.',
   },
   invariants: invariantText,
   facts,
+  wrongMove,
   debrief,
   metrics: {
     leaderless: 'Without a leader',

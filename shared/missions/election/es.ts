@@ -2,7 +2,7 @@
 
 import { parseNames } from '../../invariants/common/format.ts'
 import { votingInvariantsInSpanish } from '../kit/invariants-es.ts'
-import { formatList, formatProgress, formatSeconds } from '../../i18n/format.ts'
+import { formatClock, formatList, formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { DebriefText, ElectionText } from './en.ts'
 
 const invariants: ElectionText['invariants'] = {
@@ -21,24 +21,23 @@ const invariants: ElectionText['invariants'] = {
       `${values['node']} fue líder del mandato ${values['term']} con ${values['count']} de ${values['nodes']} votos: ${values['count'] === 1 ? 'solo el suyo' : formatList(parseNames(values['voters']), 'y')}. Hacen falta ${values['majority']}.`,
   },
   'steps-down': {
-    statement:
-      'Un líder que ve un mandato mayor, salvo en un RequestVote, deja de atender peticiones y renuncia en un plazo de 10 s.',
+    statement: 'Un líder que ve un mandato mayor, salvo en un RequestVote, renuncia en un plazo de 10 s.',
     prevention: 'Si ves un mandato mayor, adóptalo y pasa a ser seguidor.',
     sentence: values =>
-      `${values['node']} había recibido de ${values['from']} el mandato ${values['higherTerm']}, pero ${values['served'] === true ? `atendió una petición como líder del mandato ${values['term']}` : `10 s después seguía siendo líder del mandato ${values['term']}`}.`,
+      `${values['node']} había recibido de ${values['from']} el mandato ${values['higherTerm']}, pero 10 s después seguía siendo líder del mandato ${values['term']}.`,
   },
   'no-stale-serve': {
     statement: 'Ningún líder atiende una petición después de que el líder de un mandato posterior haya atendido otra.',
     prevention:
       'Atiende peticiones solo mientras tengas una concesión: una mayoría ha confirmado un latido que enviaste en los últimos 14 s (28 s en L0).',
     sentence: values =>
-      `${values['node']} atendió una petición como líder del mandato ${values['term']}, después de que ${values['leader']} atendiera otra como líder del mandato ${values['laterTerm']}.`,
+      `Un cliente fue atendido por ${values['node']}, líder obsoleto del mandato ${values['term']}, después de que ${values['leader']} atendiera una petición en el mandato ${values['laterTerm']}.`,
   },
   'leader-returns': {
     statement: 'En los 240 s tras reparar el último fallo, algún líder tiene una concesión.',
     prevention: 'Inicia una elección cuando venza tu tiempo de espera, y elige cada vez uno nuevo al azar.',
     sentence: values =>
-      `Desde el segundo ${formatSeconds(Number(values['sinceMs']), 'whole')} de la ronda no hubo fallos, pero ningún líder tuvo una concesión en los 240 s siguientes.`,
+      `Desde el minuto ${formatClock(Number(values['sinceMs']), 'm:ss')} no hubo fallos, pero ningún líder tuvo una concesión en los 240 s siguientes.`,
   },
 }
 
@@ -86,9 +85,9 @@ const facts: ElectionText['facts'] = {
           ? `${from} vota por ${to} en el mandato ${message.term}.`
           : `${from} niega su voto a ${to} en el mandato ${message.term}.`
       case 'heartbeat':
-        return `${from} envía a ${to} el latido ${message.seq} como líder del mandato ${message.term}.`
+        return `${from} envía a ${to} un latido del mandato ${message.term}.`
       case 'heartbeat-ack':
-        return `${from}, en el mandato ${message.term}, confirma el latido ${message.seq} de ${to}.`
+        return `${from}, en el mandato ${message.term}, confirma el latido de ${to}.`
     }
   },
   delivered(to, from, message) {
@@ -100,9 +99,9 @@ const facts: ElectionText['facts'] = {
           ? `El voto de ${from} para el mandato ${message.term} llega a ${to}.`
           : `La negativa de ${from} llega a ${to}. ${from} está en el mandato ${message.term}.`
       case 'heartbeat':
-        return `${to} recibe el latido ${message.seq} de ${from}, líder del mandato ${message.term}.`
+        return `${to} recibe de ${from} un latido del mandato ${message.term}.`
       case 'heartbeat-ack':
-        return `${to} recibe de ${from} la confirmación del latido ${message.seq}. ${from} está en el mandato ${message.term}.`
+        return `${to} recibe la confirmación de ${from}. ${from} está en el mandato ${message.term}.`
     }
   },
   timerFired(node, timer) {
@@ -117,6 +116,29 @@ const facts: ElectionText['facts'] = {
         return null
     }
   },
+}
+
+const seconds = (ms: number): string => `${formatSeconds(ms, 'short', ',')} s`
+
+const wrongMove: ElectionText['wrongMove'] = (node, kind, mistake) => {
+  switch (mistake.code) {
+    case 'not-persisted':
+      return `${node} ${kind === 'adopt-term' ? 'adoptó' : 'votó en'} el mandato ${mistake.term} sin escribirlo en disco.`
+    case 'early-vote':
+      return `${node} ${kind === 'start-election' ? 'inició una elección' : `votó por ${mistake.candidate}`} solo ${seconds(mistake.waitedMs)} después de ${mistake.after === 'restart' ? 'reiniciarse' : 'un latido'}, pero debía esperar ${seconds(mistake.delayMs)} a que caducara la concesión del líder.`
+    case 'second-vote':
+      return `${node} votó por ${mistake.candidate} en el mandato ${mistake.term}, aunque ya había votado por ${mistake.firstChoice === node ? 'sí mismo' : mistake.firstChoice}.`
+    case 'old-term':
+      return `${node} votó por ${mistake.candidate} en el mandato ${mistake.term}, aunque ya estaba en el mandato ${mistake.currentTerm}.`
+    case 'invalid-vote':
+      return `${node} contó una respuesta de ${mistake.voter} que no le concedía el voto en el mandato ${mistake.term}.`
+    case 'no-majority':
+      return `${node} pasó a ser líder del mandato ${mistake.term} con ${mistake.votes} de los ${mistake.majority} votos que necesitaba.`
+    case 'not-leader':
+      return `${node} ${kind === 'serve' ? 'atendió una petición' : 'envió un latido'} en el mandato ${mistake.term}, aunque no era el líder.`
+    case 'no-lease':
+      return `${node} atendió una petición en el mandato ${mistake.term}, ${mistake.expiredForMs === null ? 'antes de que una mayoría confirmara un latido' : `${seconds(mistake.expiredForMs)} después de que caducara su concesión`}.`
+  }
 }
 
 const debrief: DebriefText = {
@@ -181,13 +203,17 @@ export const spanish: ElectionText = {
   title: '¿Quién manda?',
   lesson: {
     brief:
-      'Vuestro clúster necesita exactamente un líder que atienda las peticiones de los clientes. Ningún nodo ve toda la red: solo sabes qué mensajes te llegaron y cuándo. Un líder que calla puede estar caído, lento o aislado. Elegid otro por mayoría y aseguraos de que el anterior deje de atender peticiones.',
+      'Vuestro clúster necesita exactamente un líder que atienda las peticiones de los clientes. Ningún nodo ve toda la red: solo sabes qué mensajes te llegaron y cuándo. Un líder que calla puede estar caído, lento o aislado. Elegid otro por mayoría y garantizad la exclusión mutua: el anterior debe parar antes.',
     ruleCard: {
       title: 'Reglas de la elección',
       rules: [
-        { strong: 'Vota una vez por mandato.', rest: 'Persiste tu voto antes de enviarlo.' },
-        { strong: 'El mandato mayor gana.', rest: 'Adóptalo y pasa a ser seguidor.' },
-        { strong: 'Lidera solo con mayoría,', rest: 'contando tu propio voto.' },
+        {
+          strong: 'Vota una vez por mandato,',
+          rest: time =>
+            `y persístelo antes. No votes ni te presentes hasta ${time('voteDelayMs')} tras un latido o un reinicio.`,
+        },
+        { strong: 'El mandato mayor gana.', rest: 'Adóptalo y pasa a ser seguidor. No votes en mandatos anteriores.' },
+        { strong: 'Lidera solo con mayoría', rest: 'de votos de tu mandato, contando el tuyo.' },
         {
           strong: 'Atiende solo con concesión:',
           rest: time =>
@@ -206,42 +232,41 @@ export const spanish: ElectionText = {
         answers: ['Nada', 'Su concesión caduca', 'Se lo dice un cliente', 'Ve un mandato mayor'],
       },
       {
-        atMs: 80_000,
+        atMs: 110_000,
         cue: 'Repara la partición para que el líder anterior conozca el mandato nuevo.',
         question: '¿Qué mensaje le mostró primero el mandato nuevo?',
         answers: ['Un latido', 'Un mensaje RequestVote', 'Un voto', 'Una confirmación'],
       },
-      { atMs: 100_000, cue: 'Provoca la caída del líder. ¿Qué sabe todavía tras reiniciarse?', faultType: 'crash' },
       {
-        atMs: 146_000,
-        cue: 'Pausa al líder 30 segundos.',
+        atMs: 145_000,
+        cue: 'Corta la energía a todos los nodos. ¿Qué sabe todavía cada uno tras reiniciarse?',
+        faultType: 'power-cut',
+      },
+      {
+        atMs: 215_000,
+        cue: 'Pausa al líder 55 segundos.',
         faultType: 'pause',
         question: 'Al reanudarse creerá que sigue siendo el líder. ¿Qué le impide atender peticiones?',
         answers: ['Nada', 'Su concesión, según su propio reloj', 'Los demás nodos', 'El cliente'],
       },
-      {
-        atMs: 195_000,
-        cue: 'Aísla al líder. ¿Quién lo nota antes: el líder o los seguidores?',
-        faultType: 'partition',
-      },
-      { atMs: 230_000, cue: 'Repara todos los fallos y mide cuánto tardan los nodos en acordar un líder.' },
+      { atMs: 270_000, cue: 'Repara todos los fallos y mide cuánto tardan los nodos en acordar un líder.' },
     ],
     questions: [
       {
-        question: '¿Cuándo creyeron dos nodos a la vez que eran el líder? ¿Qué sabía cada uno?',
+        question: '¿Qué hizo por primera vez que dos nodos se creyeran líderes? ¿Qué sabía cada uno?',
         facts: 'two-believe',
-        answers: ['Durante una partición', 'Tras una pausa o una caída', 'Sin ningún fallo', 'Nunca'],
+        answers: ['Una partición', 'Una pausa', 'Otra cosa', 'Nunca ocurrió'],
       },
       {
-        question: '¿Qué voto eligió al primer líder? ¿Pudo la elección acabar de otro modo?',
+        question: '¿Qué voto eligió al primer líder? ¿Pudo otro nodo ganar ese mandato?',
         facts: 'one-vote',
-        answers: ['Sí, pudo ganar otro', 'No, los votos eran claros', 'Nadie puede saberlo'],
+        answers: ['Sí, tenía un rival', 'No, era el único candidato', 'No se eligió a ningún líder'],
       },
       {
         question:
-          '¿Cuánto tiempo no hubo líder tras la primera partición? ¿Qué habría costado un tiempo de espera más corto?',
+          '¿Cuánto tiempo no hubo líder tras empezar la partición? ¿Qué habría costado un tiempo de espera más corto?',
         facts: 'leaderless',
-        answers: ['Elecciones innecesarias', 'Dos líderes en un mandato', 'Peticiones perdidas', 'Nada'],
+        answers: ['Elecciones innecesarias', 'Dos líderes en un mandato', 'Dos votos en un mandato', 'Nada'],
       },
       {
         question: '¿Atendió alguna petición un líder obsoleto? ¿Qué regla lo habría impedido?',
@@ -250,7 +275,7 @@ export const spanish: ElectionText = {
           'No, ninguna',
           'Sí: atender solo con concesión',
           'Sí: un voto por mandato',
-          'Sí: esperar más antes de presentarse',
+          'Sí: persistir el mandato',
         ],
       },
     ],
@@ -269,6 +294,8 @@ export const spanish: ElectionText = {
       concesión:
         'El derecho a atender peticiones durante un tiempo limitado (lease). Caduca si una mayoría deja de confirmar los latidos.',
       'tiempo de espera': 'Cuánto espera un nodo un latido antes de iniciar una elección.',
+      'exclusión mutua':
+        'La garantía para los clientes: cuando un líder nuevo ha atendido una petición, ningún líder anterior atiende otra.',
       'voto dividido': 'Una elección con varios candidatos en la que ninguno obtiene la mayoría.',
       'líder obsoleto': 'Un nodo que sigue actuando como líder cuando ya se ha elegido a otro en un mandato posterior.',
       partición: 'Un fallo de red que divide los nodos en grupos que no pueden comunicarse.',
@@ -303,6 +330,10 @@ export const spanish: ElectionText = {
     timeLeft: time => `quedan ${time}`,
     voteCount: (votes, majority) => formatProgress(votes, majority, 'de'),
     staleTerm: term => `El mandato ${term} ha acabado.`,
+    voteDelayed: {
+      heartbeat: 'Oíste a un líder hace poco. Su concesión puede seguir vigente.',
+      restart: 'Acabas de reiniciarte. Puede haber una concesión vigente.',
+    },
     notVoted: term => `No has votado en el mandato ${term}.`,
     voted: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
     youAreIn: term => `Estás en el mandato ${term}.`,
@@ -346,6 +377,7 @@ export const spanish: ElectionText = {
     toAPeer: 'a un compañero',
     warnOldTerm: term => `El mandato ${term} ha acabado. Pulsa otra vez para votar en él igualmente.`,
     warnSecondVote: (node, term) => `Votaste por ${node} en el mandato ${term}. Pulsa otra vez para votar dos veces.`,
+    warnEarlyVote: 'Puede haber una concesión vigente. Pulsa otra vez para votar igualmente.',
     deny: 'Negar',
     replyWithTerm: term => `di mandato ${term}`,
     count: 'Contar',
@@ -378,22 +410,23 @@ export const spanish: ElectionText = {
     'step-down': 'Si eres candidato y tu mandato ya tiene líder, pasa a ser seguidor.',
     'ack-heartbeat': 'Confirma cada latido e incluye tu mandato actual.',
     'grant-vote': time =>
-      `Concede un voto por mandato, al primer candidato que lo pida, salvo si has recibido un latido en los últimos ${time('voteDelayMs')}.`,
+      `Concede un voto por mandato, al primer candidato que lo pida, salvo si su mandato es menor que el tuyo, o si has recibido un latido o te has reiniciado en los últimos ${time('voteDelayMs')}.`,
     'deny-vote': 'Si no, niega el voto e incluye tu mandato actual.',
-    'count-vote': 'Mientras seas candidato, cuenta los votos de tu mandato actual.',
+    'count-vote': 'Mientras seas candidato, cuenta los votos concedidos en tu mandato actual.',
     'become-leader': 'Pasa a ser líder cuando más de la mitad de todos los nodos, tú incluido, haya votado por ti.',
     heartbeat: time => `Un líder envía un latido cada ${time('heartbeatIntervalMs')}.`,
-    'record-ack': 'Un líder registra qué latido ha confirmado cada seguidor.',
+    'record-ack': 'Un líder registra qué latido ha confirmado cada seguidor en su mandato.',
     'resend-request-vote': time =>
-      `Mientras seas candidato, reenvía RequestVote cada ${time('voteRetryMs')}, porque los mensajes pueden perderse.`,
-    'start-election':
-      'Cuando venza tu tiempo de espera, inicia una elección para el mandato siguiente. Para no repetir un voto dividido, elige otro tiempo al azar, salvo si se fijó a mano.',
+      `Mientras seas candidato, reenvía RequestVote cada ${time('voteRetryMs')} a quienes no hayan respondido en tu mandato, porque los mensajes pueden perderse.`,
+    'start-election': time =>
+      `Cuando venza tu tiempo de espera, pero nunca antes de ${time('voteDelayMs')} tras un latido o un reinicio, inicia una elección para el mandato siguiente. Para no repetir un voto dividido, elige otro tiempo al azar, salvo si se fijó a mano.`,
     serve: time =>
       `Atiende una petición solo como líder con concesión: una mayoría ha confirmado un latido que enviaste en los últimos ${time('leaseMs')}.`,
     redirect: 'Si no eres el líder, redirige al cliente al último líder que oíste.',
   },
   invariants,
   facts,
+  wrongMove,
   debrief,
   metrics: {
     leaderless: 'Sin líder',

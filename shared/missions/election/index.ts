@@ -16,39 +16,38 @@ import type { ElectionTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
- * Four successive leaders are partitioned with a minority, crashed, paused and isolated. Each step waits for a leader,
- * so that the faults do not pile up in a cluster that is slow to elect one.
+ * A leader is partitioned with a minority, all nodes lose power, and a later leader is paused. Students need 40 to 60 s
+ * to replace a leader, so the partition and the pause last long enough for two leaders to coexist, and each new leader
+ * has time to serve before the next fault. Only a power failure exposes a vote that was not persisted.
  */
 const faultPlan: readonly MissionStep[] = [
   onceLeaderExists(
-    { atMs: 40_000, jitterMs: 10_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 40_000 },
-    0,
+    { atMs: 40_000, jitterMs: 10_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 70_000 },
+    15_000,
   ),
   onceLeaderExists(
-    { atMs: 100_000, jitterMs: 10_000, type: 'crash', params: { nodes: ['leader'] }, durationMs: 25_000 },
-    5_000,
-  ),
-  onceLeaderExists(
-    { atMs: 146_000, jitterMs: 8_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 30_000 },
+    { atMs: 145_000, jitterMs: 10_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 5_000 },
     10_000,
   ),
   onceLeaderExists(
-    { atMs: 195_000, jitterMs: 10_000, type: 'partition', params: { side: ['leader'] }, durationMs: 35_000 },
-    20_000,
+    { atMs: 215_000, jitterMs: 10_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 55_000 },
+    10_000,
   ),
 ]
 
 export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
   defineMission<ElectionTypes>(t, {
     id: 'election',
-    version: 5,
+    version: 6,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
     workload: {
       clientCount: nodes => Math.max(1, nodes - 2),
       thinkTimeMs: () => [8_000, 16_000],
-      deadlineMs: 20_000,
+      // A request may need two students' decisions: a redirect, and then the leader's reply.
+      deadlineMs: 40_000,
       operation: (client, n) => ({ kind: 'request', id: (client + 1) * 1_000 + n }),
+      guarantee: { name: 'mutual exclusion', invariants: ['no-stale-serve'] },
     },
     faults: {
       plan: faultPlan,
@@ -66,6 +65,8 @@ export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
     scoring: {
       invariants,
       metrics,
+      // A write that was not persisted does harm only if the node has relied on it and then forgotten it.
+      couldCause: ({ n, action }, { because }) => action.mistake?.code !== 'not-persisted' || n < Math.min(...because),
       pay: { wrongCosts: 30 },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },
     },

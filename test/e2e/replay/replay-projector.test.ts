@@ -47,7 +47,7 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     await keyboard.press('b')
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     await keyboard.press('ArrowLeft')
-    await expect.poll(() => fact.textContent()).toMatch(/B sends heartbeat \d+ to A as leader of term 2/)
+    await expect.poll(() => fact.textContent()).toMatch(/B sends A a heartbeat for term 2/)
     for (const size of [LAPTOP_VIEWPORT, SHORT_VIEWPORT, wide]) {
       await expectLayoutFits(page, [size])
       expect(

@@ -199,7 +199,7 @@ describe('no-stale-serve', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [later, stale],
-        sentence: 'A served a request as leader of term 3, after B had served one as leader of term 4.',
+        sentence: 'A client was served by A, the stale leader of term 3, after B had served a request in term 4.',
       },
     ])
   })
@@ -231,7 +231,7 @@ describe('leader-returns', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [sent, healed],
-        sentence: 'The cluster was healthy from 45 s into the round, but no leader held a lease in the next 240 s.',
+        sentence: 'The cluster was healthy from 0:45, but no leader held a lease in the next 240 s.',
       },
     ])
   })
@@ -257,7 +257,7 @@ describe('leader-returns', () => {
       {
         atMs: 290_000,
         witness: [released],
-        sentence: 'The cluster was healthy from 50 s into the round, but no leader held a lease in the next 240 s.',
+        sentence: 'The cluster was healthy from 0:50, but no leader held a lease in the next 240 s.',
       },
     ])
   })
@@ -279,7 +279,7 @@ describe('leader-returns', () => {
       {
         atMs: 240_000,
         witness: [],
-        sentence: 'The cluster was healthy from 0 s into the round, but no leader held a lease in the next 240 s.',
+        sentence: 'The cluster was healthy from 0:00, but no leader held a lease in the next 240 s.',
       },
     ])
   })

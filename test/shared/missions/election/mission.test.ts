@@ -5,41 +5,16 @@ import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { majority } from '#shared/missions/kit/protocol.ts'
 import { holdsLease, leaseExpiresAtMs, isVoteDelayed } from '#shared/missions/election/protocol.ts'
-import type { Action, Message, Self, ElectionTypes } from '#shared/missions/election/state.ts'
+import type { Action, Message, Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import type { NodeEvent } from '#shared/sim/model/types.ts'
+import { messageEvent, nodeA } from './node.ts'
 
 const mission = missions['election'] as Mission
-
-/** Returns node A in its initial state, with the given overrides. */
-function nodeA(
-  nodes: number,
-  overrides: { clockMs?: number; disk?: Partial<Self['disk']>; memory?: Partial<Self['memory']> } = {},
-): Self {
-  const peers = nodeIds(nodes).filter(id => id !== 'A')
-  const timings = election.setup.timings('L2')
-  const { disk, memory } = election.protocol.initialState('A', peers, 10_000, timings, false, ALWAYS_MIN_RNG)
-  return {
-    id: 'A',
-    peers,
-    clockMs: overrides.clockMs ?? 100_000,
-    disk: { ...disk, ...overrides.disk },
-    memory: { ...memory, ...overrides.memory },
-    inbox: [],
-    requests: [],
-    timings,
-  }
-}
-const messageEvent = (from: string, body: Message): NodeEvent<ElectionTypes> => ({
-  on: 'message',
-  message: { n: 1, from, body, atMs: 100_000, handled: false },
-})
 
 describe('the lease', () => {
   test('is valid exactly while a majority, including the leader, has acknowledged a heartbeat from the last 14 s', () => {
@@ -107,7 +82,6 @@ describe('a voter', () => {
       { kind: 'request-vote', term: 3 },
       false,
     ],
-    ['a higher term while it leads', { memory: { role: 'leader' } }, { kind: 'request-vote', term: 3 }, false],
   ])(
     'gets the same decision from the grant-vote rule and from `allows` on a RequestVote for %s',
     (_case, overrides, message, mayGrant) => {
@@ -223,8 +197,8 @@ describe('manual play', () => {
     click(28_000, 0, { kind: 'count-vote', message: 'B>A vote 1 #1' })
     click(29_000, 0, { kind: 'become-leader' })
     click(30_000, 0, { kind: 'heartbeat' })
-    click(34_000, 1, { kind: 'ack-heartbeat', message: 'A>B beat 1.1 #1' })
-    click(38_000, 0, { kind: 'record-ack', message: 'B>A beat-ack 1.1 #1' })
+    click(34_000, 1, { kind: 'ack-heartbeat', message: 'A>B heartbeat 1.1 #1' })
+    click(38_000, 0, { kind: 'record-ack', message: 'B>A heartbeat-ack 1.1 #1' })
     expect(sim.self(0)).toMatchObject({
       disk: { term: 1, votedFor: 'A' },
       memory: { role: 'leader', votes: ['A', 'B'] },
@@ -273,11 +247,11 @@ describe('manual play', () => {
     click(30_000, 0, { kind: 'heartbeat' })
     fault(32_000, 'crash', { nodes: ['A'] }, 1_000)
     elect(60_000, 2)
-    click(73_000, 2, { kind: 'ack-heartbeat', message: 'A>C beat 1.1 #1' })
+    click(73_000, 2, { kind: 'ack-heartbeat', message: 'A>C heartbeat 1.1 #1' })
     // No heartbeat of term 2 reaches a peer.
     fault(73_500, 'one-way', { from: ['A'], to: ['B', 'C'] }, 20_000)
     click(74_000, 0, { kind: 'heartbeat' })
-    click(76_000, 0, { kind: 'record-ack', message: 'C>A beat-ack 2.1 #1' })
+    click(76_000, 0, { kind: 'record-ack', message: 'C>A heartbeat-ack 2.1 #1' })
     expect(sim.self(0)).toMatchObject({ disk: { term: 2 }, memory: { role: 'leader', heartbeatSeq: 1, acks: {} } })
     expect(holdsLease(sim.self(0) as Self)).toBe(false)
   })

@@ -25,17 +25,13 @@ describe('steps-down', () => {
     ])
   })
 
-  test('is violated at once by a leader that serves a request after it saw a higher term', () => {
+  test('costs a slow student no star, because the lease alone keeps replies safe', () => {
     const history = historyFor('steps-down')
-    const firstHeartbeat = history.send(1_000, 'A', 'C', heartbeat(3))
-    const higherTerm = history.deliver(2_000, 'A', 'B', heartbeat(4))
-    const served = history.reply(3_000, 'A', reply(3))
-    expect(history.verdicts).toMatchObject([
-      {
-        witness: [firstHeartbeat, higherTerm, served],
-        sentence: 'A had received term 4 from B, but still served a request as leader of term 3.',
-      },
-    ])
+    history.send(1_000, 'A', 'C', heartbeat(3))
+    history.deliver(2_000, 'A', 'B', heartbeat(4))
+    history.reply(3_000, 'A', reply(3))
+    expect(history.verdicts).toEqual([])
+    expect(election.scoring.invariants['steps-down']?.severity).toBe('liveness')
   })
 
   test('is violated by a leader that saw the higher term as a candidate', () => {
@@ -51,14 +47,6 @@ describe('steps-down', () => {
         witness: [candidacy, higherTerm, firstHeartbeat],
         sentence: 'A had received term 5 from B, but still led term 3 10 s later.',
       },
-    ])
-    const secondHistory = historyFor('steps-down')
-    const secondCandidacy = secondHistory.send(1_000, 'A', 'C', requestVote(3))
-    const secondHigherTerm = secondHistory.deliver(2_000, 'A', 'B', requestVote(5))
-    const secondHeartbeat = secondHistory.send(4_000, 'A', 'C', heartbeat(3))
-    const served = secondHistory.reply(5_000, 'A', reply(3))
-    expect(secondHistory.verdicts).toMatchObject([
-      { witness: [secondCandidacy, secondHigherTerm, secondHeartbeat, served] },
     ])
   })
 
@@ -134,7 +122,7 @@ describe('steps-down', () => {
     history.send(4_000, 'A', 'C', heartbeat(3, 2))
     history.reply(5_000, 'A', reply(3))
     history.advanceTo(60_000)
-    expect(history.verdicts.map(violation => violation.atMs)).toEqual([5_000, 12_000])
+    expect(history.verdicts.map(violation => violation.atMs)).toEqual([12_000])
   })
 
   test.each(['grant-vote', 'adopt-term'])('counts %s on a message of a higher term as stepping down', kind => {
@@ -143,17 +131,6 @@ describe('steps-down', () => {
     history.deliver(2_000, 'A', 'B', requestVote(4))
     history.act(3_000, 'A', { kind, message: 1 })
     history.advanceTo(60_000)
-    expect(history.verdicts).toEqual([])
-  })
-
-  test('holds for a reply in the higher term, and for a reply from a node that never led', () => {
-    const history = historyFor('steps-down')
-    history.send(1_000, 'A', 'C', heartbeat(3))
-    history.deliver(2_000, 'A', 'B', ack(4))
-    history.reply(3_000, 'A', reply(4))
-    history.act(3_000, 'A', { kind: 'step-down' })
-    history.deliver(2_000, 'E', 'B', ack(4))
-    history.reply(4_000, 'E', reply(3))
     expect(history.verdicts).toEqual([])
   })
 
