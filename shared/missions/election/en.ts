@@ -206,12 +206,12 @@ const lesson: Lesson = {
     },
     {
       atMs: 215_000,
-      cue: 'Pause the leader for 55 seconds.',
+      cue: 'Pause the leader for 30 seconds.',
       faultType: 'pause',
       question: 'It will resume believing that it is the leader. What stops it from serving requests?',
       answers: ['Nothing', 'Its lease, timed by its own clock', 'The other nodes', 'The client'],
     },
-    { atMs: 270_000, cue: 'Heal all faults, and time how long the nodes take to agree on a leader.' },
+    { atMs: 245_000, cue: 'Heal all faults, and time how long the nodes take to agree on a leader.' },
   ],
   questions: [
     {

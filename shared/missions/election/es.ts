@@ -244,12 +244,12 @@ export const spanish: ElectionText = {
       },
       {
         atMs: 215_000,
-        cue: 'Pausa al líder 55 segundos.',
+        cue: 'Pausa al líder 30 segundos.',
         faultType: 'pause',
         question: 'Al reanudarse creerá que sigue siendo el líder. ¿Qué le impide atender peticiones?',
         answers: ['Nada', 'Su concesión, según su propio reloj', 'Los demás nodos', 'El cliente'],
       },
-      { atMs: 270_000, cue: 'Repara todos los fallos y mide cuánto tardan los nodos en acordar un líder.' },
+      { atMs: 245_000, cue: 'Repara todos los fallos y mide cuánto tardan los nodos en acordar un líder.' },
     ],
     questions: [
       {

@@ -17,8 +17,8 @@ import { createView } from './view.ts'
 
 /**
  * A leader is partitioned with a minority, all nodes lose power, and a later leader is paused. Students need 40 to 60 s
- * to replace a leader, so the partition and the pause last long enough for two leaders to coexist, and each new leader
- * has time to serve before the next fault. Only a power failure exposes a vote that was not persisted.
+ * to replace a leader, so the partition lasts long enough for two leaders to coexist, and each new leader has time to
+ * serve before the next fault. Only a power failure exposes a vote that was not persisted.
  */
 const faultPlan: readonly MissionStep[] = [
   onceLeaderExists(
@@ -30,7 +30,7 @@ const faultPlan: readonly MissionStep[] = [
     10_000,
   ),
   onceLeaderExists(
-    { atMs: 215_000, jitterMs: 10_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 55_000 },
+    { atMs: 215_000, jitterMs: 10_000, type: 'pause', params: { nodes: ['leader'] }, durationMs: 30_000 },
     10_000,
   ),
 ]

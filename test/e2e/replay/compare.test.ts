@@ -20,7 +20,7 @@ describe.skipIf(isMissing('chromium'))('comparing clusters', () => {
     const election = missions['election']!
     const file = (name: string, mission: string, strategy: string, cluster = 'Heron'): string => {
       const path = join(app.folder, name)
-      const { header, entries } = play(missions[mission] ?? election, { seed: 1, level: 'L1', strategy }).recording
+      const { header, entries } = play(missions[mission] ?? election, { seed: 9, level: 'L1', strategy }).recording
       writeFileSync(path, encodeRecording({ header: { ...header, cluster }, entries }))
       return path
     }

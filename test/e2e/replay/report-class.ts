@@ -6,7 +6,7 @@ import { play } from '../../shared/analysis/scripted-students.ts'
 
 /** Mock API data for one round with three clusters. In each, a student plays A and bots play the rest. */
 const CLUSTERS = [
-  ['heron', 'Heron', 'eager', 4],
+  ['heron', 'Heron', 'eager', 1],
   ['osprey', 'Osprey', 'overconfident', 4],
   ['plover', 'Plover', 'idle', 1],
 ] as const

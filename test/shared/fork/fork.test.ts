@@ -276,7 +276,7 @@ test('a misconception introduced at the fork violates the invariant that it name
 
 test('a replaced decision is performed by the student at the original time', () => {
   const mission = missions['election']!
-  const round = replayedRound('election', 'good', 3)
+  const round = replayedRound('election', 'good', 1)
   const inputs = inputsOf(round.recording)
   const inputIndex = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant-vote')
   const grant = inputs[inputIndex]

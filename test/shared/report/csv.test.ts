@@ -53,11 +53,11 @@ describe('reportCsv', () => {
     expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.metrics.leaderless?.ms))
     expect(parts[2]?.[1]?.slice(0, 6)).toEqual([
       'Headless',
-      '04:20.2',
+      '03:06.0',
       String(report.violations[0]?.atMs),
-      'quorum-to-lead',
+      'election-safety',
       'severe',
-      'B led term 7 with 2 of 5 votes: B and E. A majority is 3.',
+      'B and C both led term 4.',
     ])
     expect(csv([{ report, recordingInfo: null }]).startsWith('\ufeff')).toBe(true)
   })

@@ -99,12 +99,12 @@ describe('seat reports', () => {
   test('attribute a violation only to nodes with an action in its witness', () => {
     const wrong = buildReport(
       replay(
-        recordHeadlessRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
+        recordHeadlessRound(mission, { seed: 9, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' }),
       ),
       mission,
     )
     expect(wrong.violations.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
-      ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. A majority is 3.'],
+      ['quorum-to-lead', 'B led term 3 with 2 of 5 votes: B and E. A majority is 3.'],
     ])
     expect(
       wrong.seats.map(({ node, misconception, violations }) => [
@@ -153,10 +153,10 @@ describe('seat reports', () => {
 
   test('cover a damaged recording up to the damage, and describe it', () => {
     const text = encodeRecording(played.recording).split('\n')
-    const truncated = parseRecording([...text.slice(0, 20), 'x', ''].join('\n'))
+    const truncated = parseRecording([...text.slice(0, 10), 'x', ''].join('\n'))
     if (!truncated.ok) throw new Error(truncated.error)
     const part = buildReport(replay(truncated.recording, truncated.damage), mission)
-    expect(part.damage).toMatch(/^Line 21 is damaged/)
+    expect(part.damage).toMatch(/^Line 11 is damaged/)
     expect([part.isVerified, part.closed]).toEqual([false, false])
     expect(part.endMs).toBeLessThan(report.endMs)
     expect(part.seats[0]?.quality?.decisionCount).toBeLessThanOrEqual(report.seats[0]?.quality?.decisionCount ?? 0)
@@ -294,7 +294,7 @@ test('the JSON format is stable', () => {
           ? 'null'
           : typeof value
   const eager = buildReport(
-    replay(play(mission, { seed: 1, level: 'L1', strategy: 'double-voter' }).recording),
+    replay(play(mission, { seed: 2, level: 'L1', strategy: 'double-voter' }).recording),
     mission,
   )
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)

@@ -281,11 +281,11 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
     { kind: 'act', atMs: 5_000, seat: 0, action: { kind: 'set-timeout', timeoutMs: 30_000 } },
     { kind: 'act', atMs: 9_000, seat: 0, action: { kind: 'start-election' } },
     { kind: 'fault', atMs: 20_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 10_000 },
-    { kind: 'end', atMs: 60_000 },
+    { kind: 'end', atMs: 90_000 },
   ]
   const visibleWithOffset = (offsetMs: number): unknown[] => {
     const settings = {
-      ...createSettings(mission, 3, 3, 60_000, 'L2', ['student', 'student', 'student']),
+      ...createSettings(mission, 3, 3, 90_000, 'L2', ['student', 'student', 'student']),
       clockOffsetsMs: [offsetMs, 0, 0],
     }
     const all: unknown[] = []

@@ -73,7 +73,7 @@ function naiveLegs(
 }
 
 describe('ClusterObserver', () => {
-  const seeds = [1, 2, 3, 5, 34, 48]
+  const seeds = [1, 2, 3, 5, 19, 34, 48]
   test.each(seeds)('matches a naive scan of the facts at any time, seeking backwards: seed %i', seed => {
     const facts = simulate(seed, 'random')
     const legs = naiveLegs(facts)
@@ -148,12 +148,12 @@ describe('ClusterObserver', () => {
       oneWay: false,
       progress: 1,
       label: 'partitioned since 00:47',
-      sublabel: 'heals in 0:39',
+      sublabel: 'heals in 1:09',
     })
     expect(observer.sceneAt(47_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.25)
     expect(observer.sceneAt(47_000, badges, { isPaused: true }).partitions[0]?.progress).toBe(1)
-    expect(observer.sceneAt(87_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.75)
-    expect(observer.sceneAt(87_360, badges, options).partitions).toEqual([])
+    expect(observer.sceneAt(117_090, badges, options).partitions[0]?.progress).toBeCloseTo(0.75)
+    expect(observer.sceneAt(117_360, badges, options).partitions).toEqual([])
   })
 
   test('labels nodes with names, notes and crash state', () => {

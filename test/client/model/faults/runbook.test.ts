@@ -92,7 +92,7 @@ describe('runbook status', () => {
     const times = (
       ...args: [Parameters<typeof runbookEntryStatus>[2], Parameters<typeof runbookEntryStatus>[3], number]
     ) => scheduleRunbook(lesson.runbook, 300_000, ...args).map(({ atMs }) => atMs)
-    expect(times([], planned(faultPlan), 0)).toEqual([0, 40_000, 110_000, 145_000, 215_000, 270_000])
+    expect(times([], planned(faultPlan), 0)).toEqual([0, 40_000, 110_000, 145_000, 215_000, 245_000])
     // There is still no leader at 1:30, so neither the partition nor its end is scheduled.
     expect(times([], planned(faultPlan), 90_000).slice(0, 3)).toEqual([0, null, null])
     expect(runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, [], planned(faultPlan), 90_000)).toMatchObject({
@@ -100,7 +100,7 @@ describe('runbook status', () => {
       when: { kind: 'leader' },
     })
     const late = [startedFault('partition', 92_000, 162_000, 'plan0')]
-    expect(times(late, planned(faultPlan.slice(1)), 93_000)).toEqual([0, 92_000, 162_000, 162_000, 215_000, 270_000])
+    expect(times(late, planned(faultPlan.slice(1)), 93_000)).toEqual([0, 92_000, 162_000, 162_000, 215_000, 245_000])
     expect(
       runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, late, planned(faultPlan.slice(1)), 93_000)?.state,
     ).toBe('now')

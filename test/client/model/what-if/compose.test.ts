@@ -30,7 +30,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = missions['election']!
-const replayed = replay(play(election, { seed: 5, level: 'L1', strategy: 'good' }).recording)
+const replayed = replay(play(election, { seed: 3, level: 'L1', strategy: 'good' }).recording)
 const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 const cursor = createReplayCursor(replayed)
 const FROM_MS = 100_000

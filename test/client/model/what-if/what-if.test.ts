@@ -28,7 +28,7 @@ import { play } from '../../../shared/analysis/scripted-students.ts'
 
 const election = missions['election']!
 /** The student at A votes twice, which violates `one-vote`. */
-const replayed = replay(play(election, { seed: 1, level: 'L1', strategy: 'double-voter' }).recording)
+const replayed = replay(play(election, { seed: 2, level: 'L1', strategy: 'double-voter' }).recording)
 
 const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 /** Returns a round in which the student at A only grants one vote request, half a second after it arrives. */

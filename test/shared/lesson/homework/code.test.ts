@@ -72,7 +72,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
 })
 
 describe('homework code verification', () => {
-  const task = taskOf('election', { sheets: ['explain', 'reflection'] })
+  const task = taskOf('election', { seed: 1, sheets: ['explain', 'reflection'] })
   const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
   const code = encodeSolution(task, solution)
   const rejectionOf = (text: string, against = task): unknown => {
