@@ -61,7 +61,7 @@ describe('reportCsv', () => {
       'Headless',
       formatClock(report.causes[0]?.chain[2].atMs ?? 0),
       String(report.violations[0]?.atMs),
-      'quorum-to-lead',
+      'election-safety',
       'severe',
       report.causes[0]?.chain[2].sentence,
     ])
