@@ -17,7 +17,8 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>
   const open: PendingCalls = {}
   for (const fact of facts) {
     const event = callEventOf(open, fact)
-    if (event?.kind === 'called') {
+    if (event === null || spec.includes?.(event.invocation.operation) === false) continue
+    if (event.kind === 'called') {
       const { invocation } = event
       const { f, key, arg } = spec.call(invocation.operation)
       indexByRequest.set(invocation.request, operations.length)
@@ -33,7 +34,7 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>
         result: undefined,
         atMs: [invocation.atMs, null],
       })
-    } else if (event !== null) {
+    } else {
       const { invocation, fact } = event
       const index = indexByRequest.get(invocation.request) ?? -1
       const operation = operations[index]

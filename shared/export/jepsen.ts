@@ -1,6 +1,6 @@
 import { sameJson } from '../consistency/json.ts'
 import { models } from '../consistency/models/index.ts'
-import type { HistorySpec } from '../sim/model/mission.ts'
+import type { HistorySpec, Workload } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import { invocationsIn } from './calls.ts'
 import { toEdn, ednFields, ednKeyword } from './edn.ts'
@@ -42,23 +42,26 @@ export const jepsenFormat: ExportFormat = {
         ok: false,
         error: `The clients of ${round.mission.id} act on no object, so there is no key to choose.`,
       }
-    return { ok: true, chunks: toChunks(ednLines(round, rawMapping)) }
+    return { ok: true, chunks: toChunks(ednLines(round, rawMapping(round.mission.workload))) }
   },
 }
 
 /**
- * The mapping for a mission without a history model. It exports the mission's own operations and replies with their
- * fields.
+ * Returns the mapping for a mission without a history model. It exports the mission's own operations and replies with
+ * their fields. A refusal is `:fail`, because `:ok` means that the operation took effect.
  */
-const rawMapping: JepsenMapping = {
+const rawMapping = (workload: Workload<MissionTypes>): JepsenMapping => ({
   setup: [],
   call({ operation: { kind, ...fields } }) {
     return { f: ednKeyword(kind), value: ednFields(fields) }
   },
-  completion(_invocation, { reply: { kind, ...fields } }) {
+  completion(_invocation, { reply }) {
+    const outcome = workload.outcome?.(reply) ?? 'served'
+    if (outcome !== 'served') return { type: outcome === 'refused' ? 'fail' : 'info' }
+    const { kind, ...fields } = reply
     return { type: 'ok', value: ednFields(fields), extraFields: { reply: ednKeyword(kind) } }
   },
-}
+})
 
 /**
  * Returns the mapping for a mission with a history model, or null if no Jepsen operations can establish its initial
@@ -78,6 +81,7 @@ function modelMapping(
       .filter(key => selectedKey === null || key === selectedKey)
       .flatMap(key => setupCalls.map(({ f, value }) => ({ f: ednKeyword(f), value: withKey(key, value) }))),
     call({ operation }): EdnCall | null {
+      if (spec.includes?.(operation) === false) return null
       const { f, key, arg } = spec.call(operation)
       if (selectedKey !== null && key !== selectedKey) return null
       const jepsenOp = toJepsenOp(f, arg)
@@ -163,7 +167,8 @@ function setupOperations({ model, init }: HistorySpec<MissionTypes>): { f: strin
 /** Returns the keys of all objects that clients accessed. An unnamed object has the key null. */
 function keysOf({ facts }: RoundToExport, spec: HistorySpec<MissionTypes>): (string | null)[] {
   const keys = new Set<string | null>()
-  for (const { operation } of invocationsIn(facts)) keys.add(spec.call(operation).key)
+  for (const { operation } of invocationsIn(facts))
+    if (spec.includes?.(operation) !== false) keys.add(spec.call(operation).key)
   return [...keys]
 }
 

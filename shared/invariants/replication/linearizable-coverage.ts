@@ -25,7 +25,7 @@ interface State {
 export function linearizabilityCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): InvariantCoverage {
   const onCallFact = (state: State & { exercisedCount: number }, fact: CallFact): void => {
     const event = trackCall(state.pending, fact)
-    if (event === null) return
+    if (event === null || spec.includes?.(event.invocation.operation) === false) return
     const { invocation } = event
     const call = spec.call(invocation.operation as S['operation'])
     const end = event.kind === 'called' ? null : completionOf(spec, event)

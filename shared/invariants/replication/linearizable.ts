@@ -97,7 +97,7 @@ export function linearizable<S extends MissionTypes>(
 
   const onCallFact = (state: LinearizableState, fact: CallFact, checker: InvariantContext): void => {
     const event = trackCall(state.pending, fact)
-    if (event === null) return
+    if (event === null || spec.includes?.(event.invocation.operation) === false) return
     const { n: id, client, atMs, operation } = event.invocation
     if (event.kind === 'called') {
       recordCall(state.online, model, {

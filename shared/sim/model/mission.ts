@@ -275,6 +275,8 @@ export interface HistorySpec<S extends MissionTypes> {
   /** The name of a model in `shared/consistency/models`. `init` is the object's initial state. */
   model: string
   init: Json
+  /** Returns whether an operation acts on the object. The history omits all others. Default: every operation does. */
+  includes?(operation: S['operation']): boolean
   call(operation: S['operation']): { f: string; key: string | null; arg: Json }
   /**
    * Maps a reply to a response. `fail` means that the operation certainly had no effect, `info` that its outcome is
