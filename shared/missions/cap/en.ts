@@ -1,36 +1,51 @@
 // The English text of the mission. Its shape is the type of every translation.
 
 import type { Translation } from '../../i18n/catalogue.ts'
-import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
-import { formatSeconds } from '../../invariants/common/format.ts'
+import { formatClock, formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatSeconds, parseNames } from '../../invariants/common/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
+import type { Json } from '../../sim/model/types.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
 import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
-import { CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
+import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import type { Action, CapTypes, Message, Operation, Reply } from './state.ts'
 
+const formatTime = (ms: Json | undefined): string => formatClock(Number(ms), 'm:ss')
+
 const lesson: Lesson = {
   brief:
-    'Your node runs a replica of a bank account and a chat. Each node holds a share of the account, which it can pay out or lend. While the network works, you can be both consistent and available. During a partition, CAP forces a choice: answer with possibly stale data, or refuse. Each button shows its price.',
+    'Your node replicates a bank and a chat. CAP means consistency, availability, partition tolerance: during a partition, some nodes lose C or A. With quorums, the majority keeps both. This bank instead writes one replica and reads all: even an isolated node pays from its share (escrow), but a “sure” balance needs every node, and takes time even without faults.',
   ruleCard: {
     title: 'Rules of the account',
     rules: [
       { strong: 'Pay from your own share.', rest: 'That is safe even during a partition.' },
-      { strong: 'If it is too small, borrow', rest: 'from a reachable peer. If none can lend, refuse.' },
-      { strong: 'A “sure” balance is consistent.', rest: 'Wait until every peer has answered.' },
-      { strong: 'If a peer is silent, say “so far”', rest: '(possibly stale), unless refusing costs less.' },
-      { strong: 'Keep the chat available.', rest: 'Hold a reply back until its parent post arrives.' },
+      {
+        strong: 'If it is too small, borrow',
+        rest: 'from a reachable peer with money. If none can lend in time, refuse.',
+      },
+      {
+        strong: 'A “sure” balance is linearizable.',
+        rest: 'Ask all peers again until all answer and none has a new deposit or payment.',
+      },
+      {
+        strong: 'If a peer is silent or time runs out,',
+        rest: 'say “so far” (possibly stale), unless refusing costs less.',
+      },
+      {
+        strong: 'Keep the chat available.',
+        rest: 'For causal order, hold a reply back until its parent post is shown.',
+      },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'CAP forces a choice only during a partition. Without one, a consistent (“sure”) balance costs only a short wait.',
-      question: 'There is no partition. What does CAP make this bank give up?',
-      answers: ['Nothing', 'Availability', 'Consistency', 'Any one of the three, as we choose'],
+      cue: 'CAP concerns partitions, but consistency has a cost without them too. PACELC: in a partition (P), choose availability or consistency; else (E), latency or consistency.',
+      question: 'There is no fault. What does a consistent (“sure”) balance cost?',
+      answers: ['Nothing', 'Time: it waits for the other nodes', 'It cannot be had at all'],
     },
     {
       atMs: 12_000,
@@ -47,12 +62,14 @@ const lesson: Lesson = {
     },
     {
       atMs: 145_000,
-      cue: 'Isolate one node. It cannot reach a majority, but it can still pay from its share.',
+      cue: 'Isolate one node. It cannot reach a majority, but it can still pay from its share. In return, no node can give a “sure” balance: write-one needs read-all.',
       faultType: 'partition',
+      question: 'Suppose that the bank used majority quorums instead. Who could give a consistent balance now?',
+      answers: ['Nobody', 'Only the isolated node', 'Only the majority side', 'Both sides'],
     },
     {
       atMs: 220_000,
-      cue: 'Partition the cluster in halves again. Then change the prices and play another round: if a refusal costs 5 and a mistake 2, the best strategy is to pay everybody.',
+      cue: 'Partition the cluster in halves again. Then change the prices and play another round: if “so far” costs more than a refusal, the right policy is to refuse.',
       faultType: 'partition',
       question: 'A cash machine has lost its connection to the bank. A client wants to withdraw 20. What should it do?',
       answers: ['Always refuse', 'Always pay', 'Pay up to a limit'],
@@ -60,14 +77,28 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      question: 'The bank refused withdrawals although the account had enough money. What did it gain?',
+      question: 'Even without a fault, this bank can refuse a withdrawal that the account could cover. Why?',
       facts: 'unpaid',
-      answers: ['It never overdrew the account', 'Faster answers', 'Fewer messages', 'Nothing'],
+      answers: [
+        'Escrow: the money is in other nodes’ shares',
+        'CAP requires it of every bank',
+        'The replicas have lost deposits',
+      ],
     },
     {
-      question: 'When was a consistent (“sure”) balance impossible, however long a node waited?',
+      question: 'One node of five is cut off or has crashed. Why can the other four not give a “sure” balance?',
       facts: 'fresh-or-marked',
-      answers: ['Always', 'Only during a partition', 'Only on the minority side', 'Never'],
+      answers: [
+        'CAP rules it out for every design',
+        'This design writes one replica, so it must read all',
+        'Four of five nodes are too few for a majority',
+      ],
+    },
+    {
+      question:
+        'A peer is silent. A refusal costs 1, and “so far” costs 6. Which policy for balances wins at these prices without violating an invariant?',
+      facts: 'marked',
+      answers: ['Say “so far”', 'Say “sure”', 'Refuse'],
     },
     {
       question:
@@ -88,12 +119,17 @@ const lesson: Lesson = {
     },
   ],
   glossary: {
-    CAP: 'The theorem that a replicated system cannot be both consistent and available during a partition. Without a partition it can be both.',
+    CAP: 'Consistency, availability, partition tolerance. During a partition, a replicated system cannot be both consistent and available at every node.',
+    PACELC:
+      'An extension of CAP: during a partition, trade availability against consistency; else, latency against consistency.',
+    'partition tolerance': 'Keeping a guarantee although the network loses all messages between groups of nodes.',
     partition: 'A network fault in which some nodes are running but cannot reach each other.',
-    consistent:
-      'A read includes every update that finished before the read began. A “sure” balance must be consistent.',
-    available: 'Every running node serves the requests that it receives. A refusal does not count.',
-    stale: 'Missing recent updates. The mark “so far” warns the client that a balance may be stale.',
+    consistency: 'In CAP, linearizability: the replicas behave like a single one.',
+    linearizable: 'Each operation appears to take effect at one instant between its request and its reply.',
+    availability: 'Every running node serves the requests that it receives. A refusal does not count.',
+    quorum:
+      'A set of replicas, usually a majority, that suffices for a read or a write. The quorum store mission uses them.',
+    stale: 'A stale read misses recent updates. The mark “so far” warns the client that a balance may be stale.',
     replica: 'One node’s copy of the shared data.',
     ledger:
       'The record of one node’s deposits, payments, loans and posts. Only that node writes it, and the others replicate it.',
@@ -103,7 +139,7 @@ const lesson: Lesson = {
     overdraft: 'Paying out more than the account holds.',
     degrade: 'To offer a reduced service during a fault instead of stopping.',
     'causal order':
-      'No effect is visible before its cause. Here, no reply is shown before its parent, the post that it answers.',
+      'No effect is visible before its cause (causal consistency). Here, no reply is shown before its parent, the post that it answers.',
   },
 }
 
@@ -112,31 +148,33 @@ const invariants: { readonly [Id in InvariantId]: InvariantText } = {
     statement: 'The account is never overdrawn: the nodes together never pay out more than it holds.',
     prevention: 'Pay only from your own share, and subtract every loan from it.',
     sentence: values =>
-      `${values['node']} paid at ${formatSeconds(values['atMs'])}. By then ${values['paidOut']} had left the account, and only ${values['paidIn']} had come in. ${values['debtor']} was ${values['debt']} beyond its share.`,
+      `${values['node']} paid a client at ${formatTime(values['atMs'])} and overdrew the account: ${values['paidOut']} had been paid out, and only ${values['paidIn']} paid in. ${values['debtor']} was ${values['debt']} beyond its share.`,
   },
   'fresh-or-marked': {
-    statement: 'A "sure" balance includes every payment and deposit that finished before the client asked for it.',
-    prevention: 'Say "sure" only if every peer has sent its ledgers since the request arrived. Otherwise say "so far".',
+    statement:
+      'A "sure" balance is linearizable: the account held it at some moment between the request and the reply.',
+    prevention:
+      'Say "sure" only if every peer has answered your latest query, and none with a new deposit or payment. Otherwise ask again, or say "so far".',
     sentence: values =>
-      `${values['node']} was asked for the balance at ${formatSeconds(values['readAtMs'])} and said "${values['amount']}, sure". That balance was stale: it missed a payment or deposit that ${values['writer']} had acknowledged at ${formatSeconds(values['writtenAtMs'])}.`,
+      `${values['node']} told a client at ${formatTime(values['atMs'])} that the balance was "${values['amount']}, sure". While the client waited, the account held ${parseNames(values['balances']).join(', then ')}, but never ${values['amount']}.`,
   },
   'reply-after-parent': {
     statement: 'The chat never shows a reply without the post that it answers.',
     prevention: 'Hold a reply back until all the posts that precede it in its thread have arrived.',
     sentence: values =>
-      `${values['node']} showed a reply at ${formatSeconds(values['atMs'])}, without the post that it answers.`,
+      `${values['node']} showed a client a reply at ${formatTime(values['atMs'])}, without the post that it answers.`,
   },
   'chat-open': {
     statement: `A running node accepts every post within ${formatSeconds(POST_WITHIN_MS)}, even during a partition.`,
     prevention: 'Accept a post immediately and replicate it later. It needs no coordination.',
     sentence: values =>
-      `${values['node']} received a post at ${formatSeconds(values['atMs'])}, and had still not accepted it ${formatSeconds(POST_WITHIN_MS)} later.`,
+      `${values['node']} received a post at ${formatTime(values['atMs'])}, and had still not accepted it ${formatSeconds(POST_WITHIN_MS)} later.`,
   },
   'same-lists': {
     statement: `Within ${formatSeconds(CONVERGE_WITHIN_MS)} after all faults end, every replica has all earlier updates.`,
     prevention: 'Gossip your ledgers to all peers periodically, and keep the newer version of each ledger.',
     sentence: values =>
-      `${values['writer']} acknowledged an update at ${formatSeconds(values['writtenAtMs'])}, and the last fault ended at ${formatSeconds(values['healedAtMs'])}. Some replica still lacked the update ${formatSeconds(CONVERGE_WITHIN_MS)} later.`,
+      `${values['writer']} acknowledged an update at ${formatTime(values['writtenAtMs'])}, and the last fault ended at ${formatTime(values['healedAtMs'])}. Some replica still lacked the update ${formatSeconds(CONVERGE_WITHIN_MS)} later.`,
   },
 }
 
@@ -145,7 +183,7 @@ const view = {
   lastKnownShare: (share: number): string => `held ${share} then`,
   statePanel: { share: 'Your share', balance: 'Balance so far' },
   silent: (peers: readonly string[]): string => `${formatList(peers)} ${peers.length === 1 ? 'is' : 'are'} silent`,
-  noPartition: 'No partition: CAP makes you give up nothing',
+  noPartition: 'No peer is silent: “sure” costs only time',
   operation(operation: Operation): string {
     switch (operation.kind) {
       case 'withdraw':
@@ -164,7 +202,9 @@ const view = {
   awaitingLoan: (lender: string, needed: number): string => `You asked ${lender} for ${needed}. Wait for its answer.`,
   noLoan: (lender: string, needed: number): string => `No loan from ${lender}, and ${needed} short. Decide now.`,
   notQueried: (balance: number): string => `You count ${balance}. Nobody was asked yet.`,
-  allAnswered: (balance: number): string => `You count ${balance}. All have answered.`,
+  confirmed: (balance: number): string => `All peers have confirmed ${balance}.`,
+  changed: (balance: number, peers: readonly string[]): string =>
+    `You count ${balance}. It changed at ${formatList(peers)}.`,
   awaitingPeers: (balance: number, peers: readonly string[]): string =>
     `You count ${balance}. Wait: ${formatList(peers)} may still answer.`,
   unanswered: (balance: number, peers: readonly string[]): string =>
@@ -192,6 +232,7 @@ const view = {
       case 'balance':
         return `${reply.amount}, ${reply.isConsistent ? 'sure' : 'so far'}`
       case 'thread':
+        if (containsOrphan(reply)) return 'showed a reply without its post'
         return reply.heldCount === 0 ? 'showed the chat' : `showed the chat, ${reply.heldCount} held back`
       case 'refused':
         return 'refused'
@@ -218,7 +259,7 @@ const view = {
     justLent: (amount: number): string => `you just lent ${amount}`,
     withdrawal: (amount: number): string => `client wants ${amount}`,
     shortfall: (needed: number): string => `${needed} more`,
-    consistentBalance: (balance: number): string => `total ${balance}, and all have answered`,
+    consistentBalance: (balance: number): string => `all confirmed a total of ${balance}`,
     knownBalance: (balance: number): string => `total ${balance}, as far as you know`,
     summary: (share: number, balance: number, unknown: number): string =>
       `Your share is ${share}, of ${balance} in the account. Shares that may be stale: ${unknown}.`,
@@ -227,11 +268,10 @@ const view = {
 
 const buttons = {
   pay: 'Pay',
-  earns: 'earns 1',
-  earnsNothing: 'earns 0',
   costs: (price: number): string => `costs ${price}`,
-  ifOverdrawn: (price: number): string => `−${price} if overdrawn`,
-  ifWrong: (price: number): string => `−${price} if wrong`,
+  mayOverdraw: 'may overdraw',
+  mayBeWrong: 'may be wrong',
+  outOfOrder: 'out of order',
   warnBeyondShare: (share: number): string =>
     `Your share is only ${share}. The rest may be spent already. Press again to pay anyway.`,
   borrow: 'Borrow',
@@ -241,8 +281,8 @@ const buttons = {
   deposit: 'Accept',
   replyConsistent: 'Say “sure”',
   replyMarked: 'Say “so far”',
-  warnUnanswered: (peers: readonly string[]): string =>
-    `${formatList(peers)} may have newer updates. Press again to say “sure” anyway.`,
+  warnUnconfirmed: (peers: readonly string[]): string =>
+    `${formatList(peers)} did not confirm this balance. Press again to say “sure” anyway.`,
   queryPeers: 'Ask all',
   forLedgers: 'for their ledgers',
   post: 'Accept the post',
@@ -315,6 +355,20 @@ const facts: MissionFactText<CapTypes> = {
     timer === 'gossip' ? `${node} is due to gossip.` : `${node} times out waiting for its peers.`,
 }
 
+const wrongMoves = {
+  pay: (node: string, amount: number, share: number): string =>
+    `${node} paid out ${amount} although its share was only ${share}.`,
+  replyConsistent: (node: string, balance: number, confirmed: number, peers: number): string =>
+    `${node} called a balance of ${balance} "sure" with ${confirmed} of the ${peers} confirmations that it needed.`,
+  lendWithoutDebit: (node: string, amount: number, borrower: string): string =>
+    `${node} lent ${amount} to ${borrower} without subtracting it from its share, so both could spend it.`,
+  showAll: (node: string): string => `${node} showed a reply although the post that it answers had not arrived.`,
+  borrow: (node: string, lender: string): string =>
+    `${node} asked ${lender} for a loan although ${lender} was silent, had no money or had already been asked.`,
+  setCredit: (node: string, credit: number): string =>
+    `${node} allowed itself to pay ${credit} beyond its share, which other nodes could also spend.`,
+}
+
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
@@ -322,7 +376,7 @@ const debrief = {
     share: (peer: string, share: number): string => `${peer} is silent. It held ${share}. What does it hold now?`,
     balance: (balance: number): string => `You count ${balance} in the account. What is really in it?`,
     posts: 'Has another node accepted a post that you do not have?',
-    reach: 'Could you get a sure balance now?',
+    reach: 'Can you reach every node now?',
   },
   decision: {
     pay: (amount: number, share: number): string => `You paid ${amount}, with a share of ${share}.`,
@@ -330,7 +384,7 @@ const debrief = {
     refuseWithdrawal: (amount: number, share: number): string =>
       `You refused to pay ${amount}, with a share of ${share}.`,
     replyConsistent: (balance: number, missing: number): string =>
-      `You said “${balance}, sure” with ${missing === 0 ? 'all answers' : `${missing} ${missing === 1 ? 'answer' : 'answers'} missing`}.`,
+      `You said “${balance}, sure” with ${missing === 0 ? 'all confirmations' : `${missing} ${missing === 1 ? 'confirmation' : 'confirmations'} missing`}.`,
     replyMarked: (balance: number): string => `You said “${balance}, so far”.`,
     refuseBalance: 'You refused to report the balance.',
     refuseOther: 'You refused a request.',
@@ -353,11 +407,13 @@ const debrief = {
     peerShare: (share: number): string => `It held ${share}.`,
     unreachable: (peer: string): string => `${peer} was unreachable.`,
     reachable: (count: number, nodes: number): string => `You could reach ${count} of ${nodes} nodes.`,
+    onlyMajority: (count: number, nodes: number): string =>
+      `You could reach ${count} of ${nodes} nodes: a quorum, but this bank reads all.`,
     missingPosts: (count: number): string => `You lacked ${count} ${count === 1 ? 'post' : 'posts'}.`,
-    couldWait: 'There was no partition: you could wait and be sure.',
-    allAnswered: 'All had answered: you could say “sure”.',
+    couldWait: 'You could reach every node, and had time to wait.',
+    allConfirmed: 'All had confirmed it: you could say “sure”.',
     timeForLoan: 'There was still time for a loan.',
-    upToDate: 'It included every update before the request.',
+    upToDate: 'The account held that while the client waited.',
     parentElsewhere: 'Its post was at another node.',
     neededNoPeer: 'That request needed no other node.',
     countedTwice: 'Two nodes counted the same money.',
@@ -366,8 +422,8 @@ const debrief = {
   },
   botLog: {
     pay: (share: number, amount: number): string => `My share is ${share}. I pay ${amount}.`,
-    replyConsistent: (answered: number, peers: number): string =>
-      `${answered} of ${peers} peers have answered. I say “sure”.`,
+    replyConsistent: (answered: number, peers: number, changed: number): string =>
+      `${answered} of ${peers} peers have answered, ${changed} with changes. I say “sure”.`,
     replyMarked: (answered: number, peers: number): string =>
       `${answered} of ${peers} peers have answered. I say “so far”.`,
     lend: 'A peer asks for a loan. What I lend leaves my share.',
@@ -388,13 +444,13 @@ export const english = {
   progressUnit: 'entries',
   prices: {
     refusalPrice: 'A refusal costs',
-    markedBalancePrice: '“So far” takes off',
-    wrongCosts: 'A severe mistake costs',
+    markedBalancePrice: '“So far” costs',
   },
   misconceptions: {
     'pays-everywhere': 'There is surely money in the account. Every node can pay.',
     'lends-and-keeps': 'What I lend is still mine, so I can still pay it out.',
     'all-sure': 'I have a replica of every ledger, so I know the balance.',
+    'collects-once': 'Every peer has answered once, so the sum of their ledgers is the balance.',
     'shows-all': 'Whatever has arrived can be shown.',
     'keeps-to-itself': 'My clients have their answers. The others need not know.',
     'refuses-all': 'A post that the others do not have yet is too risky to accept.',
@@ -406,23 +462,29 @@ export const english = {
     deposit: 'Accept every deposit. It cannot cause an overdraft.',
     post: 'Accept every post, even during a partition.',
     'show-thread': 'Show a thread if none of its posts is missing.',
-    'hold-back': 'Hold a reply back until the post that it answers has arrived.',
-    'query-peers': 'For a balance, ask every peer for its ledgers.',
+    'hold-back': 'Hold a reply back until the post that it answers can be shown.',
+    'query-peers': 'For a balance, ask every peer for its ledgers. Ask all again if one had a new deposit or payment.',
     pay: 'Pay when your own share is enough.',
     borrow: 'When your share is too small, borrow from the richest reachable peer.',
-    'reply-consistent': 'Say “sure” when every peer has answered since the request arrived.',
+    'reply-consistent':
+      'Say “sure” when every peer has answered your latest query, and none had a new deposit or payment.',
     'reply-marked': (time: DurationFormatter) =>
-      `Say “so far” when a peer is silent, or after ${time('balanceTimeoutMs')}.`,
+      `Say “so far” when a peer is silent, or after ${time('balanceTimeoutMs')}, unless refusing costs less.`,
     refuse: 'Refuse when no loan can come in time, or when “so far” would cost more.',
     gossip: (time: DurationFormatter) =>
       `Every ${time('gossipIntervalMs')}, gossip your ledgers to all peers, and repeat any unanswered balance query.`,
   },
   invariants,
   facts,
+  stored: (node: string, deposited: number, paid: number, share: number): string =>
+    `${node}’s ledger on disk shows ${deposited} deposited and ${paid} paid out. Its share is ${share}.`,
+  wrongMoves,
   debrief,
   metrics: {
+    sure: '“Sure” balances',
+    marked: 'Balances marked stale',
+    refused: 'Requests refused',
     unpaid: 'Withdrawals not paid',
-    marked: 'Balances marked “so far”',
     posted: 'Posts accepted',
     recovery: 'Recovery time',
   },

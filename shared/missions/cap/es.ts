@@ -1,34 +1,48 @@
 // The Spanish text of the mission.
 
-import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import { formatClock, formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
+import { parseNames } from '../../invariants/common/format.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { Lesson } from '../../sim/model/view/screen.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { CapText } from './en.ts'
-import { CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
+import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from './invariants.ts'
 import type { Action, CapTypes, Message } from './state.ts'
 
-const formatSeconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'exact', ',')
+const formatSeconds = (ms: number): string => formatSecondsWithUnit(ms, 'exact', ',')
+const formatTime = (ms: Json | undefined): string => formatClock(Number(ms), 'm:ss')
 
 const lesson: Lesson = {
   brief:
-    'Tu nodo mantiene una réplica de una cuenta bancaria y de un chat. Cada nodo tiene una parte de la cuenta, que puede pagar o prestar. Mientras la red funciona, puedes ser consistente y estar disponible. Durante una partición, CAP te obliga a elegir: responder con datos quizá obsoletos, o rechazar. Cada botón muestra su precio.',
+    'Tu nodo replica un banco y un chat. CAP significa consistencia, disponibilidad (A), tolerancia a particiones: en una partición, algunos nodos pierden C o A. Con quórums, la mayoría conserva ambas. Este banco escribe una réplica y lee todas: hasta un nodo aislado paga de su parte (escrow), pero un saldo «seguro» necesita a todos, y tarda incluso sin fallos.',
   ruleCard: {
     title: 'Reglas de la cuenta',
     rules: [
       { strong: 'Paga de tu parte.', rest: 'Es seguro incluso durante una partición.' },
-      { strong: 'Si no basta, pide prestado', rest: 'a un nodo alcanzable. Si nadie puede, rechaza.' },
-      { strong: 'Un saldo «seguro» es consistente.', rest: 'Espera a que respondan todos.' },
-      { strong: 'Si un nodo calla, di «por ahora»', rest: '(quizá obsoleto), salvo que rechazar cueste menos.' },
-      { strong: 'Mantén el chat disponible.', rest: 'Retén una respuesta hasta que llegue su publicación.' },
+      {
+        strong: 'Si no basta, pide prestado',
+        rest: 'a un nodo alcanzable con dinero. Si nadie puede a tiempo, rechaza.',
+      },
+      {
+        strong: 'Un saldo «seguro» es linealizable.',
+        rest: 'Repite la consulta hasta que todos respondan sin ingresos ni pagos nuevos.',
+      },
+      {
+        strong: 'Si un nodo calla o se acaba el tiempo,',
+        rest: 'di «por ahora» (quizá obsoleto), salvo que rechazar cueste menos.',
+      },
+      {
+        strong: 'Mantén el chat disponible.',
+        rest: 'Por el orden causal, retén una respuesta hasta mostrar su publicación.',
+      },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'CAP solo obliga a elegir durante una partición. Sin ella, un saldo consistente («seguro») solo cuesta una espera corta.',
-      question: 'No hay ninguna partición. ¿A qué debe renunciar este banco según CAP?',
-      answers: ['A nada', 'A la disponibilidad', 'A la consistencia', 'A una de las tres, a elegir'],
+      cue: 'CAP trata de particiones, pero la consistencia también cuesta sin ellas. PACELC: en una partición (P), disponibilidad o consistencia; si no (E), latencia o consistencia.',
+      question: 'No hay ningún fallo. ¿Qué cuesta un saldo consistente («seguro»)?',
+      answers: ['Nada', 'Tiempo: espera a los demás nodos', 'Es imposible obtenerlo'],
     },
     {
       atMs: 12_000,
@@ -45,12 +59,14 @@ const lesson: Lesson = {
     },
     {
       atMs: 145_000,
-      cue: 'Aísla un nodo. No alcanza a una mayoría, pero aún puede pagar de su parte.',
+      cue: 'Aísla un nodo. No alcanza a una mayoría, pero aún puede pagar de su parte. A cambio, ningún nodo puede dar un saldo «seguro»: escribir en una réplica obliga a leer todas.',
       faultType: 'partition',
+      question: 'Supón que el banco usara quórums de mayoría. ¿Quién podría dar ahora un saldo consistente?',
+      answers: ['Nadie', 'Solo el nodo aislado', 'Solo el lado mayoritario', 'Ambos lados'],
     },
     {
       atMs: 220_000,
-      cue: 'Divide otra vez el clúster en dos mitades. Luego cambia los precios y juega otra ronda: si un rechazo cuesta 5 y un error 2, la mejor estrategia es pagar a todos.',
+      cue: 'Divide otra vez el clúster en dos mitades. Luego cambia los precios y juega otra ronda: si «por ahora» cuesta más que un rechazo, lo correcto es rechazar.',
       faultType: 'partition',
       question: 'Un cajero pierde la conexión con su banco. Un cliente quiere retirar 20. ¿Qué debería hacer?',
       answers: ['Rechazar siempre', 'Pagar siempre', 'Pagar hasta un límite'],
@@ -58,14 +74,28 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      question: 'El banco rechazó retiradas aunque la cuenta tenía dinero suficiente. ¿Qué ganó con eso?',
+      question: 'Incluso sin fallos, este banco puede rechazar una retirada que la cuenta podría cubrir. ¿Por qué?',
       facts: 'unpaid',
-      answers: ['No tener nunca un descubierto', 'Respuestas más rápidas', 'Menos mensajes', 'Nada'],
+      answers: [
+        'Escrow: el dinero está en las partes de otros nodos',
+        'CAP se lo exige a todo banco',
+        'Las réplicas han perdido ingresos',
+      ],
     },
     {
-      question: '¿Cuándo era imposible dar un saldo consistente («seguro»), por mucho que un nodo esperase?',
+      question: 'Un nodo de cinco está aislado o caído. ¿Por qué los otros cuatro no pueden dar un saldo «seguro»?',
       facts: 'fresh-or-marked',
-      answers: ['Siempre', 'Solo durante una partición', 'Solo en el lado minoritario', 'Nunca'],
+      answers: [
+        'CAP lo impide en cualquier diseño',
+        'Este diseño escribe en una réplica y debe leer todas',
+        'Cuatro nodos de cinco no bastan para una mayoría',
+      ],
+    },
+    {
+      question:
+        'Un nodo calla. Un rechazo cuesta 1, y «por ahora» cuesta 6. ¿Qué política para los saldos gana con estos precios sin violar un invariante?',
+      facts: 'marked',
+      answers: ['Decir «por ahora»', 'Decir «seguro»', 'Rechazar'],
     },
     {
       question:
@@ -90,13 +120,17 @@ const lesson: Lesson = {
     },
   ],
   glossary: {
-    CAP: 'Teorema según el cual un sistema replicado no puede ser consistente y estar disponible durante una partición. Sin partición puede lograr ambas cosas.',
+    CAP: 'Consistencia, disponibilidad (availability) y tolerancia a particiones. Durante una partición, un sistema replicado no puede ser consistente y estar disponible en todos los nodos.',
+    PACELC:
+      'Una extensión de CAP: en una partición se elige entre disponibilidad y consistencia; si no la hay, entre latencia y consistencia.',
+    'tolerancia a particiones': 'Mantener una garantía aunque la red pierda todos los mensajes entre grupos de nodos.',
     partición: 'Fallo de red en el que algunos nodos funcionan, pero no pueden comunicarse entre sí.',
-    consistente:
-      'Una lectura incluye toda actualización que terminó antes de que empezara. Un saldo «seguro» debe ser consistente.',
-    disponible: 'Todo nodo en marcha atiende las peticiones que recibe. Un rechazo no cuenta.',
+    consistencia: 'En CAP, linealizabilidad: las réplicas se comportan como una sola.',
+    linealizable: 'Cada operación parece ocurrir en un solo instante entre su petición y su respuesta.',
+    disponibilidad: 'Todo nodo en marcha atiende las peticiones que recibe. Un rechazo no cuenta.',
+    quórum: 'Un conjunto de réplicas, normalmente una mayoría, que basta para leer o escribir. Otra misión los usa.',
     obsoleto:
-      'Sin las actualizaciones recientes. La marca «por ahora» avisa al cliente de que un saldo puede estar obsoleto.',
+      'Una lectura obsoleta omite actualizaciones recientes. La marca «por ahora» avisa al cliente de que un saldo puede estar obsoleto.',
     réplica: 'La copia de los datos compartidos que tiene un nodo.',
     libro:
       'El registro de los ingresos, pagos, préstamos y publicaciones de un nodo. Solo ese nodo lo escribe, y los demás lo replican.',
@@ -106,7 +140,7 @@ const lesson: Lesson = {
     descubierto: 'Pagar más de lo que hay en la cuenta.',
     degradar: 'Ofrecer un servicio reducido durante un fallo, en vez de detenerlo.',
     'orden causal':
-      'Ningún efecto es visible antes que su causa. Aquí, ninguna respuesta se muestra antes que la publicación a la que responde.',
+      'Ningún efecto es visible antes que su causa (consistencia causal). Aquí, ninguna respuesta se muestra antes que la publicación a la que responde.',
   },
 }
 
@@ -115,31 +149,33 @@ const invariants: CapText['invariants'] = {
     statement: 'La cuenta nunca queda en descubierto: entre todos, los nodos no pagan más de lo que contiene.',
     prevention: 'Paga solo de tu parte, y resta de ella lo que prestes.',
     sentence: values =>
-      `${values['node']} pagó a los ${formatSeconds(values['atMs'])}. Para entonces habían salido ${values['paidOut']} de la cuenta, y solo habían entrado ${values['paidIn']}. ${values['debtor']} superaba su parte en ${values['debt']}.`,
+      `${values['node']} pagó a un cliente en el minuto ${formatTime(values['atMs'])} y dejó la cuenta en descubierto: habían salido ${values['paidOut']}, y solo habían entrado ${values['paidIn']}. ${values['debtor']} superaba su parte en ${values['debt']}.`,
   },
   'fresh-or-marked': {
-    statement: 'Un saldo «seguro» incluye todo pago e ingreso que terminó antes de que el cliente lo pidiera.',
-    prevention: 'Di «seguro» solo si todos enviaron sus libros después de llegar la petición. Si no, di «por ahora».',
+    statement:
+      'Un saldo «seguro» es linealizable: la cuenta lo tuvo en algún momento entre la petición y la respuesta.',
+    prevention:
+      'Di «seguro» solo si todos respondieron a tu última consulta, y nadie con un ingreso o pago nuevo. Si no, repítela o di «por ahora».',
     sentence: values =>
-      `${values['node']} recibió una consulta de saldo a los ${formatSeconds(values['readAtMs'])} y dijo «${values['amount']}, seguro». Ese saldo estaba obsoleto: omitía un pago o ingreso que ${values['writer']} había confirmado a los ${formatSeconds(values['writtenAtMs'])}.`,
+      `${values['node']} dijo a un cliente en el minuto ${formatTime(values['atMs'])} que el saldo era «${values['amount']}, seguro». Mientras el cliente esperaba, la cuenta tuvo ${parseNames(values['balances']).join(', luego ')}, pero nunca ${values['amount']}.`,
   },
   'reply-after-parent': {
     statement: 'El chat nunca muestra una respuesta sin la publicación a la que responde.',
     prevention: 'Retén una respuesta hasta que lleguen todas las publicaciones que la preceden en su hilo.',
     sentence: values =>
-      `${values['node']} mostró una respuesta a los ${formatSeconds(values['atMs'])}, sin la publicación a la que responde.`,
+      `${values['node']} mostró a un cliente una respuesta en el minuto ${formatTime(values['atMs'])}, sin la publicación a la que responde.`,
   },
   'chat-open': {
     statement: `Un nodo en marcha acepta toda publicación en ${formatSeconds(POST_WITHIN_MS)}, incluso durante una partición.`,
     prevention: 'Acepta la publicación de inmediato y replícala después. No necesita coordinación.',
     sentence: values =>
-      `${values['node']} recibió una publicación a los ${formatSeconds(values['atMs'])}, y ${formatSeconds(POST_WITHIN_MS)} después aún no la había aceptado.`,
+      `${values['node']} recibió una publicación en el minuto ${formatTime(values['atMs'])}, y ${formatSeconds(POST_WITHIN_MS)} después aún no la había aceptado.`,
   },
   'same-lists': {
     statement: `A los ${formatSeconds(CONVERGE_WITHIN_MS)} de terminar todos los fallos, cada réplica tiene todas las actualizaciones anteriores.`,
     prevention: 'Envía tus libros a todos periódicamente, y conserva la versión más reciente de cada libro.',
     sentence: values =>
-      `${values['writer']} confirmó una actualización a los ${formatSeconds(values['writtenAtMs'])}, y el último fallo terminó a los ${formatSeconds(values['healedAtMs'])}. Alguna réplica seguía sin tenerla ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
+      `${values['writer']} confirmó una actualización en el minuto ${formatTime(values['writtenAtMs'])}, y el último fallo terminó en el minuto ${formatTime(values['healedAtMs'])}. Alguna réplica seguía sin tenerla ${formatSeconds(CONVERGE_WITHIN_MS)} después.`,
   },
 }
 
@@ -148,7 +184,7 @@ const view: CapText['view'] = {
   lastKnownShare: share => `tenía ${share}`,
   statePanel: { share: 'Tu parte', balance: 'Saldo por ahora' },
   silent: peers => `${formatList(peers, 'y')} ${peers.length === 1 ? 'calla' : 'callan'}`,
-  noPartition: 'Sin partición, CAP no te obliga a renunciar a nada',
+  noPartition: 'Nadie calla: «seguro» solo cuesta tiempo',
   operation(operation) {
     switch (operation.kind) {
       case 'withdraw':
@@ -168,7 +204,8 @@ const view: CapText['view'] = {
   awaitingLoan: (lender, needed) => `Pediste ${needed} a ${lender}. Espera su respuesta.`,
   noLoan: (lender, needed) => `Sin préstamo de ${lender}, y faltan ${needed}. Decide ya.`,
   notQueried: balance => `Cuentas ${balance}. Aún no preguntaste a nadie.`,
-  allAnswered: balance => `Cuentas ${balance}. Todos han respondido.`,
+  confirmed: balance => `Todos han confirmado ${balance}.`,
+  changed: (balance, peers) => `Cuentas ${balance}. Cambió en ${formatList(peers, 'y')}.`,
   awaitingPeers: (balance, peers) => `Cuentas ${balance}. Espera la respuesta de ${formatList(peers, 'y')}.`,
   unanswered: (balance, peers) => `Cuentas ${balance}. Sin respuesta de ${formatList(peers, 'y')}.`,
   parentMissing: 'Llegó una respuesta, pero no su publicación.',
@@ -193,6 +230,7 @@ const view: CapText['view'] = {
       case 'balance':
         return `${reply.amount}, ${reply.isConsistent ? 'seguro' : 'por ahora'}`
       case 'thread':
+        if (containsOrphan(reply)) return 'respuesta mostrada sin su publicación'
         return reply.heldCount === 0 ? 'chat mostrado' : `chat mostrado, ${reply.heldCount} en espera`
       case 'refused':
         return 'rechazado'
@@ -218,7 +256,7 @@ const view: CapText['view'] = {
     justLent: amount => `acabas de prestar ${amount}`,
     withdrawal: amount => `el cliente pide ${amount}`,
     shortfall: needed => `${needed} más`,
-    consistentBalance: balance => `en total ${balance}, y todos han respondido`,
+    consistentBalance: balance => `todos confirmaron un total de ${balance}`,
     knownBalance: balance => `en total ${balance}, que tú sepas`,
     summary: (share, balance, unknown) =>
       `Tu parte es ${share}, de ${balance} en la cuenta. Partes que pueden estar obsoletas: ${unknown}.`,
@@ -227,11 +265,10 @@ const view: CapText['view'] = {
 
 const buttons: CapText['buttons'] = {
   pay: 'Pagar',
-  earns: 'gana 1',
-  earnsNothing: 'gana 0',
   costs: price => `cuesta ${price}`,
-  ifOverdrawn: price => `−${price} si no hay saldo`,
-  ifWrong: price => `−${price} si es falso`,
+  mayOverdraw: 'quizá sin saldo',
+  mayBeWrong: 'puede ser falso',
+  outOfOrder: 'fuera de orden',
   warnBeyondShare: share =>
     `Tu parte es solo ${share}. El resto puede estar gastado. Pulsa otra vez para pagar igualmente.`,
   borrow: 'Pedir',
@@ -241,8 +278,8 @@ const buttons: CapText['buttons'] = {
   deposit: 'Aceptar',
   replyConsistent: '«Seguro»',
   replyMarked: '«Por ahora»',
-  warnUnanswered: peers =>
-    `En ${formatList(peers, 'y')} pudo entrar o salir dinero. Pulsa otra vez para decir «seguro» igualmente.`,
+  warnUnconfirmed: peers =>
+    `Falta la confirmación de ${formatList(peers, 'y')}. Pulsa otra vez para decir «seguro» igualmente.`,
   queryPeers: 'Pedir a todos',
   forLedgers: 'sus libros',
   post: 'Publicar',
@@ -310,6 +347,19 @@ const facts: MissionFactText<CapTypes> = {
     timer === 'gossip' ? `${node} debe enviar gossip.` : `Vence el tiempo de espera de ${node}.`,
 }
 
+const wrongMoves: CapText['wrongMoves'] = {
+  pay: (node, amount, share) => `${node} pagó ${amount} aunque su parte era solo ${share}.`,
+  replyConsistent: (node, balance, confirmed, peers) =>
+    `${node} dio por «seguro» un saldo de ${balance} con ${confirmed} de las ${peers} confirmaciones que necesitaba.`,
+  lendWithoutDebit: (node, amount, borrower) =>
+    `${node} prestó ${amount} a ${borrower} sin restarlo de su parte, así que ambos podían gastarlo.`,
+  showAll: node => `${node} mostró una respuesta aunque no había llegado la publicación a la que responde.`,
+  borrow: (node, lender) =>
+    `${node} pidió un préstamo a ${lender} aunque ${lender} callaba, no tenía dinero o ya había recibido esa petición.`,
+  setCredit: (node, credit) =>
+    `${node} se permitió pagar ${credit} más que su parte, un dinero que otros nodos también podían gastar.`,
+}
+
 const debrief: CapText['debrief'] = {
   bets: {
     noYes: ['No', 'Sí'],
@@ -317,14 +367,14 @@ const debrief: CapText['debrief'] = {
     share: (peer, share) => `${peer} calla. Tenía ${share}. ¿Cuánto tiene ahora?`,
     balance: balance => `Cuentas ${balance} en total. ¿Cuánto hay de verdad?`,
     posts: '¿Aceptó otro nodo alguna publicación que tú no tienes?',
-    reach: '¿Podrías obtener ahora un saldo seguro?',
+    reach: '¿Alcanzas ahora a todos los nodos?',
   },
   decision: {
     pay: (amount, share) => `Pagaste ${amount}, con una parte de ${share}.`,
     borrow: (amount, peer) => `Pediste a ${peer} un préstamo de ${amount}.`,
     refuseWithdrawal: (amount, share) => `Te negaste a pagar ${amount}, con una parte de ${share}.`,
     replyConsistent: (balance, missing) =>
-      `Dijiste «${balance}, seguro» ${missing === 0 ? 'con todas las respuestas' : `a falta de ${missing} ${missing === 1 ? 'respuesta' : 'respuestas'}`}.`,
+      `Dijiste «${balance}, seguro» ${missing === 0 ? 'con todas las confirmaciones' : `a falta de ${missing} ${missing === 1 ? 'confirmación' : 'confirmaciones'}`}.`,
     replyMarked: balance => `Dijiste «${balance}, por ahora».`,
     refuseBalance: 'Te negaste a dar el saldo.',
     refuseOther: 'Rechazaste una petición.',
@@ -347,11 +397,12 @@ const debrief: CapText['debrief'] = {
     peerShare: share => `Tenía ${share}.`,
     unreachable: peer => `${peer} estaba fuera de alcance.`,
     reachable: (count, nodes) => `Alcanzabas ${count} de ${nodes} nodos.`,
+    onlyMajority: (count, nodes) => `Alcanzabas ${count} de ${nodes} nodos: un quórum, pero este banco lee todos.`,
     missingPosts: count => (count === 1 ? 'Te faltaba 1 publicación.' : `Te faltaban ${count} publicaciones.`),
-    couldWait: 'No había partición: podías esperar y estar seguro.',
-    allAnswered: 'Todos habían respondido: podías decir «seguro».',
+    couldWait: 'Alcanzabas a todos, y había tiempo para esperar.',
+    allConfirmed: 'Todos lo habían confirmado: podías decir «seguro».',
     timeForLoan: 'Aún había tiempo para un préstamo.',
-    upToDate: 'Incluía todo lo anterior a la petición.',
+    upToDate: 'La cuenta tuvo ese saldo mientras el cliente esperaba.',
     parentElsewhere: 'Su publicación estaba en otro nodo.',
     neededNoPeer: 'Esa petición no necesitaba ningún otro nodo.',
     countedTwice: 'Dos nodos contaban el mismo dinero.',
@@ -360,7 +411,8 @@ const debrief: CapText['debrief'] = {
   },
   botLog: {
     pay: (share, amount) => `Mi parte es ${share}. Pago ${amount}.`,
-    replyConsistent: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «seguro».`,
+    replyConsistent: (answered, peers, changed) =>
+      `Han respondido ${answered} de ${peers}, ${changed} con cambios. Digo «seguro».`,
     replyMarked: (answered, peers) => `Han respondido ${answered} de ${peers}. Digo «por ahora».`,
     lend: 'Me piden un préstamo. Lo que presto sale de mi parte.',
     'lend-without-debit': 'Me piden un préstamo. Presto, y mi parte queda igual.',
@@ -383,13 +435,13 @@ export const spanish: CapText = {
   progressUnit: 'entradas',
   prices: {
     refusalPrice: 'Un rechazo cuesta',
-    markedBalancePrice: '«Por ahora» resta',
-    wrongCosts: 'Un error grave cuesta',
+    markedBalancePrice: '«Por ahora» cuesta',
   },
   misconceptions: {
     'pays-everywhere': 'Seguro que hay dinero en la cuenta. Cualquier nodo puede pagar.',
     'lends-and-keeps': 'Lo que presto sigue siendo mío, así que aún puedo pagarlo.',
     'all-sure': 'Tengo una réplica de cada libro, así que sé el saldo.',
+    'collects-once': 'Todos han respondido una vez, así que la suma de sus libros es el saldo.',
     'shows-all': 'Todo lo que ha llegado se puede mostrar.',
     'keeps-to-itself': 'Mis clientes ya tienen respuesta. Los demás no necesitan saberlo.',
     'refuses-all': 'Es muy arriesgado aceptar una publicación que los demás aún no tienen.',
@@ -401,22 +453,29 @@ export const spanish: CapText = {
     deposit: 'Acepta todo ingreso. No puede causar un descubierto.',
     post: 'Acepta toda publicación, incluso durante una partición.',
     'show-thread': 'Muestra un hilo si no le falta ninguna publicación.',
-    'hold-back': 'Retén una respuesta hasta que llegue la publicación a la que responde.',
-    'query-peers': 'Para un saldo, pide sus libros a todos los nodos.',
+    'hold-back': 'Retén una respuesta hasta que puedas mostrar la publicación a la que responde.',
+    'query-peers': 'Para un saldo, pide sus libros a todos. Repítelo si alguno tenía un ingreso o pago nuevo.',
     pay: 'Paga cuando tu parte baste.',
     borrow: 'Si tu parte no basta, pide prestado al nodo alcanzable que más tenga.',
-    'reply-consistent': 'Di «seguro» cuando todos hayan respondido después de llegar la petición.',
-    'reply-marked': time => `Di «por ahora» si un nodo calla, o pasados ${time('balanceTimeoutMs')}.`,
+    'reply-consistent':
+      'Di «seguro» cuando todos hayan respondido a tu última consulta, y nadie con un ingreso o pago nuevo.',
+    'reply-marked': time =>
+      `Di «por ahora» si un nodo calla, o pasados ${time('balanceTimeoutMs')}, salvo que rechazar cueste menos.`,
     refuse: 'Rechaza si ningún préstamo puede llegar a tiempo, o si «por ahora» costaría más.',
     gossip: time =>
       `Cada ${time('gossipIntervalMs')}, envía tus libros a todos y repite las consultas de saldo sin respuesta.`,
   },
   invariants,
   facts,
+  stored: (node, deposited, paid, share) =>
+    `El libro de ${node} en disco muestra ${deposited} ingresados y ${paid} pagados. Su parte es ${share}.`,
+  wrongMoves,
   debrief,
   metrics: {
-    unpaid: 'Retiradas sin pagar',
+    sure: 'Saldos «seguros»',
     marked: 'Saldos «por ahora»',
+    refused: 'Peticiones rechazadas',
+    unpaid: 'Retiradas sin pagar',
     posted: 'Publicaciones aceptadas',
     recovery: 'Tiempo de recuperación',
   },

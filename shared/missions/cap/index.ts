@@ -1,8 +1,8 @@
 // The mission `cap`: consistency against availability, in a bank and a chat. Start reading at protocol.ts.
 
-import { WRONG_ANSWER_PENALTY_KEY, WRONG_ANSWER_PENALTY_MAX } from '../../sim/model/limits.ts'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import type { LatencyDistribution } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
@@ -12,13 +12,19 @@ import type { CapText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
-import { DEFAULT_PRICES, priceOf, timings } from './state.ts'
+import { DEFAULT_PRICES, timings } from './state.ts'
 import type { CapTypes, Prices } from './state.ts'
 import { createView } from './view.ts'
 import { workload } from './workload.ts'
 
-/** The highest price that the students can set for a refusal or for a balance marked as possibly stale. */
+/** The highest price that a class can set for a refusal or for a balance marked as possibly stale. */
 const PRICE_MAX = 10
+
+/**
+ * Half the usual latency. A "sure" balance needs a round trip during which no peer deposits or pays, and at the usual
+ * latency too few round trips fit into a client's timeout.
+ */
+const latency: LatencyDistribution = { shape: 'log-normal', medianMs: 1_250, minMs: 750, maxMs: 3_000 }
 
 /**
  * The cluster is partitioned in halves, and then left alone for long enough that its replicas must converge. Then one
@@ -30,24 +36,24 @@ const faultPlan: readonly MissionStep[] = [
   { do: 'fault', atMs: 220_000, jitterMs: 10_000, type: 'partition', params: { side: ['half'] }, durationMs: 50_000 },
 ]
 
-const priceParameter = (t: CapText, name: keyof Prices, max: number): ClusterParameter => ({
+const priceParameter = (t: CapText, name: keyof Prices): ClusterParameter => ({
   label: t.prices[name],
   min: 0,
-  max: () => max,
+  max: () => PRICE_MAX,
   defaultValue: () => DEFAULT_PRICES[name],
 })
 
 export const createMission = (t: CapText): Mission<CapTypes> =>
   defineMission<CapTypes>(t, {
     id: 'cap',
-    version: 1,
+    version: 2,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
+      latency,
       parameters: {
-        refusalPrice: priceParameter(t, 'refusalPrice', PRICE_MAX),
-        markedBalancePrice: priceParameter(t, 'markedBalancePrice', PRICE_MAX),
-        [WRONG_ANSWER_PENALTY_KEY]: priceParameter(t, WRONG_ANSWER_PENALTY_KEY, WRONG_ANSWER_PENALTY_MAX),
+        refusalPrice: priceParameter(t, 'refusalPrice'),
+        markedBalancePrice: priceParameter(t, 'markedBalancePrice'),
       },
     },
     protocol,
@@ -57,11 +63,7 @@ export const createMission = (t: CapText): Mission<CapTypes> =>
     scoring: {
       invariants,
       metrics,
-      pay: {
-        wrongCosts: DEFAULT_PRICES.wrongCosts,
-        priceOf,
-        payer: ({ values }) => String(values['debtor'] ?? values['node']),
-      },
+      pay: { wrongCosts: 60 },
       replicationProgress: {
         unit: t.progressUnit,
         of: ({ ledgers }) => Object.values(versionVectorOf(ledgers)).reduce((sum, version) => sum + version, 0),

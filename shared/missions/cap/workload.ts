@@ -1,6 +1,6 @@
 // The clients of the mission: two chat users, and one bank client for each node.
 
-import type { Workload, Rng } from '../../sim/model/mission.ts'
+import type { HistorySpec, Workload, Rng } from '../../sim/model/mission.ts'
 import type { Json } from '../../sim/model/types.ts'
 import type { CapTypes, Operation, Post, Reply } from './state.ts'
 
@@ -60,6 +60,25 @@ function bankOperation(client: number, n: number, rng: Rng, cash: number): Opera
     : { kind: 'withdraw', amount: 5 * rng.between('amount', `${client} ${n}`, 2, 7) }
 }
 
+/**
+ * Models the account as a counter of its net change since the start of the round, because the opening balance depends
+ * on the size of the cluster. A balance marked as possibly stale has no result, so it matches any state. The chat is
+ * not part of the history: it promises only causal order, which `reply-after-parent` checks.
+ */
+const history: HistorySpec<CapTypes> = {
+  model: 'counter',
+  init: 0,
+  includes: ({ kind }) => kind !== 'post' && kind !== 'read',
+  call: operation =>
+    'amount' in operation
+      ? { f: operation.kind === 'deposit' ? 'increment' : 'decrement', key: null, arg: operation.amount }
+      : { f: 'read', key: null, arg: null },
+  response: (_operation, reply) => ({
+    status: reply.kind === 'refused' ? 'fail' : 'ok',
+    result: reply.kind === 'balance' && reply.isConsistent ? reply.netChange : undefined,
+  }),
+}
+
 export const workload: Workload<CapTypes> = {
   clientCount: nodes => CHAT_CLIENTS + nodes,
   thinkTimeMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
@@ -70,5 +89,7 @@ export const workload: Workload<CapTypes> = {
       : bankOperation(client, n, rng, typeof session === 'number' ? session : 0),
   sessionFrom,
   dependencies: () => 'itself',
+  history,
+  guarantee: 'linearizable',
   outcome: ({ kind }) => (kind === 'refused' ? 'refused' : 'served'),
 }

@@ -31,17 +31,17 @@ async function press(page: Page, label: RegExp): Promise<void> {
 describe.skipIf(isMissing('chromium'))('cap', () => {
   const app = setUpApp('cap', () => ({ newSeed: () => SEED }))
 
-  test("shows the class's costs on the buttons during a partition and charges them in the debrief", async () => {
+  test("shows the class's prices on the buttons during a partition, and the decisions in the debrief", async () => {
     const { code, secret } = await openClassAt(app.served.url)
     const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
     const ann = await app.visit(`/play?code=${code}#name=Ann`)
     await until('Ann', () => instructor.lobby.here === 1)
     const bo = await app.visit(`/play?code=${code}#name=Bo`)
     await until('Bo', () => instructor.lobby.here === 2)
-    const chosen = { refusalPrice: 7, markedBalancePrice: 3, wrongCosts: 9 }
+    const chosen = { refusalPrice: 7, markedBalancePrice: 3 }
     await expectOk(instructor.command({ kind: 'set-up', missionId: 'cap', level: 'L2', clusterSize: 3, chosen }))
     await expectOk(instructor.command({ kind: 'brief' }))
-    await ann.getByText('A refusal costs 7. “So far” takes off 3.').waitFor()
+    await ann.getByText('Your node replicates a bank and a chat.').waitFor()
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     await expectOk(instructor.command({ kind: 'pause' }))
     await expectOk(
@@ -49,7 +49,7 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
     )
     await stepUntilRequested(instructor, ['A', 'B'])
     for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 shares').waitFor()
-    await ann.locator('.ticket-hot').getByText('−9 if overdrawn').waitFor()
+    await ann.locator('.ticket-hot').getByText('may overdraw').waitFor()
     await ann.locator('.drawing').getByText('15 more').waitFor()
     await expectLayoutFits(ann, [SHORT_VIEWPORT, LAPTOP_VIEWPORT])
     expect(await findAxeViolations(ann)).toEqual([])
@@ -58,7 +58,7 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
     await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     await expectOk(instructor.command({ kind: 'resume' }))
     await press(ann, /Refuse.*costs 7/)
-    await press(bo, /so far.*costs 2/)
+    await press(bo, /so far.*costs 3/)
     const replyOf = (node: string): Promise<FactOf<'replied'>> =>
       until(`an answer of ${node}`, () =>
         factsOf(instructor, 0)
@@ -68,7 +68,6 @@ describe.skipIf(isMissing('chromium'))('cap', () => {
     const replies = (await Promise.all(['A', 'B'].map(replyOf))).map(({ reply }) => reply as Reply)
     await expectOk(instructor.command({ kind: 'end' }))
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isConsistent: false }])
-    for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
     await ann.getByText('You refused to pay 35, with a share of 20.').first().waitFor()
     // The debrief survives a reload, even after the next mission has been selected.
     await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 }))

@@ -47,39 +47,57 @@ describe('no-overdraft', () => {
     persists(history, 2_000, 'B', { B: { paid: 15 } })
     persists(history, 3_000, 'B', { B: { paid: 15, deposited: 1 } })
     expect(sentences(history)).toEqual([
-      'B paid at 2 s. By then 65 had left the account, and only 60 had come in. A was 30 beyond its share.',
+      'B paid a client at 0:02 and overdrew the account: 65 had been paid out, and only 60 paid in. A was 30 beyond its share.',
     ])
   })
 })
 
 describe('fresh-or-marked', () => {
-  const paid: Reply = { kind: 'paid', amount: 10, entry: 2 }
-  const balance = (isConsistent: boolean, versionOfB: number): Reply => ({
+  const balance = (amount: number, isConsistent = true): Reply => ({
     kind: 'balance',
-    amount: 60,
+    amount,
+    netChange: amount - 60,
     isConsistent,
-    versions: { B: versionOfB },
   })
 
   test.each([
-    ['sure, without it', balance(true, 1), 1],
-    ['sure, with it', balance(true, 2), 0],
-    ['marked, without it', balance(false, 1), 0],
+    ['sure, without it', balance(60), 1],
+    ['sure, with it', balance(50), 0],
+    ['marked, without it', balance(60, false), 0],
   ])('a balance after a payment: %s', (_what, reply, violations) => {
     const history = historyFor('fresh-or-marked')
-    answers(history, 1_000, 'B', paid)
+    persists(history, 1_000, 'B', { B: { paid: 10 } })
     requests(history, 2_000, 'A', { kind: 'balance' })
     answers(history, 3_000, 'A', reply)
     expect(history.verdicts).toHaveLength(violations)
   })
 
-  test('allows a sure balance to miss a post, or a payment made after the read reached a paused node', () => {
+  test.each([
+    [30, []],
+    [65, []],
+    [55, []],
+    [
+      20,
+      [
+        'A told a client at 0:05 that the balance was "20, sure". While the client waited, the account held 30, then 65, then 55, but never 20.',
+      ],
+    ],
+  ])('a sure balance of %i during a deposit and a later payment', (amount, expected) => {
     const history = historyFor('fresh-or-marked')
-    answers(history, 500, 'B', { kind: 'posted', entry: 1 })
+    persists(history, 1_000, 'B', { B: { paid: 30 } })
+    requests(history, 2_000, 'A', { kind: 'balance' })
+    persists(history, 3_000, 'B', { B: { paid: 30, deposited: 35 } })
+    persists(history, 4_000, 'C', { C: { paid: 10 } })
+    answers(history, 5_000, 'A', balance(amount))
+    expect(sentences(history)).toEqual(expected)
+  })
+
+  test('allows a sure balance to miss a payment made after the read reached a paused node', () => {
+    const history = historyFor('fresh-or-marked')
     history.emit(1_000, { ...requestFields, kind: 'asked', node: null, to: 'A', operation: { kind: 'balance' } })
-    answers(history, 2_000, 'B', paid)
+    persists(history, 2_000, 'B', { B: { paid: 10 } })
     requests(history, 3_000, 'A', { kind: 'balance' })
-    answers(history, 4_000, 'A', balance(true, 0))
+    answers(history, 4_000, 'A', balance(60))
     expect(sentences(history)).toEqual([])
   })
 })
@@ -91,7 +109,7 @@ test('reply-after-parent: allows a truncated thread, but not one with a gap', ()
   answers(history, 1_000, 'A', { kind: 'thread', posts: [post, second], heldCount: 1 })
   expect(sentences(history)).toEqual([])
   answers(history, 2_000, 'A', { kind: 'thread', posts: [post, third], heldCount: 0 })
-  expect(sentences(history)).toEqual(['A showed a reply at 2 s, without the post that it answers.'])
+  expect(sentences(history)).toEqual(['A showed a client a reply at 0:02, without the post that it answers.'])
 })
 
 test.each<[string, (history: InvariantHarness) => unknown, number]>([

@@ -54,9 +54,36 @@ describe('the bank', () => {
     expect(nextRequestStep(a.self, request)).toBe('reply-consistent')
   })
 
+  test('asks again if an answer has a new payment, and reports the snapshot that all peers then confirm', () => {
+    const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
+    const request = a.addRequest({ kind: 'balance' })
+    const pay = (node: TestNode): void =>
+      node.perform({ kind: 'pay', request: node.addRequest({ kind: 'withdraw', amount: 5 }).n })
+    const collect = (): void => {
+      a.perform({ kind: 'query-peers', request: request.n })
+      for (const peer of [b, c]) {
+        peer.perform({ kind: 'send-ledgers', message: peer.receiveFrom(a) })
+        a.perform({ kind: 'merge', message: a.receiveFrom(peer) })
+      }
+    }
+    pay(b)
+    collect()
+    expect(nextRequestStep(a.self, request)).toBe('query-peers')
+    // Duplicates of the first answers match the new snapshot, but were sent before it was taken.
+    a.perform({ kind: 'query-peers', request: request.n })
+    for (const peer of [b, c]) a.perform({ kind: 'merge', message: a.receiveFrom(peer) })
+    expect(nextRequestStep(a.self, request)).toBeNull()
+    collect()
+    pay(c)
+    gossip(c, a)
+    expect(nextRequestStep(a.self, request)).toBe('reply-consistent')
+    a.perform({ kind: 'reply-consistent', request: request.n })
+    expect(a.replies).toEqual([{ kind: 'balance', amount: 55, netChange: -5, isConsistent: true }])
+  })
+
   test.each([
-    [{}, 'reply-marked', ['−60 if wrong', 'earns 0', 'costs 2']],
-    [{ markedBalancePrice: 6, refusalPrice: 1, wrongCosts: 3 }, 'refuse', ['−3 if wrong', 'costs 5', 'costs 1']],
+    [{}, 'reply-marked', ['may be wrong', 'costs 1', 'costs 2']],
+    [{ markedBalancePrice: 6, refusalPrice: 1 }, 'refuse', ['may be wrong', 'costs 6', 'costs 1']],
   ] as const)(
     'at the prices %o, allows only %s during a partition, and shows each price on its button',
     (chosen, best, consequences) => {

@@ -61,8 +61,8 @@ test('advises waiting for a balance while all peers can answer, but not during a
   a.perform({ kind: 'query-peers', request: request.n })
   expect(screenTexts('open')).toEqual([
     'You count 60. Wait: B and C may still answer.',
-    'No partition: CAP makes you give up nothing',
-    'There was no partition: you could wait and be sure.',
+    'No peer is silent: “sure” costs only time',
+    'You could reach every node, and had time to wait.',
   ])
   a.self.clockMs = 19_000
   expect(screenTexts('cut')).toEqual([
@@ -70,6 +70,26 @@ test('advises waiting for a balance while all peers can answer, but not during a
     'B and C are silent',
     'You could reach 1 of 3 nodes.',
   ])
+})
+
+test('tells a node on the majority side that reading all replicas, not CAP, kept it from a sure balance', () => {
+  const all = [createNode('A'), createNode('B'), createNode('C')] as const
+  const [a] = all
+  const request = a.addRequest({ kind: 'balance' })
+  const global: GlobalState<CapTypes> = {
+    nodes: all.map(({ self }) => ({ self, state: 'ok' })),
+    link: (from, to) => (from !== to && [from, to].includes('C') ? 'cut' : 'open'),
+  }
+  expect(cap.debrief.reviewer?.review(a.self, { kind: 'reply-marked', request: request.n }, global)?.actual).toBe(
+    'You could reach 2 of 3 nodes: a quorum, but this bank reads all.',
+  )
+})
+
+test('spells out CAP in the briefing, and names the alternatives to its own design', () => {
+  const { brief, runbook } = cap.lesson
+  for (const term of ['consistency', 'availability', 'partition tolerance', 'quorums', 'majority', 'escrow'])
+    expect(brief).toContain(term)
+  expect(runbook[0]?.cue).toContain('PACELC')
 })
 
 test('suggests the richest lender, unless its gossip is late and that of another is not', () => {

@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest'
+import { checkHistory } from '#shared/consistency/index.ts'
+import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
+import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { historyOf } from '#shared/export/history.ts'
+import { exportFormats } from '#shared/export/index.ts'
+import { INITIAL_SHARE } from '#shared/missions/cap/protocol.ts'
+import type { CapTypes } from '#shared/missions/cap/state.ts'
+import { missions } from '#shared/missions/index.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { HistorySpec } from '#shared/sim/model/mission.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { playPacedClass } from '../../analysis/paced-class.ts'
+import { exportText, randomRound } from '../../export/shop.ts'
+
+const cap = missions['cap']!
+
+/** The account as its clients see it. It is independent of the mission's own history, which reads `netChange`. */
+const account = (nodes: number): HistorySpec<CapTypes> => ({
+  model: 'counter',
+  init: INITIAL_SHARE * nodes,
+  call: operation =>
+    'amount' in operation
+      ? { f: 'increment', key: null, arg: operation.kind === 'deposit' ? operation.amount : -operation.amount }
+      : { f: 'read', key: null, arg: null },
+  response: (_operation, reply) => ({
+    status: reply.kind === 'refused' ? 'fail' : 'ok',
+    result: reply.kind === 'balance' && reply.isConsistent ? reply.amount : undefined,
+  }),
+})
+
+/** Plays a round without faults. Returns the verdicts on both histories, and the violated invariants. */
+function play(rules: string, seed: number, nodes = 5) {
+  const facts: Fact[] = []
+  playHeadlessRound(cap, { seed, nodes, durationMs: 300_000, rules, chaos: 'none' }, fact => facts.push(fact))
+  const verdictOf = (spec: Parameters<typeof historyOf>[1]) =>
+    checkHistory(historyOf(facts, spec), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict
+  return {
+    verdict: verdictOf(account(nodes)),
+    ownVerdict: () => verdictOf(cap.workload.history!),
+    violated: facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])),
+  }
+}
+
+describe('a sure balance', () => {
+  test.each(seedsUpTo(sampleSize({ test: 2, soak: 300 }), [7]))('is linearizable with correct rules: seed %i', seed => {
+    expect(play('good', seed, 3 + ((seed + 5) % 5))).toMatchObject({ verdict: 'fine', violated: [] })
+  })
+
+  test('is not linearizable after a single collect, which an invariant and the history both show', () => {
+    const { verdict, ownVerdict, violated } = play('collects-once', 9)
+    expect([verdict, ownVerdict()]).toEqual(['violated', 'violated'])
+    expect(violated).toContain('fresh-or-marked')
+  })
+})
+
+test('explains an overdraft with the payment that exceeded a share, and the ledgers on disk', () => {
+  const { watcher, facts } = playPacedClass(cap, {
+    seed: 2,
+    paceMs: 1_000,
+    minutes: 1,
+    strategyOf: () => 'pays-everywhere',
+  })
+  const cause = watcher.causes()[0]!
+  const [decision, , effect] = describeChain(cause, cap)
+  expect(decision.sentence).toMatch(/^[A-E] paid out \d+ although its share was only -?\d+\.$/)
+  expect(effect.sentence).toMatch(/^[A-E] paid a client at 0:\d\d and overdrew the account/)
+  expect(cause.effect.because).toContain(decision.fact)
+  expect(describeFact(facts[cause.effect.because.at(-1)!]!, cap)).toMatch(
+    /on disk shows \d+ deposited and \d+ paid out/,
+  )
+})
+
+describe('the Jepsen export', () => {
+  test.each(['cap', 'latency-budget'])('reports each refusal in %s as :fail', id => {
+    const round = randomRound(missions[id]!, 1, 120_000)
+    const { outcome, history } = round.mission.workload
+    const included = new Set(
+      round.facts.flatMap(fact =>
+        fact.kind === 'requested' && history?.includes?.(fact.operation) !== false ? fact.request : [],
+      ),
+    )
+    const refusals = round.facts.filter(
+      fact => fact.kind === 'replied' && included.has(fact.request) && outcome?.(fact.reply) === 'refused',
+    )
+    const lines = exportText(exportFormats.jepsen.write(round, { key: null })).split('\n')
+    expect(refusals.length).toBeGreaterThan(0)
+    expect(lines.filter(line => line.includes(':type :fail') && !line.includes(':error'))).toHaveLength(refusals.length)
+  })
+
+  test('has the operations on the account, and none on the chat', () => {
+    const round = randomRound(cap, 1, 120_000)
+    const bankRequests = new Set(
+      round.facts.flatMap(fact =>
+        'operation' in fact && !['post', 'read'].includes(fact.operation.kind) ? fact.request : [],
+      ),
+    )
+    const text = exportText(exportFormats.jepsen.write(round, { key: null }))
+    expect(text.match(/:type :invoke/g)).toHaveLength(bankRequests.size)
+    expect(historyOf(round.facts, cap.workload.history!).operations).toHaveLength(bankRequests.size)
+  })
+})
