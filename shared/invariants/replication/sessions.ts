@@ -9,8 +9,8 @@ import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { clientName, formatSeconds } from '../common/format.ts'
-import { capitalize } from '../../i18n/format.ts'
+import { clientName } from '../common/format.ts'
+import { capitalize, formatClock } from '../../i18n/format.ts'
 import { compareVersions } from './session-step.ts'
 import type { SessionStep, ObjectVersion } from './session-step.ts'
 import { chainsEndingWith } from './session-chains.ts'
@@ -18,6 +18,10 @@ import type { CrossObjectChain, RecordedStep } from './session-chains.ts'
 
 const formatVersion = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
+
+/** Returns the part of a version that sentences show: its counter, without anything that only breaks ties. */
+export const versionCounter = (version: Json | undefined): string =>
+  String(Array.isArray(version) ? (version[0] ?? 0) : version)
 
 /** Per session and object: the newest version in one kind of operation, and the first fact that reported it. */
 interface State {
@@ -118,32 +122,22 @@ const guarantee =
       }),
     }),
     sentence(v) {
-      const version = formatVersion(v['version'])
-      const newest = formatVersion(v['newest'])
+      const version = versionCounter(v['version'])
+      const newest = versionCounter(v['newest'])
+      const timeOf = (name: string): string => formatClock(Number(v[name]), 'm:ss')
+      const earlier = capitalize(`${clientName(Number(v['session']))} ${first} version ${newest} of ${v['key']}`)
+      const older = version === newest ? 'an older write with the same number' : `the older version ${version}`
       if ('reader' in v)
-        return (
-          capitalize(
-            `${clientName(Number(v['session']))} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `,
-          ) +
-          capitalize(
-            `${clientName(Number(v['reader']))} read that write, and then the older version ${version} of ${v['key']} at ${formatSeconds(v['atMs'])}.`,
-          )
-        )
-      const later =
-        then === 'read'
-          ? `then read the older version ${version}`
-          : version === newest
-            ? 'then wrote that same version'
-            : `then wrote the older version ${version}`
-      return capitalize(
-        `${clientName(Number(v['session']))} ${first} version ${newest} of ${v['key']} at ${formatSeconds(v['newestMs'])} and ${later} at ${formatSeconds(v['atMs'])}.`,
-      )
+        return `${earlier} and then wrote ${v['written']}. ${capitalize(clientName(Number(v['reader'])))} saw that write, but at ${timeOf('atMs')} it read ${v['key']} and got ${older}.`
+      return then === 'read'
+        ? `${earlier} at ${timeOf('newestMs')}, but at ${timeOf('atMs')} it read ${older}.`
+        : `${earlier} at ${timeOf('newestMs')}. Its later write at ${timeOf('atMs')} ${version === newest ? 'got the same number' : `got only version ${version}`} and did not replace that value.`
     },
   })
 
 /** Checks read-your-writes: a session never reads an older version than it has written. */
 export const readYourWrites = guarantee({
-  statement: 'A session never reads an older version than it has written.',
+  statement: 'Read your writes: a client never reads an older version than it has written.',
   first: 'wrote',
   then: 'read',
   prevention: 'Remember the version of your last write, and read only from a replica that has it.',
@@ -151,7 +145,7 @@ export const readYourWrites = guarantee({
 
 /** Checks monotonic reads: a session never reads an older version than it has already read. */
 export const monotonicReads = guarantee({
-  statement: 'A session never reads an older version than it has read.',
+  statement: 'Monotonic reads: a client never reads an older version than it has read.',
   first: 'read',
   then: 'read',
   prevention: 'Remember the newest version that you read, and read only from a replica that has it.',
@@ -159,7 +153,7 @@ export const monotonicReads = guarantee({
 
 /** Checks monotonic writes: every reader sees a session's writes in the order in which they were made. */
 export const monotonicWrites = guarantee({
-  statement: 'Each write of a session comes after its earlier writes, for every reader.',
+  statement: 'Monotonic writes: every reader sees the writes of a client in their order.',
   first: 'wrote',
   then: 'wrote',
   prevention: 'Let a replica apply a write only when it has the earlier writes of that session.',
@@ -167,7 +161,7 @@ export const monotonicWrites = guarantee({
 
 /** Checks writes-follow-reads: every reader sees a session's write ordered after what the session had read. */
 export const writesFollowReads = guarantee({
-  statement: 'Each write of a session comes after what the session had read, for every reader.',
+  statement: 'Writes follow reads: a write is ordered after everything that its client had read.',
   first: 'read',
   then: 'wrote',
   prevention: 'Let a replica apply a write only when it has what its session had read before.',

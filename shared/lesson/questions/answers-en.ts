@@ -46,7 +46,7 @@ export const answers: MissionAnswers = {
       why: 'Each acknowledged write is on three replicas, so at least one of them survives the loss of two. The remaining three still form a quorum.',
     },
     {
-      option: 3,
+      option: 0,
       why: 'The minority cannot reach a quorum, so its newest value may be stale. Failing or waiting violates no invariant.',
     },
     {
@@ -80,8 +80,8 @@ export const answers: MissionAnswers = {
   ],
   cap: [
     {
-      option: 0,
-      why: 'CAP forces a choice only during a partition. Without one, a node can be both consistent and available.',
+      option: 1,
+      why: 'Without a partition, consistency still costs latency, which is the second half of PACELC. Here it takes a round trip to every peer, or several.',
     },
     {
       option: 2,
@@ -91,14 +91,22 @@ export const answers: MissionAnswers = {
       option: 2,
       why: 'Each ledger has a single writer, so its replicas never conflict. The nodes keep the newer version of each ledger.',
     },
+    {
+      option: 2,
+      why: 'Any two majorities overlap, so the majority side stays consistent and available, as in the quorum store. The isolated node could then serve nothing.',
+    },
     null,
     {
       option: 0,
-      why: 'A node pays only from its own share, and the shares never add up to more than the account holds.',
+      why: 'A node pays only from its own share, and a loan may come too late. That is the price of escrow, which lets an isolated node pay safely.',
     },
     {
       option: 1,
-      why: 'A consistent balance needs an answer from every node. A partition prevents that on both sides for as long as it lasts.',
+      why: 'The missing node may hold a payment that no other replica has. With majority quorums, the other four would stay consistent and available.',
+    },
+    {
+      option: 2,
+      why: 'An unconfirmed “sure” may be wrong, and refusing is the cheaper of the two safe replies. At the default prices, “so far” wins.',
     },
     { option: 0, why: 'Both sides accepted posts without coordination, and merged them after the partition healed.' },
     { option: 0, why: 'Both refuse a request rather than risk violating an invariant.' },

@@ -46,7 +46,7 @@ export const answers: MissionAnswers = {
       why: 'Cada escritura confirmada está en tres réplicas, así que al menos una sobrevive a la pérdida de dos. Las tres restantes aún forman un quórum.',
     },
     {
-      option: 3,
+      option: 0,
       why: 'La minoría no alcanza un quórum, así que su valor más reciente puede estar desactualizado. Fallar o esperar no viola ningún invariante.',
     },
     {
@@ -80,8 +80,8 @@ export const answers: MissionAnswers = {
   ],
   cap: [
     {
-      option: 0,
-      why: 'CAP solo obliga a elegir durante una partición. Sin ella, un nodo puede ser consistente y estar disponible.',
+      option: 1,
+      why: 'Sin partición, la consistencia aún cuesta latencia: es la segunda mitad de PACELC. Aquí exige una o varias idas y vueltas a todos los nodos.',
     },
     {
       option: 2,
@@ -91,14 +91,22 @@ export const answers: MissionAnswers = {
       option: 2,
       why: 'Cada libro tiene un solo escritor, así que sus réplicas nunca entran en conflicto. Se conserva la versión más reciente.',
     },
+    {
+      option: 2,
+      why: 'Dos mayorías siempre se solapan, así que el lado mayoritario sigue consistente y disponible. El nodo aislado no podría atender nada.',
+    },
     null,
     {
       option: 0,
-      why: 'Un nodo solo paga de su propia parte, y las partes nunca suman más de lo que hay en la cuenta.',
+      why: 'Un nodo solo paga de su parte, y un préstamo puede llegar tarde. Es el precio del escrow, que permite a un nodo aislado pagar sin riesgo.',
     },
     {
       option: 1,
-      why: 'Un saldo consistente necesita respuesta de todos los nodos. Una partición lo impide en ambos lados mientras dura.',
+      why: 'El nodo ausente puede tener un pago que ninguna otra réplica conoce. Con quórums de mayoría, los otros cuatro seguirían consistentes y disponibles.',
+    },
+    {
+      option: 2,
+      why: 'Un «seguro» sin confirmar puede ser falso, y rechazar es la más barata de las dos respuestas sin riesgo. Con los precios iniciales gana «por ahora».',
     },
     {
       option: 0,

@@ -1,4 +1,4 @@
-import { formatProgress } from '../../i18n/format.ts'
+import { formatList, formatProgress } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { MissionRefusalFormatters } from '../../sim/model/mission.ts'
 import type { DurationFormatter, Lesson } from '../../sim/model/view/screen.ts'
@@ -7,11 +7,11 @@ import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import { LATENCY_BY_QUORUM_SIZES } from './metrics.ts'
-import type { Operation, QuorumStoreTypes, Refusal, Reply } from './state.ts'
+import type { Operation, Progress, QuorumStoreTypes, Refusal, Reply, VersionedValue } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Every node holds a replica of the keys x and y. When a client contacts you, you coordinate its request: query R replicas, and make sure that W have the value before you reply. Some replicas are stale, and some do not respond. A read must never return anything older than a write that completed before the read began.',
+    'Every node holds a replica of the keys x and y. When a client contacts you, you coordinate its request: query R replicas, and make sure that W have the value before you reply. Some replicas are stale, and some do not respond. Keep the store linearizable: no read may miss a write that completed before it began.',
   ruleCard: {
     title: 'Quorum rules',
     rules: [
@@ -26,10 +26,13 @@ const lesson: Lesson = {
         strong: 'R + W must exceed N,',
         rest: 'so that every read quorum overlaps every write quorum. All nodes use the same R and W.',
       },
-      { strong: 'Persist before you acknowledge.', rest: 'Send STORE_ACK only when the value is on your disk.' },
       {
-        strong: 'No quorum? Report a failure.',
-        rest: 'A failed write may still take effect.',
+        strong: 'Persist before you acknowledge.',
+        rest: 'A replica counts only when the value is on its disk, yours too.',
+      },
+      {
+        strong: 'No quorum in half the client’s time?',
+        rest: 'You may report a failure. A failed write may still take effect.',
       },
     ],
   },
@@ -37,15 +40,15 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Let everyone coordinate a read and a write without faults, counting the responses aloud.',
-      question: 'With N = 5, R = 3 and W = 3, how many replicas can you afford to lose permanently?',
+      question: 'With N = 5, R = 3 and W = 3, what is the largest number of replicas that you can afford to lose?',
       answers: ['None', '1', '2', '3'],
     },
     {
       atMs: 55_000,
       cue: 'Partition the cluster in two. The majority keeps serving clients, and the minority waits.',
       faultType: 'partition',
-      question: 'What should the minority reply to its clients?',
-      answers: ['The newest value it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
+      question: 'A client reads at a node of the minority. Which response is unsafe?',
+      answers: ['Returning the newest value on its side', 'Reporting a failure', 'Waiting for the partition to heal'],
     },
     {
       atMs: 120_000,
@@ -57,7 +60,7 @@ const lesson: Lesson = {
       cue: 'Cause a power failure on all nodes. Every acknowledged write must survive the restart.',
       faultType: 'power-cut',
       question: 'Which writes may be lost?',
-      answers: ['None', 'Those not yet acknowledged', 'Any of them', 'All of them'],
+      answers: ['None', 'Only those not yet acknowledged', 'Acknowledged ones too'],
     },
     {
       atMs: 240_000,
@@ -67,24 +70,24 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      question: 'Did any read return an older value than an earlier read? Which replicas had it queried?',
+      question:
+        'Find the first read that returned an older value than an earlier read. How many replicas had responded?',
       facts: 'linearizable',
-      answers: [
-        'Too few replicas',
-        'Enough, but it chose an old value',
-        'Only the coordinator’s replica',
-        'No read did',
-      ],
+      answers: ['Fewer than R', 'R or more', 'There was no such read'],
     },
     {
       question: 'If a write is acknowledged too early, what can happen to it?',
       facts: 'quorum-before-ack',
-      answers: ['It could be lost', 'It could be read too early', 'It only takes effect later', 'Nothing at all'],
+      answers: [
+        'It can be lost, or a later read can miss it',
+        'It is safe, but slower',
+        'It is safe, and just as fast',
+      ],
     },
     {
-      question: 'How long did reads and writes take? How would you change R or W, and for which workload?',
+      question: 'How long did reads and writes take? How would you change R and W for a workload of mostly reads?',
       facts: 'read-time',
-      answers: ['A lower R', 'A lower W', 'A higher R', 'A higher W', 'Neither'],
+      answers: ['A lower R and a higher W', 'A higher R and a lower W', 'Change neither'],
     },
     {
       question: 'What does a node lose in a power failure?',
@@ -115,6 +118,7 @@ const lesson: Lesson = {
 
 const view = {
   replicaRole: 'holds a replica',
+  holds: (key: string, version: number): string => `has ${key} version ${version}`,
   coordinatorRole: (count: number): string => `coordinates ${count} ${count === 1 ? 'request' : 'requests'}`,
   statePanel: {
     readQuorum: 'R, to read',
@@ -197,13 +201,20 @@ const refusals: MissionRefusalFormatters<Refusal> = {
   'quorum-too-large': ({ count }) => `There are only ${count} replicas.`,
 }
 
+const safeRead = 'Wait for R responses, with R + W > N, and return the newest value only when W replicas have it.'
+const safeWrite = 'Wait for R responses, with R + W > N, and give the write the highest reported version plus one.'
+
 const invariantText: Record<InvariantId, InvariantText> = {
-  // The shared invariants bring their English text.
-  linearizable: invariants.linearizable,
-  'read-your-writes': invariants['read-your-writes'],
-  'monotonic-reads': invariants['monotonic-reads'],
-  'monotonic-writes': invariants['monotonic-writes'],
-  'writes-follow-reads': invariants['writes-follow-reads'],
+  // The shared invariants bring their English text, but their advice assumes other protocols.
+  linearizable: {
+    ...invariants.linearizable,
+    prevention:
+      'Keep R + W > N. Wait for R responses before you choose a value or a version, and reply only when W replicas have persisted it.',
+  },
+  'read-your-writes': { ...invariants['read-your-writes'], prevention: safeRead },
+  'monotonic-reads': { ...invariants['monotonic-reads'], prevention: safeRead },
+  'monotonic-writes': { ...invariants['monotonic-writes'], prevention: safeWrite },
+  'writes-follow-reads': { ...invariants['writes-follow-reads'], prevention: safeWrite },
   'no-lost-write': {
     statement: 'A write that was acknowledged to a client is still stored after all faults have ended.',
     prevention: 'Persist a write before you acknowledge it, and reply only when W replicas have it.',
@@ -276,6 +287,43 @@ const facts: MissionFactText<QuorumStoreTypes> = {
   timerFired: node => `${node}’s retransmission timer fires.`,
 }
 
+/** The steps of a witness. `client` is numbered from 1. */
+const evidence = {
+  stored: (node: string, registers: readonly (readonly [string, VersionedValue])[]): string =>
+    registers.length === 0
+      ? `${node}’s replica on disk is empty.`
+      : `${node} has persisted ${formatList(registers.map(([key, { value, version }]) => `${key} = ${formatValue(value)} (version ${version[0]})`))}.`,
+  acknowledged: (node: string, client: number, key: string, version: number): string =>
+    `${node} tells client ${client} that its write of ${key} is stored, as version ${version}.`,
+  returned: (node: string, client: number, key: string, value: string | null, version: number): string =>
+    value === null
+      ? `${node} tells client ${client} that ${key} has no value.`
+      : `${node} tells client ${client} that ${key} is ${value} (version ${version}).`,
+}
+
+const wrongMoves = {
+  store: (node: string, { key, responses, readQuorum }: Progress): string =>
+    `${node} chose a version for a write of ${key} with ${responses} of the ${readQuorum} responses that it needed.`,
+  'write-back': (node: string, { key, responses, readQuorum }: Progress): string =>
+    `${node} chose the result of a read of ${key} with ${responses} of the ${readQuorum} responses that it needed.`,
+  needlessWriteBack: (node: string, { key, upToDate }: Progress): string =>
+    `${node} wrote ${key} back although enough replicas (${upToDate}) already had the value.`,
+  countedUnpersisted: (node: string, { key }: Progress): string =>
+    `${node} counted its own replica of ${key} towards W without persisting the value.`,
+  storeWithTimestamp: (node: string, { key }: Progress): string =>
+    `${node} took the version for a write of ${key} from its clock, although clocks do not show which write is later.`,
+  replyOk: (node: string, { key, upToDate, writeQuorum }: Progress): string =>
+    `${node} acknowledged a write of ${key} with ${upToDate} of the ${writeQuorum} replicas that it needed.`,
+  replyEarly: (node: string, { key, responses, readQuorum }: Progress): string =>
+    `${node} answered a read of ${key} with ${responses} of the ${readQuorum} responses that it needed.`,
+  replyUnreplicated: (node: string, { key, upToDate, writeQuorum }: Progress): string =>
+    `${node} answered a read of ${key} before a write-back, with the value confirmed on ${upToDate} of the ${writeQuorum} replicas that it needed.`,
+  ack: (node: string): string => `${node} acknowledged a value that it had not persisted.`,
+  respond: (node: string): string => `${node} responded to a query without persisting its replica first.`,
+  setQuorums: (node: string, readQuorum: number, writeQuorum: number, replicas: number): string =>
+    `${node} set R = ${readQuorum} and W = ${writeQuorum} for ${replicas} replicas, so a read quorum could miss a write quorum.`,
+}
+
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
@@ -285,7 +333,7 @@ const debrief = {
       `Your replica of ${key} has version ${version}. Does any node have a higher one?`,
     howManyReplicas: (key: string, version: number): string =>
       `How many replicas have version ${version} of ${key}, or a higher one?`,
-    howManyAnswers: ['Half at most', 'Most', 'All'],
+    howManyAnswers: ['Half at most', 'Most, not all', 'All'],
   },
   decision: {
     setQuorums: (readQuorum: number, writeQuorum: number, nodes: number): string =>
@@ -311,7 +359,10 @@ const debrief = {
     newerExisted: (node: string, version: number): string => `${node} had a newer one, version ${version}.`,
     nodeVersion: (node: string, version: number): string => `${node} had version ${version}.`,
     highestVersion: (version: number): string => `The highest version was ${version}.`,
-    replicatedOn: (count: number, nodes: number): string => `${count} of ${nodes} replicas had it, or a newer one.`,
+    replicatedOn: (count: number, nodes: number, version: number): string =>
+      `${count} of ${nodes} replicas had version ${version} or higher.`,
+    overruled: (node: string, newer: number, version: number): string =>
+      `${node} already had version ${newer}, so your version ${version} was ignored.`,
     reachable: (count: number, nodes: number): string => `You could reach ${count} of ${nodes} replicas.`,
     peerVersion: (key: string, version: number): string => `It had version ${version} of ${key}.`,
   },
@@ -342,9 +393,10 @@ export const english = {
   rules: {
     query: 'When a client’s request arrives, query all replicas.',
     'count-response': 'Count each replica’s response once.',
-    store: 'To write: when R replicas have responded, store the next version everywhere.',
-    'write-back': 'To read: when R replicas have responded and fewer than W have the newest value, write it back.',
-    'reply-value': 'To read: reply when W replicas have the newest value.',
+    store: 'To write: when R replicas have responded, persist the next version and send it to all.',
+    'write-back':
+      'To read: when R replicas have responded and fewer than W have the newest value, persist it and write it back.',
+    'reply-value': 'To read: reply when R replicas have responded and W have the newest value.',
     'reply-ok': 'To write: reply when W replicas have acknowledged the value.',
     respond: 'On a query, persist your replica and then respond with its value.',
     ack: 'On a store, accept the value if it is newer, persist it, and then acknowledge.',
@@ -353,6 +405,8 @@ export const english = {
   },
   invariants: invariantText,
   facts,
+  evidence,
+  wrongMoves,
   debrief,
   metrics: {
     'read-time': 'Read latency',

@@ -1,4 +1,5 @@
-import { capitalize, formatProgress, formatSeconds } from '../../i18n/format.ts'
+import { formatClock, formatList, formatProgress } from '../../i18n/format.ts'
+import { versionCounter } from '../../invariants/replication/sessions.ts'
 import type { Json } from '../../sim/model/types.ts'
 import { linearizableInSpanish } from '../kit/invariants-es.ts'
 import type { MissionFactText } from '../kit/view.ts'
@@ -6,22 +7,32 @@ import type { QuorumStoreText } from './en.ts'
 import { LATENCY_BY_QUORUM_SIZES } from './metrics.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
-const formatVersion = (value: Json | undefined): string =>
-  Array.isArray(value) ? (value.length === 0 ? 'ninguna' : value.join('-')) : String(value)
-const formatClient = (client: Json | undefined): string => `el cliente ${Number(client) + 1}`
-
 /** Describes a violated session guarantee, given the verbs for the session's earlier and later operation. */
 const sessionViolation =
-  (earlierVerb: string, laterVerb: string) =>
-  (v: { readonly [name: string]: Json }): string =>
-    capitalize(
-      'reader' in v
-        ? `${formatClient(v['session'])} ${earlierVerb} la versión ${formatVersion(v['newest'])} de ${v['key']} y luego escribió ${v['written']}. ${capitalize(formatClient(v['reader']))} leyó esa escritura, y después la versión ${formatVersion(v['version'])} de ${v['key']}, anterior, a los ${formatSeconds(Number(v['atMs']), 'exact', ',')} s.`
-        : `${formatClient(v['session'])} ${earlierVerb} la versión ${formatVersion(v['newest'])} de ${v['key']} a los ${formatSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${laterVerb} la versión ${formatVersion(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${formatSeconds(Number(v['atMs']), 'exact', ',')} s.`,
-    )
+  (earlierVerb: 'leyó' | 'escribió', laterVerb: 'leyó' | 'escribió') =>
+  (v: { readonly [name: string]: Json }): string => {
+    const version = versionCounter(v['version'])
+    const newest = versionCounter(v['newest'])
+    const at = (name: string): string => `en el minuto ${formatClock(Number(v[name]), 'm:ss')}`
+    const earlier = `El cliente ${Number(v['session']) + 1} ${earlierVerb} la versión ${newest} de ${v['key']}`
+    const older = version === newest ? 'una escritura anterior con el mismo número' : `la versión ${version}, anterior`
+    if ('reader' in v)
+      return `${earlier} y luego escribió ${v['written']}. El cliente ${Number(v['reader']) + 1} vio esa escritura, pero ${at('atMs')} leyó ${v['key']} y obtuvo ${older}.`
+    return laterVerb === 'leyó'
+      ? `${earlier} ${at('newestMs')}, pero ${at('atMs')} leyó ${older}.`
+      : `${earlier} ${at('newestMs')}. Su escritura posterior, ${at('atMs')}, recibió ${version === newest ? 'el mismo número' : `solo la versión ${version}`} y no sustituyó ese valor.`
+  }
+
+const safeRead =
+  'Espera R respuestas, con R + W > N, y devuelve el valor más reciente solo cuando lo tengan W réplicas.'
+const safeWrite = 'Espera R respuestas, con R + W > N, y da a la escritura la mayor versión recibida más uno.'
 
 const invariants: QuorumStoreText['invariants'] = {
-  linearizable: linearizableInSpanish,
+  linearizable: {
+    ...linearizableInSpanish,
+    prevention:
+      'Mantén R + W > N. Espera R respuestas antes de elegir un valor o una versión, y responde solo cuando lo hayan persistido W réplicas.',
+  },
   'no-lost-write': {
     statement: 'Una escritura confirmada a un cliente sigue guardada cuando terminan todos los fallos.',
     prevention: 'Persiste una escritura antes de confirmarla, y responde solo cuando la tengan W réplicas.',
@@ -29,23 +40,23 @@ const invariants: QuorumStoreText['invariants'] = {
       `${v['node']} confirmó a un cliente la versión ${v['version']} de ${v['key']}. Al terminar todos los fallos, ninguna réplica la tenía.`,
   },
   'read-your-writes': {
-    statement: 'Una sesión nunca lee una versión anterior a la que escribió.',
-    prevention: 'Recuerda la versión de tu última escritura, y lee solo de una réplica que la tenga.',
+    statement: 'Leer tus escrituras: un cliente nunca lee una versión anterior a la que escribió.',
+    prevention: safeRead,
     sentence: sessionViolation('escribió', 'leyó'),
   },
   'monotonic-reads': {
-    statement: 'Una sesión nunca lee una versión anterior a otra que ya leyó.',
-    prevention: 'Recuerda la versión más nueva que leíste, y lee solo de una réplica que la tenga.',
+    statement: 'Lecturas monótonas: un cliente nunca lee una versión anterior a otra que ya leyó.',
+    prevention: safeRead,
     sentence: sessionViolation('leyó', 'leyó'),
   },
   'monotonic-writes': {
-    statement: 'Cada escritura de una sesión va después de sus escrituras anteriores, para todo lector.',
-    prevention: 'Que una réplica acepte una escritura solo cuando tenga las anteriores de esa sesión.',
+    statement: 'Escrituras monótonas: todo lector ve las escrituras de un cliente en su orden.',
+    prevention: safeWrite,
     sentence: sessionViolation('escribió', 'escribió'),
   },
   'writes-follow-reads': {
-    statement: 'Cada escritura de una sesión va después de lo que la sesión había leído, para todo lector.',
-    prevention: 'Que una réplica acepte una escritura solo cuando tenga lo que su sesión leyó antes.',
+    statement: 'Las escrituras siguen a las lecturas: una escritura va después de todo lo que su cliente había leído.',
+    prevention: safeWrite,
     sentence: sessionViolation('leyó', 'escribió'),
   },
   'quorum-before-ack': {
@@ -114,13 +125,51 @@ const facts: MissionFactText<QuorumStoreTypes> = {
   timerFired: node => `Vence el temporizador de retransmisión de ${node}.`,
 }
 
+const evidence: QuorumStoreText['evidence'] = {
+  stored: (node, registers) =>
+    registers.length === 0
+      ? `La réplica de ${node} en disco está vacía.`
+      : `${node} ha persistido ${formatList(
+          registers.map(([key, { value, version }]) => `${key} = ${formatValue(value)} (versión ${version[0]})`),
+          'y',
+        )}.`,
+  acknowledged: (node, client, key, version) =>
+    `${node} dice al cliente ${client} que su escritura de ${key} está guardada, como versión ${version}.`,
+  returned: (node, client, key, value, version) =>
+    value === null
+      ? `${node} dice al cliente ${client} que ${key} no tiene valor.`
+      : `${node} dice al cliente ${client} que ${key} es ${value} (versión ${version}).`,
+}
+
+const wrongMoves: QuorumStoreText['wrongMoves'] = {
+  store: (node, { key, responses, readQuorum }) =>
+    `${node} eligió la versión de una escritura de ${key} con ${responses} de las ${readQuorum} respuestas que necesitaba.`,
+  'write-back': (node, { key, responses, readQuorum }) =>
+    `${node} eligió el resultado de una lectura de ${key} con ${responses} de las ${readQuorum} respuestas que necesitaba.`,
+  needlessWriteBack: (node, { key, upToDate }) =>
+    `${node} reescribió ${key} aunque ya tenían el valor suficientes réplicas (${upToDate}).`,
+  countedUnpersisted: (node, { key }) => `${node} contó su propia réplica de ${key} para W sin persistir el valor.`,
+  storeWithTimestamp: (node, { key }) =>
+    `${node} tomó de su reloj la versión de una escritura de ${key}, aunque los relojes no indican qué escritura es posterior.`,
+  replyOk: (node, { key, upToDate, writeQuorum }) =>
+    `${node} confirmó una escritura de ${key} con ${upToDate} de las ${writeQuorum} réplicas que necesitaba.`,
+  replyEarly: (node, { key, responses, readQuorum }) =>
+    `${node} respondió a una lectura de ${key} con ${responses} de las ${readQuorum} respuestas que necesitaba.`,
+  replyUnreplicated: (node, { key, upToDate, writeQuorum }) =>
+    `${node} respondió a una lectura de ${key} antes de reescribir, con el valor confirmado en ${upToDate} de las ${writeQuorum} réplicas que necesitaba.`,
+  ack: node => `${node} confirmó un valor que no había persistido.`,
+  respond: node => `${node} respondió a una consulta sin persistir antes su réplica.`,
+  setQuorums: (node, readQuorum, writeQuorum, replicas) =>
+    `${node} fijó R = ${readQuorum} y W = ${writeQuorum} para ${replicas} réplicas, así que un quórum de lectura podía no solaparse con uno de escritura.`,
+}
+
 const debrief: QuorumStoreText['debrief'] = {
   bets: {
     noYes: ['No', 'Sí'],
     canReachQuorum: needed => `Necesitas ${needed} réplicas. ¿Alcanzas tantas, con la tuya?`,
     newerExists: (key, version) => `Tu réplica de ${key} tiene la versión ${version}. ¿Tiene algún nodo una mayor?`,
     howManyReplicas: (key, version) => `¿Cuántas réplicas tienen la versión ${version} de ${key}, o una mayor?`,
-    howManyAnswers: ['La mitad o menos', 'La mayoría', 'Todas'],
+    howManyAnswers: ['La mitad o menos', 'Más, no todas', 'Todas'],
   },
   decision: {
     setQuorums: (readQuorum, writeQuorum, nodes) =>
@@ -146,7 +195,9 @@ const debrief: QuorumStoreText['debrief'] = {
     newerExisted: (node, version) => `${node} tenía otra más nueva, la versión ${version}.`,
     nodeVersion: (node, version) => `${node} tenía la versión ${version}.`,
     highestVersion: version => `La versión mayor era la ${version}.`,
-    replicatedOn: (count, nodes) => `Estaba en ${count} de ${nodes} réplicas, ella u otra más nueva.`,
+    replicatedOn: (count, nodes, version) => `Réplicas con la versión ${version} o una mayor: ${count} de ${nodes}.`,
+    overruled: (node, newer, version) =>
+      `${node} ya tenía la versión ${newer}, así que tu versión ${version} se ignoró.`,
     reachable: (count, nodes) => `Alcanzabas ${count} de ${nodes} réplicas.`,
     peerVersion: (key, version) => `Tenía la versión ${version} de ${key}.`,
   },
@@ -163,7 +214,7 @@ export const spanish: QuorumStoreText = {
   title: '¿Cuántas réplicas bastan?',
   lesson: {
     brief:
-      'Cada nodo tiene una réplica de las claves x e y. Si un cliente acude a ti, coordinas su petición: consulta R réplicas y asegúrate de que W tienen el valor antes de responder. Algunas réplicas están desactualizadas y otras no responden. Una lectura nunca debe devolver algo anterior a una escritura completada antes de que empezara.',
+      'Cada nodo tiene una réplica de las claves x e y. Si un cliente acude a ti, coordinas su petición: consulta R réplicas y asegúrate de que W tienen el valor antes de responder. Algunas réplicas están desactualizadas y otras no responden. El almacén debe ser linealizable: ninguna lectura puede omitir una escritura ya completada.',
     ruleCard: {
       title: 'Reglas del quórum',
       rules: [
@@ -184,23 +235,33 @@ export const spanish: QuorumStoreText = {
           strong: 'R + W debe superar N,',
           rest: 'para que los quórums de lectura y escritura se solapen. Todos usan los mismos R y W.',
         },
-        { strong: 'Persiste antes de confirmar.', rest: 'Envía STORE_ACK solo cuando el valor esté en tu disco.' },
-        { strong: '¿Sin quórum? Informa del fallo.', rest: 'Una escritura fallida aún puede surtir efecto.' },
+        {
+          strong: 'Persiste antes de confirmar.',
+          rest: 'Una réplica solo cuenta con el valor en disco, también la tuya.',
+        },
+        {
+          strong: '¿Sin quórum a mitad del plazo del cliente?',
+          rest: 'Puedes informar del fallo. Una escritura fallida aún puede surtir efecto.',
+        },
       ],
     },
     runbook: [
       {
         atMs: 0,
         cue: 'Que cada uno coordine una lectura y una escritura sin fallos, contando las respuestas en voz alta.',
-        question: 'Con N = 5, R = 3 y W = 3, ¿cuántas réplicas puedes permitirte perder para siempre?',
+        question: 'Con N = 5, R = 3 y W = 3, ¿cuántas réplicas puedes permitirte perder como máximo?',
         answers: ['Ninguna', 'Una', 'Dos', 'Tres'],
       },
       {
         atMs: 55_000,
         cue: 'Divide el clúster con una partición. La mayoría sigue atendiendo y la minoría espera.',
         faultType: 'partition',
-        question: '¿Qué debe responder la minoría a sus clientes?',
-        answers: ['El valor más reciente que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
+        question: 'Un cliente lee en un nodo de la minoría. ¿Qué reacción es insegura?',
+        answers: [
+          'Devolver el valor más reciente de su lado',
+          'Informar de un fallo',
+          'Esperar a que termine la partición',
+        ],
       },
       {
         atMs: 120_000,
@@ -212,7 +273,7 @@ export const spanish: QuorumStoreText = {
         cue: 'Provoca un corte de energía en todos los nodos. Toda escritura confirmada debe sobrevivir al reinicio.',
         faultType: 'power-cut',
         question: '¿Qué escrituras pueden perderse?',
-        answers: ['Ninguna', 'Las aún no confirmadas', 'Cualquiera de ellas', 'Todas ellas'],
+        answers: ['Ninguna', 'Solo las aún no confirmadas', 'También las confirmadas'],
       },
       {
         atMs: 240_000,
@@ -222,24 +283,25 @@ export const spanish: QuorumStoreText = {
     ],
     questions: [
       {
-        question: '¿Devolvió alguna lectura un valor más antiguo que otra anterior? ¿Qué réplicas consultó?',
+        question:
+          'Busca la primera lectura que devolvió un valor más antiguo que otra anterior. ¿Cuántas réplicas habían respondido?',
         facts: 'linearizable',
-        answers: [
-          'Muy pocas réplicas',
-          'Suficientes, pero eligió un valor antiguo',
-          'Solo la réplica del coordinador',
-          'Ninguna lo hizo',
-        ],
+        answers: ['Menos de R', 'R o más', 'No hubo tal lectura'],
       },
       {
         question: 'Si una escritura se confirma demasiado pronto, ¿qué puede pasarle?',
         facts: 'quorum-before-ack',
-        answers: ['Puede perderse', 'Puede leerse demasiado pronto', 'Solo surte efecto más tarde', 'Nada en absoluto'],
+        answers: [
+          'Puede perderse, o una lectura posterior puede no verla',
+          'Está a salvo, pero es más lenta',
+          'Está a salvo, y es igual de rápida',
+        ],
       },
       {
-        question: '¿Cuánto tardaron las lecturas y las escrituras? ¿Cómo cambiarías R o W, y para qué carga?',
+        question:
+          '¿Cuánto tardaron las lecturas y las escrituras? ¿Cómo cambiarías R y W si casi todo fueran lecturas?',
         facts: 'read-time',
-        answers: ['R más baja', 'W más baja', 'R más alta', 'W más alta', 'Ninguna'],
+        answers: ['R más baja y W más alta', 'R más alta y W más baja', 'No cambiaría ninguna'],
       },
       {
         question: '¿Qué pierde un nodo en un corte de energía?',
@@ -271,6 +333,7 @@ export const spanish: QuorumStoreText = {
   },
   view: {
     replicaRole: 'tiene una réplica',
+    holds: (key, version) => `tiene ${key} versión ${version}`,
     coordinatorRole: count => `coordina ${count} ${count === 1 ? 'petición' : 'peticiones'}`,
     statePanel: { readQuorum: 'R, para leer', writeQuorum: 'W, para escribir', localValue: key => `Tu ${key}` },
     outOf: (count, total) => `${count} de ${total}`,
@@ -361,9 +424,10 @@ export const spanish: QuorumStoreText = {
   rules: {
     query: 'Cuando llegue la petición de un cliente, consulta todas las réplicas.',
     'count-response': 'Cuenta una sola vez la respuesta de cada réplica.',
-    store: 'Para escribir: cuando respondan R réplicas, guarda la versión siguiente en todas.',
-    'write-back': 'Para leer: cuando respondan R réplicas y menos de W tengan el valor más reciente, reescríbelo.',
-    'reply-value': 'Para leer: responde cuando W réplicas tengan el valor más reciente.',
+    store: 'Para escribir: cuando respondan R réplicas, persiste la versión siguiente y envíala a todas.',
+    'write-back':
+      'Para leer: cuando respondan R réplicas y menos de W tengan el valor más reciente, persístelo y reescríbelo.',
+    'reply-value': 'Para leer: responde cuando hayan respondido R réplicas y W tengan el valor más reciente.',
     'reply-ok': 'Para escribir: responde cuando W réplicas hayan confirmado el valor.',
     respond: 'Ante una consulta, persiste tu réplica y responde con su valor.',
     ack: 'Si te envían un valor, acéptalo si es más reciente, persístelo y luego confírmalo.',
@@ -371,6 +435,8 @@ export const spanish: QuorumStoreText = {
   },
   invariants,
   facts,
+  evidence,
+  wrongMoves,
   debrief,
   metrics: {
     'read-time': 'Latencia de lectura',

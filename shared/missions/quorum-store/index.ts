@@ -75,7 +75,7 @@ const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: m
 export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes>(t, {
     id: 'quorum-store',
-    version: 7,
+    version: 8,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

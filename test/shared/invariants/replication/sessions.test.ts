@@ -108,7 +108,9 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
     expect(
       runInvariant(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence,
     ).toMatch(
-      /^Client 1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
+      then === 'read'
+        ? `Client 1 ${first} version 3 of x at 0:01, but at 0:04 it read the older version 2.`
+        : `Client 1 ${first} version 3 of x at 0:01. Its later write at 0:04 got only version 2 and did not replace that value.`,
     )
   })
 
