@@ -2,7 +2,8 @@
 // and one wrong move can lead to dozens of violations.
 //
 // The candidates are the wrong moves in the causal past of the violation's witness (Lamport, 1978), except refusals,
-// which cannot make anything unsafe. The cause is the first of these that exists:
+// which cannot make anything unsafe, and those that the mission's `couldCause` rules out. The cause is the first of
+// these that exists:
 //   1. the first candidate in the witness, or else the first about a request in the witness;
 //   2. the latest candidate at a node of the witness;
 //   3. the latest candidate;
@@ -130,7 +131,9 @@ export class RootCauseFinder {
   #trace(violation: Violation, wrongMoves: readonly FactOf<'acted'>[], lateDecisions: readonly NodeDecision[]): Blame {
     if (isExcused(violation)) return { kind: 'assumption' }
     const witness = this.#witnessOf(violation)
-    const candidates = wrongMoves.filter(move => witness.some(({ n }) => this.#precedes(move, n)))
+    const candidates = wrongMoves
+      .filter(move => this.#mission.scoring.couldCause?.(move, violation) ?? true)
+      .filter(move => witness.some(({ n }) => this.#precedes(move, n)))
     const move =
       candidates.find(candidate => witness.includes(candidate)) ??
       candidates.find(({ request }) => request !== null && witness.some(fact => requestOf(fact) === request)) ??

@@ -85,7 +85,8 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const objective = metric === undefined ? null : createMetricFold(mission, objectiveId, metric, round)
   const availability = { served: 0, ended: 0 }
   let nowMs: SimMs = 0
-  const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.botMistakes()])
+  const causes = (): readonly RootCause[] =>
+    finder.causes(() => [...quality.decisions(), ...quality.botMistakes(), ...quality.delayedMistakes()])
   return {
     quality,
     causes,
@@ -104,9 +105,10 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
         decisions: quality.decisions(),
         causes: causes(),
         isExercised: coverage.isSafetyExercised(),
+        // A metric without a value has not met its objective. Otherwise restarting the measurement would earn the star.
         isObjectiveMissed:
           objective !== null &&
-          meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) === false,
+          meetsObjective(objective.metric, objective.metric.value(objective.state, nowMs)) !== true,
       }),
   }
 }

@@ -58,6 +58,8 @@ export interface DecisionQualityWatcher {
   decisions(): NodeDecision[]
   /** Returns the wrong moves of bots that were given a misconception. They explain violations, but cost no star. */
   botMistakes(): readonly NodeDecision[]
+  /** Returns students' moves that were wrong when a paused or slow node performed them. They cost no star either. */
+  delayedMistakes(): NodeDecision[]
 }
 
 export interface NodeDecision extends Decision {
@@ -67,6 +69,7 @@ export interface NodeDecision extends Decision {
 /** Per-seat state, which the functions below mutate. */
 interface SeatState {
   decisions: Decision[]
+  delayedMistakes: NodeDecision[]
   /** Offers that await the student, without duplicate keys. */
   open: DecisionOffer[]
   /** Events of the current millisecond, which automated rules may still handle. */
@@ -94,6 +97,7 @@ const OVERDUE_MAX = 32
 
 const newSeat = (mission: Mission, node: NodeId): SeatState => ({
   decisions: [],
+  delayedMistakes: [],
   open: [],
   newEvents: [],
   overdue: [],
@@ -161,11 +165,12 @@ function isAskedNow(mission: Mission, { level, self }: NodeWorld, { action }: Fa
   ].some(asked => asked?.kind === action.kind && asked.request === action.request && asked.message === action.message)
 }
 
+const hasIntegerField = ({ protocol }: Mission, kind: string): boolean =>
+  Object.values(protocol.actions[kind]?.fields ?? {}).some(({ type }) => type === 'integer')
+
 /** Returns whether an action sets a number that no button offers, such as the timeout that a rule draws. */
-function isSetting({ protocol }: Mission, kind: string): boolean {
-  const spec = protocol.actions[kind]
-  return spec?.shortcut === undefined && Object.values(spec?.fields ?? {}).some(({ type }) => type === 'integer')
-}
+const isSetting = (mission: Mission, kind: string): boolean =>
+  mission.protocol.actions[kind]?.shortcut === undefined && hasIntegerField(mission, kind)
 
 /** Updates the offers after a student's action. Returns the open offer that it answers, if any. */
 function matchAction(
@@ -229,14 +234,15 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
   if (decision === null) return
   const { about, choice, isSound, atMs } = decision
   // A slider passes through wrong values on its way, so only the last of quick successive changes is evaluated.
-  if (about === 'start')
+  if (about === 'start' && hasIntegerField(mission, choice))
     seat.decisions = seat.decisions.filter(
       other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECISION_TIMEOUT_MS,
     )
   if (!isSound) {
     // A delayed action was queued behind messages that the student could not see, so it is not held against them.
     const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
-    if (!wasDelayed) seat.decisions.push(decision)
+    if (wasDelayed) seat.delayedMistakes.push({ ...decision, node: fact.node })
+    else seat.decisions.push(decision)
     // Repeating a sound action is taken for a double click. Each repetition of a wrong one can do more harm.
     if (seat.actions.at(-1)?.isPrompted === false && seat.unprompted.size === causeCount)
       seat.unprompted.add(String(fact.n))
@@ -268,6 +274,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
   return {
     decisions: () => [...formerDecisions, ...seats.flatMap((_, seat) => decisionsAt(seat))],
     botMistakes: () => botMistakes,
+    delayedMistakes: () => seats.flatMap(({ delayedMistakes }) => delayedMistakes),
     onFact(fact) {
       const sim = getSim()
       // A latecomer is not accountable for the seat's previous student.

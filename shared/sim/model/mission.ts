@@ -419,6 +419,11 @@ interface MissionFaults {
 export interface Scoring<S extends MissionTypes = MissionTypes> {
   invariants: { readonly [id: string]: Invariant }
   metrics: { readonly [id: string]: Metric }
+  /**
+   * Returns whether a wrong move can lead to this violation at all. Use it to rule out moves that only waste time, or
+   * that concern other data. The action has its `extraFactFields`. Default: every wrong move can.
+   */
+  couldCause?(move: FactOf<'acted', S>, violation: FactOf<'violated'>): boolean
   /** The id of a metric whose objective the third star also requires at help level L3, where no move is manual. */
   objective?: string
   /**
