@@ -9,7 +9,7 @@ import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
-import type { Message, Operation, Reply, ShardingTypes } from './state.ts'
+import type { Message, Operation, Reply, ShardingFactTypes, ShardingTypes } from './state.ts'
 
 const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
@@ -21,14 +21,21 @@ const formatOwnership = (highestEpoch: number): string =>
 
 const lesson: Lesson = {
   brief:
-    'The keys 00 to 99 are divided into ten shards. Each shard has one owner, which serves one request at a time. Some nodes own too many shards, and one shard becomes hot. If your queue is long, move a shard to a peer. If you are idle, offer help. A shard is unavailable while it moves.',
+    'The keys are divided into ten shards. Routing sends each request to its shard’s one owner. Some nodes own too many shards, and one becomes a hot spot. If your queue is long, move a shard. If idle, offer help. Real stores serve during a migration and forward later writes. This game cannot forward, so a moving shard is unavailable.',
   ruleCard: {
     title: 'Sharding rules',
     rules: [
-      { strong: 'Long queue? Move a cold shard', rest: 'to a less busy peer. A hot shard takes its queue along.' },
+      {
+        strong: 'Long queue? In this game, move a cold shard',
+        rest: 'to a peer that offers help or has fewer. Keep your last shard.',
+      },
       { strong: 'Idle? Offer help', rest: 'to the peer that seems busiest.' },
-      { strong: 'Take over only a new epoch.', rest: 'Acknowledge an old copy, but do not install it.' },
-      { strong: 'Each shard has one owner.', rest: 'Do not serve a shard after you have sent it.' },
+      {
+        strong: 'Take over a shard',
+        rest: 'unless you have owned it in that epoch or a later one. Then only acknowledge it.',
+      },
+      { strong: 'Do not serve a shard that you have sent.', rest: 'Nothing forwards its writes to the new owner.' },
+      { strong: 'Reads and writes must stay linearizable', rest: 'across every migration.' },
       { strong: 'A node serves one request', rest: time => `every ${time('serviceTimeMs')}.` },
     ],
   },
@@ -36,12 +43,13 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Replication puts the same keys on several nodes; sharding puts different keys on each. These shards are unbalanced: B has the most, and the last node has none.',
-      question: 'A node owns one hot shard and several cold ones. Which should it move to a peer?',
+      question:
+        'In this game, shards cannot be split. An overloaded node owns one hot shard and several cold ones. Which should it move to a peer?',
       answers: ['The hot shard', 'A cold shard', 'None: a move costs too much'],
     },
     {
       atMs: 10_000,
-      cue: 'Drop one message in five. A retransmitted shard may arrive twice, and no node serves it while it moves.',
+      cue: 'Drop one message in five. A retransmitted shard may arrive twice, and no node serves it while it moves. A real store would serve from the old owner, forward the later writes, and pause only to switch.',
       faultType: 'loss',
       question: 'A shard that you have already taken over arrives a second time. What do you do?',
       answers: ['Take it over again', 'Only acknowledge it', 'Ignore it'],
@@ -55,7 +63,7 @@ const lesson: Lesson = {
     },
     {
       atMs: 200_000,
-      cue: 'Drop messages again. The hot spot has moved, so a distribution that was balanced a minute ago may no longer be.',
+      cue: 'Drop messages again. The hot spot has moved, so a distribution that was balanced a minute ago may no longer be. Real balancers split or move hot key ranges.',
       faultType: 'loss',
     },
   ],
@@ -64,10 +72,10 @@ const lesson: Lesson = {
       question:
         'Replication puts the same keys on several nodes. Which requests could a replica of the hot shard have taken off its owner?',
       facts: 'busiest',
-      answers: ['Reads', 'Writes', 'Both', 'Neither'],
+      answers: ['Only reads', 'Only writes', 'Both', 'Neither'],
     },
     {
-      question: 'Who bears the cost of moving a shard?',
+      question: 'In this game, who bears the cost of moving a shard?',
       facts: 'p95',
       answers: ['The clients of that shard, who wait', 'All clients equally', 'Nobody: the old owner keeps serving'],
     },
@@ -79,7 +87,7 @@ const lesson: Lesson = {
     },
     {
       question:
-        'Dynamo places keys on a ring by their hash, and replicates each key on the next few nodes. Which problem does hashing not solve?',
+        'Dynamo uses consistent hashing: it places keys on a ring by their hash, and replicates each on the next few nodes. Which problem does that not solve?',
       facts: 'hops',
       answers: ['Many popular keys that are adjacent', 'One very popular key', 'An uneven initial distribution'],
     },
@@ -94,7 +102,12 @@ const lesson: Lesson = {
       'Storing the same keys on several nodes. The data survives the loss of a node, but every replica must apply every write.',
     epoch: 'A number that increases each time a shard moves. The higher epoch identifies the more recent owner.',
     hot: 'Requested far more often than the rest. One hot shard can overload a node.',
-    cold: 'Rarely requested. Moving a cold shard delays few clients.',
+    'hot spot':
+      'A shard or node that gets far more than its share of the requests. Real balancers split or move hot key ranges.',
+    cold: 'Rarely requested. This game moves cold shards, because it cannot split a hot one and every move stops its shard.',
+    migration:
+      'Moving a shard to a new owner. Real stores serve from the old owner during the copy, forward the later writes, and pause only to switch.',
+    routing: 'Getting a request to the owner of its key. Here, a client asks any node, which redirects it by its map.',
     map: 'A node’s record of the owner and epoch of each shard. It may be out of date.',
     queue: 'The requests that are waiting for a node to serve them, in order of arrival.',
     redirect: 'To send a client to the node that owns its shard, according to your map.',
@@ -182,8 +195,8 @@ const buttons = {
   sendOffer: 'Send the offer',
   cancel: 'Back',
   keepServing: (shard: number): string => `Still serve ${shard}`,
-  fromOldCopy: 'from old copy',
-  warnTwoOwners: (to: string): string => `${to} will never see these writes. Press again to serve anyway.`,
+  fromOldCopy: 'no forwarding',
+  warnTwoOwners: (to: string): string => `Nothing forwards these writes to ${to}. Press again to serve anyway.`,
   takeOver: 'Take over',
   andServe: 'and serve it',
   warnStaleCopy: 'You had this epoch already: newer writes would be lost. Press again to take it anyway.',
@@ -216,11 +229,11 @@ const invariantText: Record<InvariantId, InvariantText> = {
   // The shared text recommends majority quorums, which this protocol does not have.
   linearizable: {
     ...invariants.linearizable,
-    prevention: 'Serve a shard only while you own it, and never replace it with an older copy.',
+    prevention: 'Accept no write that the next owner will not receive, and never replace a shard with an older copy.',
   },
   'one-owner': {
     statement: 'A shard has one owner in each epoch.',
-    prevention: 'Move only a shard that you own, and take over only an epoch that is new to you.',
+    prevention: 'Move only a shard that you own, and take one over only in a higher epoch than you have owned it in.',
     sentence: values =>
       `${values['first']} and ${values['second']} both owned shard ${values['shardId']} in epoch ${values['epoch']}.`,
   },
@@ -228,13 +241,13 @@ const invariantText: Record<InvariantId, InvariantText> = {
     statement: 'Once the new owner of a shard has answered, no earlier owner does.',
     prevention: 'Stop serving a shard before you send it, and never take over an old copy.',
     sentence: values =>
-      `${values['node']} answered for shard ${values['shardId']} in epoch ${values['epoch']}, after ${values['newerOwner']} had answered for it in epoch ${values['newerEpoch']}.`,
+      `A client got an answer from ${values['node']}’s old copy of shard ${values['shardId']} (epoch ${values['epoch']}), after ${values['newerOwner']} had answered in epoch ${values['newerEpoch']}.`,
   },
   'no-lost-range': {
     statement: 'No shard is lost in a move: it is always on some disk.',
     prevention: 'Keep your copy until the new owner acknowledges it, and persist a shard before you acknowledge it.',
     sentence: values =>
-      `${values['node']} deleted its copy of shard ${values['shardId']}. ${formatSecondsWithUnit(LOST_SHARD_GRACE_MS)} later no other node had taken it over.`,
+      `Clients lost access to shard ${values['shardId']}: ${formatSecondsWithUnit(LOST_SHARD_GRACE_MS)} after ${values['node']} deleted its copy, no other node had taken it over.`,
   },
 }
 
@@ -251,7 +264,7 @@ function describeMessage(message: Message): string {
   }
 }
 
-const facts: MissionFactText<ShardingTypes> = {
+const facts: MissionFactText<ShardingFactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'serve':
@@ -269,15 +282,15 @@ const facts: MissionFactText<ShardingTypes> = {
       case 'cancel-draft':
         return `${node} cancels its choice.`
       case 'keep-serving':
-        return `${node} keeps serving the shard that it has sent.`
+        return `${node} keeps serving shard ${action.shardId} without forwarding its writes to ${action.to}.`
       case 'install-shard':
-        return `${node} takes over the shard.`
+        return `${node} takes over shard ${action.shardId} in epoch ${action.epoch}.`
       case 'ack-move':
-        return `${node} acknowledges the shard without installing it.`
+        return `${node} acknowledges shard ${action.shardId} in epoch ${action.epoch} without installing it.`
       case 'delete-copy':
         return `${node} deletes its old copy.`
       case 'delete-copy-early':
-        return `${node} deletes its copy without waiting for an acknowledgement.`
+        return `${node} deletes its copy of shard ${action.shardId} without waiting for an acknowledgement.`
       case 'merge-map':
         return `${node} updates its map.`
       case 'resend-move':
@@ -302,12 +315,32 @@ const facts: MissionFactText<ShardingTypes> = {
     })[timer] ?? null,
 }
 
+const evidence = {
+  stored: (node: string, shardList: string): string => `${node} persists that it owns ${shardList}.`,
+  owns: (node: string, shard: number, epoch: number): string =>
+    `${node}’s disk says that ${node} owns shard ${shard} in epoch ${epoch}.`,
+  lacks: (node: string, shard: number): string => `${node}’s disk no longer holds any copy of shard ${shard}.`,
+  replied: (node: string, client: number, shard: number, epoch: number, reply: string): string =>
+    `${node} answers client ${client} from its copy of shard ${shard} in epoch ${epoch}: ${reply}.`,
+}
+
+const wrongMoves = {
+  'keep-serving': (node: string, shard: number, to: string): string =>
+    `${node} kept serving shard ${shard} after sending it to ${to}, without forwarding the later writes.`,
+  'delete-copy-early': (node: string, shard: number, to: string): string =>
+    `${node} deleted its copy of shard ${shard} before ${to} had acknowledged it.`,
+  'install-shard': (node: string, shard: number, epoch: number, ownedEpoch: number): string =>
+    `${node} installed an old copy of shard ${shard} from epoch ${epoch}, although it had already owned the shard in ${ownedEpoch === epoch ? 'that epoch' : `epoch ${ownedEpoch}`}.`,
+  'ack-move': (node: string, shard: number, epoch: number): string =>
+    `${node} acknowledged shard ${shard} in epoch ${epoch} without storing it, which told the sender to delete the only copy.`,
+}
+
 const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     arrived: (peer: string, shard: number): string => `Has ${peer} taken shard ${shard} over yet?`,
     queueLength: (peer: string): string => `How many clients are in the queue of ${peer}?`,
-    queueLengthAnswers: ['None', '1 or 2', 'More'],
+    queueLengthAnswers: ['None', '1 or 2', '3 or more'],
     map: 'Is your map right about all ten shards?',
   },
   decision: {
@@ -318,7 +351,7 @@ const debrief = {
       `You took shard ${shard} over in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
     'ack-move': (shard: number, epoch: number, highestEpoch: number): string =>
       `You only acknowledged shard ${shard} in epoch ${epoch}. You ${formatOwnership(highestEpoch)}.`,
-    keptServing: (shard: number): string => `You went on serving shard ${shard} after it had left.`,
+    keptServing: (shard: number): string => `You went on serving shard ${shard} after you had sent it.`,
   },
   believed: {
     serving: (shard: number): string => `You served shard ${shard}.`,
@@ -334,7 +367,7 @@ const debrief = {
       `${node} owned ${formatShardCount(shards)}${shardsOnMap === shards ? '' : ` (your map said ${shardsOnMap})`}, and ${formatWaiting(queueLength)} there.`,
     movedOnlyShard: (to: string): string => `It was your only shard: the work only moved to ${to}.`,
     movedHotSpot: (to: string): string => `It was your only shard: the queue only moved to ${to}.`,
-    movedHotShard: (to: string): string => `It was hot, and took its queue to ${to}. Move a cold one.`,
+    movedHotShard: (to: string): string => `It was hot, and took its queue to ${to}. In this game, move a cold one.`,
     helpedLater: (to: string): string =>
       `Nobody waited for that shard, so your queue stayed. ${to} had room for later clients.`,
     hotSpotRemedy: 'It needed a replica or a split.',
@@ -343,6 +376,7 @@ const debrief = {
     newestCopy: 'It was the newest copy.',
     staleCopy: 'It was an old copy, without the writes since then.',
     alsoServedBy: (node: string): string => `${node} served it too.`,
+    notForwarded: (node: string): string => `Nothing forwarded the later writes to ${node}.`,
     notArrived: (node: string): string => `${node} did not have it yet.`,
     onNoDisk: 'It was on no disk.',
     heldBy: (node: string): string => `${node} had it.`,
@@ -354,7 +388,7 @@ const debrief = {
   },
   botLog: {
     move: (shard: number, to: string): string => `I move shard ${shard} to ${to}.`,
-    keepServing: (shard: number): string => `Shard ${shard} is on its way. I serve it meanwhile.`,
+    keepServing: (shard: number): string => `Shard ${shard} is on its way. I serve it, and forward no writes.`,
     deleteCopy: (shard: number, hasArrived: boolean): string =>
       `Shard ${shard} ${hasArrived ? 'has arrived' : 'is sent'}. I delete my copy.`,
     'install-shard': (shard: number, epoch: number, highestEpoch: number): string =>
@@ -382,7 +416,7 @@ export const english = {
       }`,
   },
   misconceptions: {
-    'copy-then-stop': 'I serve the shard until the new owner has it. Then nobody has to wait.',
+    'no-forwarding': 'I keep serving a shard while it moves. I have sent a copy, so I need not forward later writes.',
     'take-again': 'The same shard twice? Taking it again can do no harm.',
     'old-copy-will-do': 'I do not have this shard, so any copy of it is better than none.',
     'send-once': 'I have sent the shard, so I no longer need my copy.',
@@ -391,12 +425,12 @@ export const english = {
   rules: {
     'merge-map': 'Merge each map that you receive: for every shard, the higher epoch wins.',
     'install-shard': 'Take over a shard if its epoch is higher than any in which you have owned it.',
-    'ack-move': 'If the epoch is not new to you, acknowledge the shard without installing it.',
+    'ack-move': 'If you have already owned a shard in its epoch or a later one, acknowledge it without installing it.',
     'delete-copy': 'Delete your copy when the new owner acknowledges the shard.',
     serve: (time: DurationFormatter) => `Serve your queue in order, one request every ${time('serviceTimeMs')}.`,
     redirect: 'Redirect clients to the owner of their shard.',
     'pick-shard':
-      'If your queue is long, or a peer with far fewer shards offers help, move a cold shard. If no client is waiting for that shard, the move helps only later.',
+      'If your queue is long, or a peer with far fewer shards offers help, move a cold shard, but never your last one. If no client is waiting for that shard, the move helps only later.',
     'move-shard': 'Move the shard to a peer that offered help, or else to the least busy peer.',
     'start-offer': (time: DurationFormatter) =>
       `If no request has had to queue for ${time('idleAfterMs')}, offer help.`,
@@ -407,6 +441,8 @@ export const english = {
   },
   invariants: invariantText,
   facts,
+  evidence,
+  wrongMoves,
   debrief,
   metrics: {
     p95: 'Latency (p95)',

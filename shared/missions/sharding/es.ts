@@ -20,17 +20,21 @@ const formatBotOwnership = (highestEpoch: number): string =>
 
 const lesson: ShardingText['lesson'] = {
   brief:
-    'Las claves 00 a 99 se dividen en diez fragmentos (shards). Cada uno tiene un dueño, que atiende las peticiones de una en una. Algunos nodos tienen demasiados, y un fragmento se calienta. Si tu cola es larga, mueve un fragmento. Si estás libre, ofrece ayuda. Un fragmento no está disponible mientras se mueve.',
+    'Hay diez fragmentos (shards). El enrutamiento lleva cada petición al único dueño de su fragmento. Algunos nodos tienen demasiados, y surge un punto caliente. Con cola larga, mueve un fragmento; sin cola, ofrece ayuda. Los sistemas reales atienden durante la migración y reenvían las escrituras posteriores. Este juego no reenvía: nadie atiende un fragmento mientras se mueve.',
   ruleCard: {
     title: 'Reglas de la fragmentación',
     rules: [
       {
-        strong: '¿Cola larga? Mueve un fragmento frío',
-        rest: 'a un nodo con menos carga. Uno caliente se lleva su cola.',
+        strong: '¿Cola larga? En este juego, mueve un fragmento frío',
+        rest: 'a un nodo que se ofrezca o tenga menos. Quédate el último.',
       },
       { strong: '¿Sin cola? Ofrece ayuda', rest: 'al nodo que parezca más ocupado.' },
-      { strong: 'Asume solo una época nueva.', rest: 'Confirma una copia vieja, pero no la instales.' },
-      { strong: 'Un dueño por fragmento.', rest: 'No atiendas un fragmento que ya enviaste.' },
+      {
+        strong: 'Asume un fragmento',
+        rest: 'salvo que ya fuera tuyo en esa época o en una posterior. Entonces solo confírmalo.',
+      },
+      { strong: 'No atiendas un fragmento que ya enviaste.', rest: 'Nada reenvía sus escrituras al nuevo dueño.' },
+      { strong: 'Lecturas y escrituras deben ser linealizables', rest: 'en toda migración.' },
       { strong: 'Un nodo atiende una petición', rest: time => `cada ${time('serviceTimeMs')}.` },
     ],
   },
@@ -38,12 +42,13 @@ const lesson: ShardingText['lesson'] = {
     {
       atMs: 0,
       cue: 'La replicación pone las mismas claves en varios nodos; la fragmentación pone claves distintas en cada uno. Aquí el reparto es desigual: B es quien más fragmentos tiene, y el último nodo no tiene ninguno.',
-      question: 'Un nodo tiene un fragmento caliente y varios fríos. ¿Cuál debería mover a otro nodo?',
+      question:
+        'En este juego, los fragmentos no se pueden dividir. Un nodo sobrecargado tiene uno caliente y varios fríos. ¿Cuál debería mover a otro nodo?',
       answers: ['El fragmento caliente', 'Un fragmento frío', 'Ninguno: moverlo cuesta demasiado'],
     },
     {
       atMs: 10_000,
-      cue: 'Descarta un mensaje de cada cinco. Un fragmento retransmitido puede llegar dos veces, y ningún nodo lo atiende mientras se mueve.',
+      cue: 'Descarta un mensaje de cada cinco. Un fragmento retransmitido puede llegar dos veces, y ningún nodo lo atiende mientras se mueve. Un sistema real atendería desde el dueño anterior, reenviaría las escrituras posteriores y solo pararía para el relevo.',
       faultType: 'loss',
       question: 'Un fragmento que ya asumiste llega por segunda vez. ¿Qué haces?',
       answers: ['Asumirlo otra vez', 'Solo confirmarlo', 'Ignorarlo'],
@@ -57,7 +62,7 @@ const lesson: ShardingText['lesson'] = {
     },
     {
       atMs: 200_000,
-      cue: 'Descarta mensajes otra vez. El punto caliente se ha desplazado, así que el reparto que estaba equilibrado hace un minuto puede no estarlo ya.',
+      cue: 'Descarta mensajes otra vez. El punto caliente se ha desplazado, así que el reparto que estaba equilibrado hace un minuto puede no estarlo ya. Los balanceadores reales dividen o mueven los rangos calientes.',
       faultType: 'loss',
     },
   ],
@@ -66,10 +71,10 @@ const lesson: ShardingText['lesson'] = {
       question:
         'La replicación pone las mismas claves en varios nodos. ¿Qué peticiones le habría ahorrado a su dueño una réplica del fragmento caliente?',
       facts: 'busiest',
-      answers: ['Las lecturas', 'Las escrituras', 'Ambas', 'Ninguna'],
+      answers: ['Solo las lecturas', 'Solo las escrituras', 'Ambas', 'Ninguna'],
     },
     {
-      question: '¿Quién paga el coste de mover un fragmento?',
+      question: 'En este juego, ¿quién paga el coste de mover un fragmento?',
       facts: 'p95',
       answers: [
         'Los clientes de ese fragmento, que esperan',
@@ -89,7 +94,7 @@ const lesson: ShardingText['lesson'] = {
     },
     {
       question:
-        'Dynamo coloca las claves en un anillo según su hash, y replica cada una en los nodos siguientes. ¿Qué problema no resuelve el hash?',
+        'Dynamo usa hash consistente: coloca las claves en un anillo según su hash, y replica cada una en los nodos siguientes. ¿Qué problema no resuelve así?',
       facts: 'hops',
       answers: ['Muchas claves populares contiguas', 'Una sola clave muy popular', 'Un reparto inicial desigual'],
     },
@@ -106,7 +111,13 @@ const lesson: ShardingText['lesson'] = {
     época:
       'Un número que aumenta cada vez que un fragmento se mueve. La época más alta identifica al dueño más reciente.',
     caliente: 'Mucho más solicitado que el resto. Un solo fragmento caliente puede sobrecargar un nodo.',
-    frío: 'Poco solicitado. Mover un fragmento frío retrasa a pocos clientes.',
+    'punto caliente':
+      'Un fragmento o nodo que recibe muchas más peticiones de las que le tocan (hot spot). Los balanceadores reales dividen o mueven los rangos calientes.',
+    frío: 'Poco solicitado. Este juego mueve fragmentos fríos, porque no puede dividir uno caliente y cada traslado detiene su fragmento.',
+    migración:
+      'El traslado de un fragmento a un nuevo dueño. Los sistemas reales atienden desde el dueño anterior durante la copia, reenvían las escrituras posteriores y solo paran para el relevo.',
+    enrutamiento:
+      'Llevar una petición al dueño de su clave (routing). Aquí, un cliente pregunta a cualquier nodo, que lo redirige según su mapa.',
     mapa: 'El registro que lleva un nodo del dueño y la época de cada fragmento. Puede estar desactualizado.',
     cola: 'Las peticiones que esperan a que un nodo las atienda, por orden de llegada.',
     redirigir: 'Enviar a un cliente al nodo que, según tu mapa, es dueño de su fragmento.',
@@ -193,8 +204,8 @@ const buttons: ShardingText['buttons'] = {
   sendOffer: 'Enviar la oferta',
   cancel: 'Atrás',
   keepServing: shard => `Atender el ${shard}`,
-  fromOldCopy: 'con copia vieja',
-  warnTwoOwners: to => `${to} nunca verá estas escrituras. Pulsa otra vez para atenderlo de todos modos.`,
+  fromOldCopy: 'sin reenviar',
+  warnTwoOwners: to => `Nada reenvía estas escrituras a ${to}. Pulsa otra vez para atenderlo de todos modos.`,
   takeOver: 'Asumir',
   andServe: 'y atenderlo',
   warnStaleCopy:
@@ -227,11 +238,13 @@ const refusals: ShardingText['refusals'] = {
 const invariants: ShardingText['invariants'] = {
   linearizable: {
     ...linearizableInSpanish,
-    prevention: 'Atiende un fragmento solo mientras seas su dueño, y no lo sustituyas nunca por una copia más vieja.',
+    prevention:
+      'No aceptes escrituras que el siguiente dueño no vaya a recibir, ni sustituyas un fragmento por una copia más vieja.',
   },
   'one-owner': {
     statement: 'Un fragmento tiene un solo dueño en cada época.',
-    prevention: 'Mueve solo un fragmento que sea tuyo, y asume solo una época nueva para ti.',
+    prevention:
+      'Mueve solo un fragmento que sea tuyo, y asume uno solo en una época más alta que aquellas en que fue tuyo.',
     sentence: values =>
       `${values['first']} y ${values['second']} fueron dueños del fragmento ${values['shardId']} en la misma época, la ${values['epoch']}.`,
   },
@@ -239,14 +252,14 @@ const invariants: ShardingText['invariants'] = {
     statement: 'Cuando el nuevo dueño de un fragmento ha respondido, ya no responde ninguno anterior.',
     prevention: 'Deja de atender un fragmento antes de enviarlo, y no asumas nunca una copia vieja.',
     sentence: values =>
-      `${values['node']} respondió por el fragmento ${values['shardId']} en la época ${values['epoch']}, después de que ${values['newerOwner']} respondiera por él en la época ${values['newerEpoch']}.`,
+      `Un cliente recibió una respuesta de la copia vieja del fragmento ${values['shardId']} en ${values['node']} (época ${values['epoch']}), después de que ${values['newerOwner']} respondiera en la época ${values['newerEpoch']}.`,
   },
   'no-lost-range': {
     statement: 'Ningún fragmento se pierde en un traslado: siempre está en algún disco.',
     prevention:
       'Guarda tu copia hasta que el nuevo dueño confirme el fragmento, y persiste un fragmento antes de confirmarlo.',
     sentence: values =>
-      `${values['node']} borró su copia del fragmento ${values['shardId']}. ${formatSecondsWithUnit(LOST_SHARD_GRACE_MS)} después ningún otro nodo lo había asumido.`,
+      `Los clientes perdieron el acceso al fragmento ${values['shardId']}: ${formatSecondsWithUnit(LOST_SHARD_GRACE_MS)} después de que ${values['node']} borrara su copia, ningún otro nodo lo había asumido.`,
   },
 }
 
@@ -281,15 +294,15 @@ const facts: ShardingText['facts'] = {
       case 'cancel-draft':
         return `${node} cancela su elección.`
       case 'keep-serving':
-        return `${node} sigue atendiendo el fragmento que ya envió.`
+        return `${node} sigue atendiendo el fragmento ${action.shardId} sin reenviar sus escrituras a ${action.to}.`
       case 'install-shard':
-        return `${node} asume el fragmento.`
+        return `${node} asume el fragmento ${action.shardId} en la época ${action.epoch}.`
       case 'ack-move':
-        return `${node} confirma el fragmento sin instalarlo.`
+        return `${node} confirma el fragmento ${action.shardId} en la época ${action.epoch} sin instalarlo.`
       case 'delete-copy':
         return `${node} borra su copia vieja.`
       case 'delete-copy-early':
-        return `${node} borra su copia sin esperar la confirmación.`
+        return `${node} borra su copia del fragmento ${action.shardId} sin esperar la confirmación.`
       case 'merge-map':
         return `${node} actualiza su mapa.`
       case 'resend-move':
@@ -314,12 +327,32 @@ const facts: ShardingText['facts'] = {
     })[timer] ?? null,
 }
 
+const evidence: ShardingText['evidence'] = {
+  stored: (node, shardList) => `${node} persiste lo que posee: ${shardList}.`,
+  owns: (node, shard, epoch) =>
+    `El disco de ${node} dice que ${node} es dueño del fragmento ${shard} en la época ${epoch}.`,
+  lacks: (node, shard) => `El disco de ${node} ya no tiene ninguna copia del fragmento ${shard}.`,
+  replied: (node, client, shard, epoch, reply) =>
+    `${node} responde al cliente ${client} desde su copia del fragmento ${shard} en la época ${epoch}: ${reply}.`,
+}
+
+const wrongMoves: ShardingText['wrongMoves'] = {
+  'keep-serving': (node, shard, to) =>
+    `${node} siguió atendiendo el fragmento ${shard} después de enviarlo a ${to}, sin reenviar las escrituras posteriores.`,
+  'delete-copy-early': (node, shard, to) =>
+    `${node} borró su copia del fragmento ${shard} antes de que ${to} lo confirmara.`,
+  'install-shard': (node, shard, epoch, ownedEpoch) =>
+    `${node} instaló una copia vieja del fragmento ${shard}, de la época ${epoch}, aunque ya había sido su dueño en ${ownedEpoch === epoch ? 'esa época' : `la época ${ownedEpoch}`}.`,
+  'ack-move': (node, shard, epoch) =>
+    `${node} confirmó el fragmento ${shard} en la época ${epoch} sin guardarlo, y así indicó al remitente que borrara la única copia.`,
+}
+
 const debrief: ShardingText['debrief'] = {
   bets: {
     noYes: ['No', 'Sí'],
     arrived: (peer, shard) => `¿Ha asumido ya ${peer} el fragmento ${shard}?`,
     queueLength: peer => `¿Cuántos clientes esperan en la cola de ${peer}?`,
-    queueLengthAnswers: ['Ninguno', '1 o 2', 'Más'],
+    queueLengthAnswers: ['Ninguno', '1 o 2', '3 o más'],
     map: '¿Acierta tu mapa con los diez fragmentos?',
   },
   decision: {
@@ -330,7 +363,7 @@ const debrief: ShardingText['debrief'] = {
       `Asumiste el fragmento ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
     'ack-move': (shard, epoch, highestEpoch) =>
       `Solo confirmaste el fragmento ${shard} en la época ${epoch}. ${formatYourOwnership(highestEpoch)}.`,
-    keptServing: shard => `Seguiste atendiendo el fragmento ${shard} cuando ya había salido.`,
+    keptServing: shard => `Seguiste atendiendo el fragmento ${shard} después de enviarlo.`,
   },
   believed: {
     serving: shard => `Atendías el fragmento ${shard}.`,
@@ -346,7 +379,7 @@ const debrief: ShardingText['debrief'] = {
       `${node} tenía ${formatShardCount(shards)}${shardsOnMap === shards ? '' : ` (tu mapa decía ${shardsOnMap})`}, y allí ${formatWaiting(queueLength)}.`,
     movedOnlyShard: to => `Era tu único fragmento: el trabajo solo pasó a ${to}.`,
     movedHotSpot: to => `Era tu único fragmento: la cola solo pasó a ${to}.`,
-    movedHotShard: to => `Estaba caliente y se llevó su cola a ${to}. Mueve uno frío.`,
+    movedHotShard: to => `Estaba caliente y se llevó su cola a ${to}. En este juego, mueve uno frío.`,
     helpedLater: to => `Nadie esperaba por ese fragmento: tu cola siguió igual. ${to} tenía sitio para los siguientes.`,
     hotSpotRemedy: 'Había que replicarlo o dividirlo.',
     queue: (node, count) => `En ${node} ${formatWaiting(count)}.`,
@@ -354,6 +387,7 @@ const debrief: ShardingText['debrief'] = {
     newestCopy: 'Era la copia más nueva.',
     staleCopy: 'Era una copia vieja, sin las escrituras posteriores.',
     alsoServedBy: node => `${node} también lo atendía.`,
+    notForwarded: node => `Nada reenvió las escrituras posteriores a ${node}.`,
     notArrived: node => `${node} aún no lo tenía.`,
     onNoDisk: 'No estaba en ningún disco.',
     heldBy: node => `Lo tenía ${node}.`,
@@ -363,7 +397,7 @@ const debrief: ShardingText['debrief'] = {
   },
   botLog: {
     move: (shard, to) => `Muevo el fragmento ${shard} a ${to}.`,
-    keepServing: shard => `El fragmento ${shard} va de camino. Mientras tanto lo atiendo.`,
+    keepServing: shard => `El fragmento ${shard} va de camino. Lo atiendo y no reenvío escrituras.`,
     deleteCopy: (shard, hasArrived) =>
       `El fragmento ${shard} ${hasArrived ? 'ha llegado' : 'está enviado'}. Borro mi copia.`,
     'install-shard': (shard, epoch, highestEpoch) =>
@@ -391,7 +425,8 @@ export const spanish: ShardingText = {
       }`,
   },
   misconceptions: {
-    'copy-then-stop': 'Atiendo el fragmento hasta que lo tenga el nuevo dueño. Así nadie espera.',
+    'no-forwarding':
+      'Sigo atendiendo un fragmento mientras se mueve. Ya envié una copia, así que no necesito reenviar las escrituras posteriores.',
     'take-again': '¿El mismo fragmento dos veces? Asumirlo otra vez no hace daño.',
     'old-copy-will-do': 'No tengo este fragmento, así que cualquier copia es mejor que ninguna.',
     'send-once': 'Ya lo envié, así que no necesito mi copia.',
@@ -399,13 +434,13 @@ export const spanish: ShardingText = {
   },
   rules: {
     'merge-map': 'Combina cada mapa que recibas con el tuyo: para cada fragmento gana la época más alta.',
-    'install-shard': 'Asume un fragmento si su época es más alta que todas las que tuviste.',
-    'ack-move': 'Si la época no es nueva para ti, confirma el fragmento sin instalarlo.',
+    'install-shard': 'Asume un fragmento si su época es más alta que todas aquellas en que fue tuyo.',
+    'ack-move': 'Si un fragmento ya fue tuyo en su época o en una posterior, confírmalo sin instalarlo.',
     'delete-copy': 'Borra tu copia cuando el nuevo dueño confirme el fragmento.',
     serve: time => `Atiende tu cola por orden, una petición cada ${time('serviceTimeMs')}.`,
     redirect: 'Redirige a los clientes al dueño de su fragmento.',
     'pick-shard':
-      'Si tu cola es larga, o te ofrece ayuda un nodo con muchos menos fragmentos, mueve uno frío. Si ningún cliente lo espera, moverlo solo ayuda después.',
+      'Si tu cola es larga, o te ofrece ayuda un nodo con muchos menos fragmentos, mueve uno frío, pero nunca el último. Si ningún cliente lo espera, moverlo solo ayuda después.',
     'move-shard': 'Mueve el fragmento a un nodo que haya ofrecido ayuda o, si no, al que tenga menos carga.',
     'start-offer': time => `Si ninguna petición ha tenido que hacer cola durante ${time('idleAfterMs')}, ofrece ayuda.`,
     'send-offer': 'Ofrece ayuda al nodo que parezca más ocupado, según sus fragmentos y los clientes que le rediriges.',
@@ -414,6 +449,8 @@ export const spanish: ShardingText = {
   },
   invariants,
   facts,
+  evidence,
+  wrongMoves,
   debrief,
   metrics: {
     p95: 'Latencia (p95)',

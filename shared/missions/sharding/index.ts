@@ -8,7 +8,7 @@ import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
 import type { ShardingText } from './en.ts'
-import { invariants } from './invariants.ts'
+import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
@@ -31,7 +31,7 @@ const faultPlan: readonly MissionStep[] = [
 export function createMission(t: ShardingText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes>(t, {
     id: 'sharding',
-    version: 2,
+    version: 3,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -46,7 +46,7 @@ export function createMission(t: ShardingText): Mission<ShardingTypes> {
       // Service time is measured on the node's clock, so a fast clock would raise the node's throughput.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, pay: { wrongCosts: 30 } },
+    scoring: { invariants, metrics, couldCause, pay: { wrongCosts: 30 } },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: {

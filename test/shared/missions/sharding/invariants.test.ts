@@ -68,7 +68,10 @@ describe('no-old-owner', () => {
     const harness = createInvariantHarness(sharding, 'no-old-owner')
     const witness = [reply(harness, 1, 'E', '34', 2), reply(harness, 2, 'B', '37', 1)]
     expect(harness.verdicts).toMatchObject([
-      { witness, sentence: 'B answered for shard 3 in epoch 1, after E had answered for it in epoch 2.' },
+      {
+        witness,
+        sentence: 'A client got an answer from B’s old copy of shard 3 (epoch 1), after E had answered in epoch 2.',
+      },
     ])
   })
 })
@@ -83,7 +86,10 @@ describe('no-lost-range', () => {
 
   test.each([
     [LOST_SHARD_GRACE_MS - 1, []],
-    [LOST_SHARD_GRACE_MS + 1, ['B deleted its copy of shard 3. 30 s later no other node had taken it over.']],
+    [
+      LOST_SHARD_GRACE_MS + 1,
+      ['Clients lost access to shard 3: 30 s after B deleted its copy, no other node had taken it over.'],
+    ],
   ])(
     'applies the grace period when the recipient takes over %i ms after the sender deleted its copy',
     (afterMs, expected) => {

@@ -6,6 +6,7 @@ import type { Reply, Self } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { B, E, sharding, startCluster } from './students.ts'
+import { spanishMissions } from '../spanish-missions.ts'
 import { withOverrides } from '../../sim/probe.ts'
 
 const violatedInvariants = (facts: readonly Fact[]): string[] =>
@@ -111,6 +112,33 @@ describe('a move', () => {
       [false, false],
       [true, true],
     ])
+  })
+})
+
+describe('the lesson', () => {
+  test.each([
+    ['English', sharding, [/routing/i, /migration/, /hot spot/, /forward/], /in this game/i, /split or move hot/],
+    [
+      'Spanish',
+      spanishMissions['sharding']!,
+      [/enrutamiento/, /migración/, /punto caliente/, /reenvían/],
+      /en este juego/i,
+      /dividen o mueven/,
+    ],
+  ])('in %s uses the standard terms, and says how real stores differ', (_language, { lesson }, terms, inGame, real) => {
+    for (const term of terms) expect(lesson.brief).toMatch(term)
+    expect(lesson.ruleCard.rules[0]?.strong).toMatch(inGame)
+    expect(lesson.runbook[0]?.question).toMatch(inGame)
+    expect(Object.values(lesson.glossary).join()).toMatch(real)
+  })
+
+  test('words the rule for a MOVE by ownership, because gossip can announce an epoch before its shard arrives', () => {
+    const { moveShard, act, wait, self } = startCluster()
+    moveShard(3)
+    act(B, { kind: 'gossip-map' })
+    wait(7_000)
+    expect([self(E).disk.map.epochs[3], self(E).disk.highestEpochs[3]]).toEqual([2, 0])
+    expect(sharding.protocol.rules['ack-move']?.sentence).toMatch(/already owned/)
   })
 })
 

@@ -1,4 +1,5 @@
 import { buildActionPanel } from '#client/model/student/actions.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -8,6 +9,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level, PlayedBy } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
 
 export const sharding = missions['sharding']!
 export const NO_SELECTION = { message: null, request: null, pinnedMessage: null, lastColumn: null }
@@ -19,11 +21,13 @@ export const E = 4
 export function startCluster(nodes = 5, seed = 3, others: PlayedBy = 'student', level: Level = 'L2') {
   const facts: Fact[] = []
   const playedBy = nodeIds(nodes).map((_, seat) => (seat === A ? 'student' : others))
-  const sim = startSimulation(
-    { mission: sharding, faults, sink: fact => facts.push(fact) },
-    seed,
-    createSettings(sharding, seed, nodes, 300_000, level, playedBy),
-  )
+  const settings = createSettings(sharding, seed, nodes, 300_000, level, playedBy)
+  const watcher = watchResult(sharding, { seed, settings }, () => sim)
+  const sink = (fact: Fact): void => {
+    facts.push(fact)
+    watcher.onFact(fact)
+  }
+  const sim: Simulation = startSimulation({ mission: sharding, faults, sink }, seed, settings)
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const act = (seat: number, action: RecordedAction): void =>
     sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action })
@@ -31,6 +35,7 @@ export function startCluster(nodes = 5, seed = 3, others: PlayedBy = 'student', 
   return {
     sim,
     facts,
+    watcher,
     wait,
     act,
     self: (seat: number) => sim.self(seat) as Self,
