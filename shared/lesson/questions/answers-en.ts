@@ -195,7 +195,7 @@ export const answers: MissionAnswers = {
   'latency-budget': [
     {
       option: 2,
-      why: 'A page needs three queues. The chance that none is stalled is roughly 7/8 × 7/8 × 7/8, or about two in three.',
+      why: 'The stalls never overlap, so the three chances add up: 1/8 + 1/8 + 1/8 = 3/8. Fan-out turns a rare delay into a common one.',
     },
     {
       option: 1,
@@ -249,7 +249,7 @@ export const answers: MissionAnswers = {
   sharding: [
     {
       option: 1,
-      why: 'The hot shard would overload its next owner too, and many clients would wait while it moves. Moving a cold shard frees capacity for the hot one.',
+      why: 'The hot shard would overload its next owner too, and many clients would wait while it moves. Moving a cold shard frees capacity for the hot one. That is a property of this game: real balancers split or move hot key ranges.',
     },
     {
       option: 1,
@@ -260,7 +260,10 @@ export const answers: MissionAnswers = {
       why: 'The shards are safe on its disk, but they have no replicas. Sharding adds capacity but no redundancy.',
     },
     { option: 0, why: 'Any replica can answer a read, but every replica must apply every write.' },
-    { option: 0, why: 'A shard is unavailable while it moves. Only the clients that need its keys are affected.' },
+    {
+      option: 0,
+      why: 'Here a shard is unavailable while it moves, which affects only its clients. Real stores keep serving from the old owner, forward the later writes, and pause only to switch.',
+    },
     { option: 0, why: 'An old owner may not know that it was replaced. Its lower epoch shows that it is out of date.' },
     {
       option: 1,

@@ -204,7 +204,7 @@ export const answers: MissionAnswers = {
   'latency-budget': [
     {
       option: 2,
-      why: 'Una página necesita tres colas. La probabilidad de que ninguna esté detenida ronda 7/8 × 7/8 × 7/8: unas dos de cada tres veces.',
+      why: 'Las detenciones nunca coinciden, así que las tres probabilidades se suman: 1/8 + 1/8 + 1/8 = 3/8. El abanico convierte un retraso raro en uno frecuente.',
     },
     {
       option: 1,
@@ -258,7 +258,7 @@ export const answers: MissionAnswers = {
   sharding: [
     {
       option: 1,
-      why: 'El fragmento caliente sobrecargaría también a su próximo dueño, y muchos clientes esperarían mientras se mueve. Mover uno frío libera capacidad para el caliente.',
+      why: 'El fragmento caliente sobrecargaría también a su próximo dueño, y muchos clientes esperarían mientras se mueve. Mover uno frío libera capacidad para el caliente. Es una propiedad de este juego: los balanceadores reales dividen o mueven los rangos calientes.',
     },
     {
       option: 1,
@@ -274,7 +274,7 @@ export const answers: MissionAnswers = {
     },
     {
       option: 0,
-      why: 'Un fragmento no está disponible mientras se mueve. Solo afecta a los clientes que necesitan sus claves.',
+      why: 'Aquí un fragmento no está disponible mientras se mueve, y eso solo afecta a sus clientes. Los sistemas reales siguen atendiendo desde el dueño anterior, reenvían las escrituras posteriores y solo paran para el relevo.',
     },
     { option: 0, why: 'Un dueño antiguo puede no saber que lo han sustituido. Su época más baja lo delata.' },
     {

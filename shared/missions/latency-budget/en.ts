@@ -7,14 +7,14 @@ import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
 import { POLICY_RESULTS } from './metrics.ts'
-import type { LatencyBudgetTypes, PagePart, PartRef } from './state.ts'
+import type { LatencyBudgetFactTypes, LatencyBudgetTypes, PagePart, PartRef } from './state.ts'
 
 /** Lists parts with their articles, e.g. `the picture and the prices`. */
 const formatParts = (parts: readonly PagePart[]): string => formatList(parts.map(part => `the ${part}`))
 
 const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part])} of page ${page}`
 
-const facts: MissionFactText<LatencyBudgetTypes> = {
+const facts: MissionFactText<LatencyBudgetFactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'fan-out':
@@ -24,11 +24,11 @@ const facts: MissionFactText<LatencyBudgetTypes> = {
       case 'hedge':
         return `${node} sends a hedged request to the other replica.`
       case 'reply-complete':
-        return `${node} returns the page as complete.`
+        return `${node} returns page ${action.page} as complete, with ${3 - action.missing.length} of its 3 parts.`
       case 'reply-partial':
         return `${node} returns a partial page.`
       case 'enqueue':
-        return `${node} adds a GET to its queue.`
+        return `${node} adds a GET to its queue, which now holds ${action.queued + 1}. The limit is ${action.limit}.`
       case 'shed-load':
         return `${node} sheds load by rejecting a GET.`
       case 'fail-over':
@@ -73,18 +73,25 @@ const facts: MissionFactText<LatencyBudgetTypes> = {
 
 const lesson: Lesson = {
   brief:
-    'Clients request pages. Each page has three parts, and each part has two replicas among your peers. Their queues stall now and then, and a page is as slow as its slowest part. Each complete page earns a point, and fast replies bring clients back sooner. Your latency budget is 30 s per page. Every speed-up has a cost.',
+    'Clients request pages. Each request fans out for three parts, and each part has two replicas among your peers. Their queues stall now and then, and the slowest part sets the tail latency. Your latency budget is 30 s for a complete page. A partial page misses the budget and does not count as served. Every speed-up has a cost.',
   ruleCard: {
     title: 'Rules for serving pages',
     rules: [
       { strong: 'Each part has two replicas.', rest: 'Ask one. If it is late, send a hedged request to the other.' },
       { strong: 'Every queue stalls', rest: time => `for ${time('stallMs')} now and then, without warning.` },
-      { strong: 'Complete means all three parts.', rest: 'Only complete pages score. If a part is missing, say so.' },
-      { strong: 'Reply before the client times out.', rest: 'If necessary, send a partial page.' },
+      {
+        strong: 'Complete means all three parts.',
+        rest: 'The guarantee is graceful degradation: say what is missing.',
+      },
+      { strong: 'Reply before the client’s deadline.', rest: 'Send a partial page only once the budget is spent.' },
       { strong: 'Shed load when your queue is full.', rest: 'Reply BUSY, so that the sender can fail over.' },
       {
         strong: time => `The budget is ${time('budgetMs')} per page.`,
-        rest: 'Meet it for 4 pages in 5, and at L3 for 99 in 100 (the p99).',
+        rest: 'The SLO is 4 pages in 5. At L3 it is 99 in 100 (the p99), and earns the third star.',
+      },
+      {
+        strong: 'Wrong settings at L3:',
+        rest: time => `hedging before ${time('hedgeDelayMsMin')}, giving up before ${time('budgetMs')}, a queue of 1.`,
       },
     ],
   },
@@ -92,8 +99,9 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Let students study the histogram before they change anything. Most pages are fast. Point out the tail on the right.',
-      question: 'Each queue is stalled an eighth of the time. How many pages hit a stalled queue?',
-      answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
+      question:
+        'Queues stall in turn, each for an eighth of the time. A page needs three different queues. How many pages hit a stalled one?',
+      answers: ['1 in 24', '1 in 8', '3 in 8', '7 in 8'],
     },
     { atMs: 10_000, cue: 'Slow down one node. Whose clients notice?', faultType: 'slow-node' },
     {
@@ -110,13 +118,14 @@ const lesson: Lesson = {
     },
     {
       atMs: 260_000,
-      cue: 'These results are for five nodes at L3, with times in seconds. Hedging earlier helps until the extra GETs fill the queues.',
+      cue: 'These results are for five nodes at L3, with times in seconds. Hedging earlier helps until the extra GETs fill the queues. Point out coordinated omission: clients wait before they ask again, so a slow cluster gets fewer requests and looks better than it is.',
       table: { head: ['hedge after', 'queue', 'p99', 'GETs', 'pages a minute'], rows: POLICY_RESULTS },
     },
   ],
   questions: [
     {
-      question: 'A page has three parts. One page in 100 may be late. How often may each part be late?',
+      question:
+        'A page has three parts. One page in 100 may be late. What is the highest rate of late parts that ensures this?',
       facts: 'p99',
       answers: ['Once in 100', 'Once in 300', 'Three times in 100', 'Never'],
     },
@@ -128,9 +137,9 @@ const lesson: Lesson = {
     },
     {
       question:
-        'When its buffer is full, a Kafka producer blocks its caller and then fails the call. What kept the queues bounded in your round?',
+        'When its buffer is full, a Kafka producer blocks its caller and then fails the call. What keeps the queues bounded in this mission?',
       facts: 'short-line',
-      answers: ['Load shedding', 'Hedged requests', 'Partial pages', 'Nothing did'],
+      answers: ['Load shedding', 'Backpressure', 'Hedged requests', 'Partial pages'],
     },
     {
       question: 'A circuit breaker stops calling a peer that keeps failing. What would it have saved during a stall?',
@@ -152,7 +161,10 @@ const lesson: Lesson = {
     latency: 'The time from sending a request to receiving its response.',
     'tail latency': 'The latency of the slowest few requests. An average hides it.',
     p50: 'The median latency: half of all responses arrive within this time.',
-    p99: 'The 99th percentile: 99 of 100 responses arrive within this time. Measuring it takes hundreds of responses.',
+    p99: 'The 99th percentile: 99 of 100 responses arrive within this time. Measuring it takes hundreds of responses. Here, a request that gets no complete page counts as 60 s.',
+    SLO: 'Service level objective: a target for a metric, such as a complete page within 30 s for 99 requests in 100.',
+    'coordinated omission':
+      'A bias in measured latency. Clients that wait for a reply before they ask again, as they do here, send fewer requests while the system is slow, so slow periods are undercounted.',
     budget:
       'How long a page may take, and how often it may take longer. Misses add up: if 1 page in 100 may be late, each of its three parts may be late only once in 300.',
     replica: 'A node that stores the same data as another. Here, two replicas can serve each part of a page.',
@@ -167,10 +179,13 @@ const lesson: Lesson = {
     backpressure:
       'A signal from an overloaded receiver that makes senders slow down. Load shedding rejects their requests instead.',
     timeout: 'The longest time that a client waits for a reply before it gives up.',
+    deadline: 'The time at which a client stops waiting. Here, it is 60 s after the request.',
     'circuit breaker':
       'A guard that stops all calls to a peer for a while after many failures, and then lets one through as a test.',
     'partial page':
-      'A page that lacks some parts and says so. Returning less instead of nothing is called graceful degradation.',
+      'A page that lacks some parts and says so. It is better than a timeout, but it misses the budget and does not count as served.',
+    'graceful degradation':
+      'Returning less instead of nothing, and saying what is missing. It is this mission’s guarantee: pages never change, so consistency is not at stake.',
   },
 }
 
@@ -218,9 +233,9 @@ const page = {
 }
 
 const histogram = {
-  task: (seconds: string): string => `Get the p99 to ${seconds} s or less. Each change starts a new count.`,
+  task: (seconds: string): string => `Get the p99 of 100+ pages to ${seconds} s. A change restarts the count.`,
   title: (pageCount: number): string => `${pageCount} ${pageCount === 1 ? 'page' : 'pages'} at these settings`,
-  squaresLegend: 'one square each, by latency',
+  squaresLegend: 'partial pages count as 60 s',
   p50: (seconds: string): string => `p50: ${seconds} s`,
   p99: (seconds: string): string => `p99: ${seconds} s`,
   slowest: (seconds: string): string => `slowest so far: ${seconds} s`,
@@ -242,7 +257,7 @@ const buttons = {
   warnIncomplete: (missing: readonly PagePart[]): string =>
     `You lack ${formatParts(missing)}. Press again to send it anyway.`,
   replyPartial: 'Send partial',
-  earnsNothing: 'earns nothing',
+  notServed: 'misses the budget',
   fanOut: 'Fan out',
   fanOutToBoth: 'Ask both',
   getCount: (count: number): string => `${count} GETs`,
@@ -332,19 +347,19 @@ const invariants: Record<InvariantId, InvariantText> = {
     statement: 'A page reported as complete has all three parts.',
     prevention: 'If a part is missing, wait for it, or return a partial page that names the missing part.',
     sentence: values =>
-      `${values['node']} told a client that page ${values['page']} was complete, but had only ${values['receivedCount']} of the 3 parts.`,
+      `A client of ${values['node']} got page ${values['page']} marked as complete, with only ${values['receivedCount']} of its 3 parts.`,
   },
   'bounded-wait': {
     statement: 'A running node replies to every client before the client times out.',
     prevention: 'Put a limit on every wait. Before the client times out, return the parts that you have.',
     sentence: values =>
-      `${values['node']} was running, but let the request for page ${values['page']} time out without a reply.`,
+      `A client’s request for page ${values['page']} timed out without a reply, although ${values['node']} was running.`,
   },
   'short-line': {
     statement: 'No node adds a request to a full queue.',
     prevention: 'When your queue is full, shed load by replying BUSY. The sender can then fail over at once.',
     sentence: values =>
-      `${values['node']} let its queue grow to ${values['queueLength']}, although the limit was ${values['queueLimit']}.`,
+      `A GET for a client’s page waited at position ${values['queueLength']} in ${values['node']}’s queue, beyond the limit of ${values['queueLimit']}.`,
   },
 }
 
@@ -365,18 +380,24 @@ export const english = {
   },
   rules: {
     'reply-partial': (time: DurationFormatter) =>
-      `When a client has waited ${time('giveUpDelayMs')}, return a partial page.`,
+      `When a client has waited ${time('giveUpDelayMs')} and a part is still missing, return a partial page.`,
     'fan-out': 'When a client requests a page, send a GET for each part to one replica.',
     'reply-complete': 'When all three parts have arrived, return the complete page.',
     hedge: (time: DurationFormatter) =>
-      `When a part has not arrived after ${time('hedgeDelayMs')}, send a hedged request to the other replica.`,
-    'fail-over': 'When a replica replies BUSY, fail over to the other one at once.',
+      `When a part has not arrived ${time('hedgeDelayMs')} after its latest GET, send a hedged request to the other replica.`,
+    'fail-over': 'When a replica replies BUSY and you have not asked the other one, fail over to it at once.',
     admit: 'While your queue has room, add each incoming GET to it.',
     'shed-load': 'When your queue is full, shed load by replying BUSY.',
     serve: 'When the first part in your queue is ready, send it.',
   },
   invariants,
   facts,
+  wrongMoves: {
+    incomplete: (node: string, page: number, missing: readonly PagePart[]): string =>
+      `${node} returned page ${page} as complete, although it had not received ${formatParts(missing)}.`,
+    queueFull: (node: string, queued: number, limit: number): string =>
+      `${node} accepted a GET instead of shedding load, although its queue already held ${queued} and the limit was ${limit}.`,
+  },
   policyAdopted: (node: string, by: string): string => `${node} adopts the settings that ${by} chose.`,
   debrief,
   metrics: {

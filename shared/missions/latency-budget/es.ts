@@ -3,7 +3,7 @@ import type { Lesson } from '../../sim/model/view/screen.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { DebriefText, LatencyBudgetText } from './en.ts'
 import { POLICY_RESULTS } from './metrics.ts'
-import type { LatencyBudgetTypes, PagePart, PartRef } from './state.ts'
+import type { LatencyBudgetFactTypes, PagePart, PartRef } from './state.ts'
 
 const PART_NAMES = { picture: 'foto', text: 'texto', prices: 'precios' } as const
 const ARTICLES = { picture: 'la', text: 'el', prices: 'los' } as const
@@ -23,7 +23,7 @@ const listPartNames = (parts: readonly PagePart[]): string =>
 
 const formatPartRef = ({ part, page }: PartRef): string => `${formatParts([part])} de la página ${page}`
 
-const facts: MissionFactText<LatencyBudgetTypes> = {
+const facts: MissionFactText<LatencyBudgetFactTypes> = {
   acted(node, action) {
     switch (action.kind) {
       case 'fan-out':
@@ -33,11 +33,11 @@ const facts: MissionFactText<LatencyBudgetTypes> = {
       case 'hedge':
         return `${node} envía una petición de respaldo a la otra réplica.`
       case 'reply-complete':
-        return `${node} devuelve la página como completa.`
+        return `${node} devuelve la página ${action.page} como completa, con ${3 - action.missing.length} de sus 3 partes.`
       case 'reply-partial':
         return `${node} devuelve una página parcial.`
       case 'enqueue':
-        return `${node} añade un GET a su cola.`
+        return `${node} añade un GET a su cola, que ahora tiene ${action.queued + 1}. El límite es ${action.limit}.`
       case 'shed-load':
         return `${node} descarta carga: rechaza un GET.`
       case 'fail-over':
@@ -82,7 +82,7 @@ const facts: MissionFactText<LatencyBudgetTypes> = {
 
 const lesson: Lesson = {
   brief:
-    'Los clientes piden páginas. Cada página tiene tres partes, y cada parte, dos réplicas entre tus compañeros. Sus colas se detienen a ratos, y una página tarda tanto como su parte más lenta. Cada página completa da un punto; si es rápida, el cliente vuelve antes. Tu presupuesto de latencia es de 30 s. Acelerar siempre tiene un coste.',
+    'Los clientes piden páginas. Pides sus tres partes en abanico, y cada parte tiene dos réplicas entre tus compañeros. Sus colas se detienen a ratos, y la parte más lenta decide la latencia. Tu presupuesto es de 30 s por página completa. Una página parcial lo incumple y no cuenta como atendida. Acelerar siempre tiene un coste.',
   ruleCard: {
     title: 'Reglas para servir páginas',
     rules: [
@@ -93,13 +93,20 @@ const lesson: Lesson = {
       { strong: 'Cada cola se detiene', rest: time => `${time('stallMs')} de vez en cuando, sin avisar.` },
       {
         strong: 'Completa es con las tres partes.',
-        rest: 'Solo puntúan las páginas completas. Si falta una parte, dilo.',
+        rest: 'La garantía es la degradación controlada: di qué falta.',
       },
-      { strong: 'Responde antes de que el cliente desista.', rest: 'Si hace falta, envía una página parcial.' },
+      {
+        strong: 'Responde antes del plazo del cliente.',
+        rest: 'Envía una página parcial solo con el presupuesto agotado.',
+      },
       { strong: 'Con la cola llena, descarta carga.', rest: 'Responde BUSY para que el emisor pueda conmutar.' },
       {
         strong: time => `El presupuesto es de ${time('budgetMs')}.`,
-        rest: 'Cúmplelo en 4 de cada 5 páginas y, en L3, en 99 de cada 100 (el p99).',
+        rest: 'El SLO: 4 de cada 5 páginas. En L3, 99 de cada 100 (el p99), y da la tercera estrella.',
+      },
+      {
+        strong: 'Ajustes erróneos en L3:',
+        rest: time => `respaldo antes de ${time('hedgeDelayMsMin')}, desistir antes de ${time('budgetMs')}, cola de 1.`,
       },
     ],
   },
@@ -107,8 +114,9 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Que estudien el histograma antes de cambiar nada. Casi todas las páginas son rápidas. Señala las pocas lentas de la derecha.',
-      question: 'Cada cola está detenida un octavo del tiempo. ¿Cuántas páginas se topan con una cola detenida?',
-      answers: ['Una de cada 24', 'Una de cada 8', 'Cerca de una de cada 3', 'Casi todas'],
+      question:
+        'Las colas se detienen por turnos, cada una un octavo del tiempo. Una página necesita tres colas distintas. ¿Cuántas páginas se topan con una detenida?',
+      answers: ['1 de cada 24', '1 de cada 8', '3 de cada 8', '7 de cada 8'],
     },
     { atMs: 10_000, cue: 'Ralentiza un nodo. ¿Qué clientes lo notan?', faultType: 'slow-node' },
     {
@@ -130,14 +138,14 @@ const lesson: Lesson = {
     },
     {
       atMs: 260_000,
-      cue: 'Resultados con cinco nodos en L3, con tiempos en segundos. Pedir respaldo antes ayuda, hasta que los GET adicionales llenan las colas.',
+      cue: 'Resultados con cinco nodos en L3, con tiempos en segundos. Pedir respaldo antes ayuda, hasta que los GET adicionales llenan las colas. Señala la omisión coordinada: los clientes esperan antes de volver a pedir, así que un clúster lento recibe menos peticiones y parece mejor de lo que es.',
       table: { head: ['respaldo tras', 'cola', 'p99', 'GET', 'páginas por minuto'], rows: POLICY_RESULTS },
     },
   ],
   questions: [
     {
       question:
-        'Una página tiene tres partes. Puede retrasarse una página de cada 100. ¿Con qué frecuencia puede retrasarse cada parte?',
+        'Una página tiene tres partes. Puede retrasarse una página de cada 100. ¿Cuál es la mayor frecuencia de retraso de cada parte que lo asegura?',
       facts: 'p99',
       answers: ['Una vez de cada 100', 'Una vez de cada 300', 'Tres veces de cada 100', 'Nunca'],
     },
@@ -149,9 +157,9 @@ const lesson: Lesson = {
     },
     {
       question:
-        'Con el búfer lleno, un productor de Kafka bloquea a quien lo llama y luego falla. ¿Qué mantuvo acotadas las colas en tu ronda?',
+        'Con el búfer lleno, un productor de Kafka bloquea a quien lo llama y luego falla. ¿Qué mantiene acotadas las colas en esta misión?',
       facts: 'short-line',
-      answers: ['El descarte de carga', 'Las peticiones de respaldo', 'Las páginas parciales', 'Nada lo hizo'],
+      answers: ['El descarte de carga', 'La contrapresión', 'Las peticiones de respaldo', 'Las páginas parciales'],
     },
     {
       question:
@@ -170,7 +178,10 @@ const lesson: Lesson = {
     'latencia de cola':
       'La latencia de las pocas peticiones más lentas, en el extremo de la distribución (tail latency). Un promedio la oculta.',
     p50: 'La mediana de la latencia: la mitad de las respuestas llega en este tiempo.',
-    p99: 'El percentil 99: 99 de cada 100 respuestas llegan en este tiempo. Para medirlo hacen falta cientos de respuestas.',
+    p99: 'El percentil 99: 99 de cada 100 respuestas llegan en este tiempo. Para medirlo hacen falta cientos de respuestas. Aquí, una petición que no recibe la página completa cuenta como 60 s.',
+    SLO: 'Objetivo de nivel de servicio: una meta para una métrica, como una página completa en 30 s para 99 de cada 100 peticiones.',
+    'omisión coordinada':
+      'Un sesgo al medir la latencia (coordinated omission). Los clientes que esperan la respuesta antes de volver a pedir, como aquí, envían menos peticiones mientras el sistema va lento, y los periodos lentos cuentan de menos.',
     presupuesto:
       'Cuánto puede tardar una página, y con qué frecuencia puede tardar más. Los retrasos se suman: si puede retrasarse 1 página de cada 100, cada una de sus tres partes solo puede hacerlo 1 vez de cada 300.',
     réplica: 'Un nodo que guarda los mismos datos que otro. Aquí, dos réplicas pueden servir cada parte de una página.',
@@ -186,10 +197,13 @@ const lesson: Lesson = {
     contrapresión:
       'Una señal de un receptor sobrecargado que hace frenar a los emisores (backpressure). El descarte de carga, en cambio, rechaza sus peticiones.',
     'tiempo de espera': 'Lo máximo que un cliente espera una respuesta antes de desistir (timeout).',
+    plazo: 'El momento en que un cliente deja de esperar (deadline). Aquí, 60 s después de la petición.',
     cortacircuitos:
       'Un mecanismo que, tras muchos fallos, suspende un rato las llamadas a un nodo y luego deja pasar una de prueba (circuit breaker).',
     'página parcial':
-      'Una página a la que le faltan partes y que lo indica. Devolver menos en vez de nada se llama degradación controlada.',
+      'Una página a la que le faltan partes y que lo indica. Es mejor que no responder, pero incumple el presupuesto y no cuenta como atendida.',
+    'degradación controlada':
+      'Devolver menos en vez de nada, e indicar qué falta (graceful degradation). Es la garantía de esta misión: las páginas nunca cambian, así que la consistencia no está en juego.',
   },
 }
 
@@ -289,9 +303,9 @@ export const spanish: LatencyBudgetText = {
     stalled: seconds => `detenida ${seconds} s`,
   },
   histogram: {
-    task: seconds => `Baja el p99 a ${seconds} s. Cada cambio reinicia la cuenta.`,
+    task: seconds => `Baja a ${seconds} s el p99 de 100+ páginas. Cada cambio lo reinicia.`,
     title: pageCount => `${pageCount} ${pageCount === 1 ? 'página' : 'páginas'} con estos ajustes`,
-    squaresLegend: 'un cuadro por página',
+    squaresLegend: 'parcial cuenta 60 s',
     p50: seconds => `p50: ${seconds} s`,
     p99: seconds => `p99: ${seconds} s`,
     slowest: seconds => `la más lenta: ${seconds} s`,
@@ -311,7 +325,7 @@ export const spanish: LatencyBudgetText = {
     partsReceived: count => `tienes ${count} de 3`,
     warnIncomplete: missing => `No tienes ${formatParts(missing)}. Pulsa otra vez para enviarla igualmente.`,
     replyPartial: 'Da parcial',
-    earnsNothing: 'no gana nada',
+    notServed: 'incumple la meta',
     fanOut: 'Pide a una',
     fanOutToBoth: 'Pide a las dos',
     getCount: count => `${count} peticiones`,
@@ -346,12 +360,13 @@ export const spanish: LatencyBudgetText = {
     'both-at-once': 'Si dos réplicas tienen una parte, la pido a las dos. Solo puede ser más rápido.',
   },
   rules: {
-    'reply-partial': time => `Cuando un cliente lleve ${time('giveUpDelayMs')} esperando, devuelve una página parcial.`,
+    'reply-partial': time =>
+      `Cuando un cliente lleve ${time('giveUpDelayMs')} esperando y aún falte una parte, devuelve una página parcial.`,
     'fan-out': 'Cuando un cliente pida una página, envía un GET por cada parte a una réplica.',
     'reply-complete': 'Cuando hayan llegado las tres partes, devuelve la página completa.',
     hedge: time =>
-      `Si una parte no llega en ${time('hedgeDelayMs')}, envía una petición de respaldo a la otra réplica.`,
-    'fail-over': 'Si una réplica responde BUSY, conmuta enseguida a la otra.',
+      `Si una parte no ha llegado ${time('hedgeDelayMs')} después de su último GET, envía una petición de respaldo a la otra réplica.`,
+    'fail-over': 'Si una réplica responde BUSY y aún no has preguntado a la otra, conmuta a ella enseguida.',
     admit: 'Mientras haya sitio en tu cola, añade cada GET que llegue.',
     'shed-load': 'Cuando tu cola esté llena, descarta carga respondiendo BUSY.',
     serve: 'Cuando la primera parte de tu cola esté lista, envíala.',
@@ -361,22 +376,28 @@ export const spanish: LatencyBudgetText = {
       statement: 'Una página que se da por completa tiene las tres partes.',
       prevention: 'Si falta una parte, espérala, o devuelve una página parcial que indique cuál falta.',
       sentence: values =>
-        `${values['node']} dijo a un cliente que la página ${values['page']} estaba completa, pero solo tenía ${values['receivedCount']} de las 3 partes.`,
+        `Un cliente de ${values['node']} recibió como completa la página ${values['page']}, con solo ${values['receivedCount']} de sus 3 partes.`,
     },
     'bounded-wait': {
       statement: 'Un nodo en marcha responde a cada cliente antes de que venza su tiempo de espera.',
       prevention: 'Pon un límite a toda espera. Antes de que el cliente desista, devuelve las partes que tengas.',
       sentence: values =>
-        `${values['node']} estaba en marcha, pero dejó vencer sin respuesta la petición de la página ${values['page']}.`,
+        `La petición de un cliente por la página ${values['page']} venció sin respuesta, aunque ${values['node']} estaba en marcha.`,
     },
     'short-line': {
       statement: 'Ningún nodo añade una petición a una cola llena.',
       prevention: 'Si tu cola está llena, descarta carga respondiendo BUSY. Así el emisor puede conmutar enseguida.',
       sentence: values =>
-        `${values['node']} dejó crecer su cola hasta ${values['queueLength']}, aunque el límite era ${values['queueLimit']}.`,
+        `Un GET para la página de un cliente esperó en la posición ${values['queueLength']} de la cola de ${values['node']}, por encima del límite de ${values['queueLimit']}.`,
     },
   },
   facts,
+  wrongMoves: {
+    incomplete: (node, page, missing) =>
+      `${node} devolvió la página ${page} como completa, aunque no había recibido ${formatParts(missing)}.`,
+    queueFull: (node, queued, limit) =>
+      `${node} aceptó un GET en vez de descartar carga, aunque su cola ya tenía ${queued} y el límite era ${limit}.`,
+  },
   policyAdopted: (node, by) => `${node} adopta los ajustes que eligió ${by}.`,
   debrief,
   metrics: {

@@ -8,7 +8,7 @@ import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
 import { english } from './en.ts'
 import type { LatencyBudgetText } from './en.ts'
-import { invariants } from './invariants.ts'
+import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
 import { CLIENT_DEADLINE_MS, timings, tunedPolicy } from './state.ts'
@@ -16,8 +16,9 @@ import type { LatencyBudgetTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
- * In addition to the periodic stalls, one node is slow, then 4% of the messages are very late, and then 4% are lost. No
- * node crashes, to show that a long tail needs no outage.
+ * In addition to the periodic stalls, one node is slow, then 2% of the messages are very late, and then 2% are lost. No
+ * node crashes, to show that a long tail needs no outage. The faults are mild enough for a good policy to meet the p99
+ * objective in nearly every round, in a cluster of any size.
  */
 const faultPlan: readonly MissionStep[] = [
   {
@@ -25,7 +26,7 @@ const faultPlan: readonly MissionStep[] = [
     atMs: 10_000,
     jitterMs: 8_000,
     type: 'slow-node',
-    params: { nodes: ['any'], workMs: 1_000 },
+    params: { nodes: ['any'], workMs: 500 },
     durationMs: 50_000,
   },
   {
@@ -38,7 +39,7 @@ const faultPlan: readonly MissionStep[] = [
       to: ['all'],
       extraMs: 25_000,
       spreadMs: 5_000,
-      share: 4,
+      share: 2,
       shape: 'uniform',
       correlation: 0,
     },
@@ -49,7 +50,7 @@ const faultPlan: readonly MissionStep[] = [
     atMs: 200_000,
     jitterMs: 10_000,
     type: 'loss',
-    params: { from: ['all'], to: ['all'], share: 4 },
+    params: { from: ['all'], to: ['all'], share: 2 },
     durationMs: 60_000,
   },
 ]
@@ -57,7 +58,7 @@ const faultPlan: readonly MissionStep[] = [
 export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes> =>
   defineMission<LatencyBudgetTypes>(t, {
     id: 'latency-budget',
-    version: 1,
+    version: 2,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings, parTimings: tunedPolicy },
     protocol,
     workload: {
@@ -71,7 +72,10 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
         hedgeDelayMs,
         giveUpDelayMs,
       }),
+      // If a partial page counted as served, a node could reach full availability without fetching anything.
       outcome: ({ kind }) => (kind === 'complete' ? 'served' : 'refused'),
+      // Pages never change, so no consistency model applies. What clients rely on is that a reply says what it lacks.
+      guarantee: { name: 'graceful degradation', invariants: ['whole-means-whole'] },
     },
     faults: {
       plan: faultPlan,
@@ -79,7 +83,13 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
       // A node with a faulty clock could not meet its deadlines.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) } },
+    scoring: {
+      invariants,
+      metrics,
+      couldCause,
+      objective: 'p99',
+      pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) },
+    },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: createDebrief(t.debrief),

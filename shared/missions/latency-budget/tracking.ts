@@ -1,5 +1,6 @@
 // Tracks the page latencies of a whole cluster, for the p99 metric and the histogram. Each change of policy starts a
-// new sample, so that students see the effect of the current policy alone.
+// new sample, so that students see the effect of the current policy alone. A request that ends without a complete page
+// counts with the client's whole deadline. Otherwise giving up early would be the best way to a low p99.
 
 import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../sim/model/types.ts'
@@ -27,6 +28,15 @@ interface Sample {
   lateParts: PagePart[]
 }
 
+interface TrackedRequest {
+  id: RequestId
+  node: NodeId
+  /** The request's number at `node`, or null while it waits in the backlog of a paused or slow node. */
+  local: number | null
+  budgetEndsAtMs: SimMs
+  lateParts: PagePart[]
+}
+
 export type LatencyDistribution = {
   pageCount: number
   /** The number of pages in each column of the histogram. */
@@ -51,10 +61,8 @@ export type LatencySummary = {
 
 export interface LatencyTracker extends Omit<LatencySummary, 'current'> {
   policy: ClusterPolicy
-  /** Each client's pending request, if it arrived under the current policy. `local` is its number at `node`. */
-  pending: {
-    [client: string]: { id: RequestId; node: NodeId; local: number; budgetEndsAtMs: SimMs; lateParts: PagePart[] }
-  }
+  /** Each client's pending request, if it arrived under the current policy. */
+  pending: { [client: string]: TrackedRequest }
   samples: Sample[]
 }
 
@@ -88,10 +96,18 @@ function distributionOf(samples: readonly Sample[]): LatencyDistribution | null 
   }
 }
 
+function addSample({ samples }: LatencyTracker, sample: Sample): void {
+  samples.push(sample)
+  if (samples.length > SAMPLES_MAX) samples.shift()
+}
+
+/** Updates the tracker with the next fact. */
 export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudgetTypes>): void {
   switch (fact.kind) {
+    case 'asked':
     case 'requested': {
-      const { request: id, node, local, deadlineAtMs } = fact
+      const { request: id, deadlineAtMs } = fact
+      const { node, local } = fact.kind === 'asked' ? { node: fact.to, local: null } : fact
       const budgetEndsAtMs = deadlineAtMs - CLIENT_DEADLINE_MS + LATENCY_BUDGET_MS
       tracker.pending[fact.client] = { id, node, local, budgetEndsAtMs, lateParts: [...PAGE_PARTS] }
       return
@@ -111,12 +127,14 @@ export function trackLatency(tracker: LatencyTracker, fact: Fact<LatencyBudgetTy
       const request = tracker.pending[fact.client]
       if (request?.id !== fact.request) return
       delete tracker.pending[fact.client]
-      // Timeouts count as samples. Omitting them would make the worst cluster look the best.
-      const latencyMs = fact.kind === 'replied' ? fact.tookMs : CLIENT_DEADLINE_MS
-      tracker.samples.push({ latencyMs, lateParts: request.lateParts })
-      if (tracker.samples.length > SAMPLES_MAX) tracker.samples.shift()
+      const latencyMs = fact.kind === 'replied' && fact.reply.kind === 'complete' ? fact.tookMs : CLIENT_DEADLINE_MS
+      addSample(tracker, { latencyMs, lateParts: request.lateParts })
       return
     }
+    case 'unreachable':
+      delete tracker.pending[fact.client]
+      addSample(tracker, { latencyMs: CLIENT_DEADLINE_MS, lateParts: [...PAGE_PARTS] })
+      return
     case 'chosen': {
       const finished = tracker.samples.length < HISTORY_SAMPLES_MIN ? null : distributionOf(tracker.samples)
       if (finished !== null) {

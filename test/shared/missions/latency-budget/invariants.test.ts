@@ -55,7 +55,7 @@ describe('whole-means-whole', () => {
     ['a part that reached another node', 'D', message('prices')],
   ])('does not count %s as the missing part', (_what, node, body) => {
     expect(after('complete', [node, body]).verdicts).toMatchObject([
-      { witness: [0, 1, 2, 4], sentence: 'A told a client that page 41 was complete, but had only 2 of the 3 parts.' },
+      { witness: [0, 1, 2, 4], sentence: 'A client of A got page 41 marked as complete, with only 2 of its 3 parts.' },
     ])
   })
 })
@@ -122,7 +122,10 @@ describe('short-line', () => {
 
   test('gives the GETs that are still queued as the witness', () => {
     expect(after(...full, 'shed-load', 'serve', 'enqueue', 'enqueue').verdicts).toMatchObject([
-      { witness: [1, 2, 5, 6], sentence: 'A let its queue grow to 4, although the limit was 3.' },
+      {
+        witness: [1, 2, 5, 6],
+        sentence: 'A GET for a client’s page waited at position 4 in A’s queue, beyond the limit of 3.',
+      },
     ])
   })
 

@@ -14,6 +14,7 @@ import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { NodeId, MissionTypes } from '#shared/sim/model/types.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { play } from '../../analysis/scripted-students.ts'
+import { spanishMissions } from '../spanish-missions.ts'
 
 const mission = missions['latency-budget']!
 
@@ -165,6 +166,24 @@ describe('a fan-out', () => {
       ['hedge'],
       ['hedge', 'reply-partial'],
     ])
+  })
+})
+
+describe('the lesson', () => {
+  test('gives the share of pages that hit a stall as the stalls produce it', () => {
+    const seconds = seedsUpTo(STALL_PERIOD_MS / 1_000)
+    const hits = seconds.filter(second =>
+      PAGE_PARTS.some(part => stallRemainingMs(selfOf(replicasOf(selfOf('A', 0), 40, part)[0], second * 1_000)) > 0),
+    )
+    expect(mission.lesson.runbook[0]?.answers).toContain(`${(8 * hits.length) / seconds.length} in 8`)
+  })
+
+  test.each([
+    ['English', mission, 'coordinated omission'],
+    ['Spanish', spanishMissions['latency-budget']!, 'omisión coordinada'],
+  ])('in %s names the bias of its closed-loop clients', (_language, { lesson }, term) => {
+    expect(lesson.glossary).toHaveProperty([term])
+    expect(lesson.runbook.at(-1)?.cue).toContain(term)
   })
 })
 

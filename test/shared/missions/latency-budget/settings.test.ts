@@ -3,9 +3,7 @@ import { buildSliders } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
-import { faults } from '#shared/faults/index.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
-import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -16,15 +14,15 @@ import { missions } from '#shared/missions/index.ts'
 import { SAMPLES_MAX } from '#shared/missions/latency-budget/tracking.ts'
 import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts'
 import { POLICY_RESULTS } from '#shared/missions/latency-budget/metrics.ts'
-import { LATENCY_BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
+import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
 import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { findLayoutErrors } from '../layout-errors.ts'
+import { startCluster } from './cluster.ts'
 
 const mission = missions['latency-budget']!
 const MINUTE_MS = 60_000
@@ -37,23 +35,6 @@ const planOf = (minutes: number): HeadlessOptions => ({
   level: 'L3',
 })
 
-/** Starts a round without faults for five students at L3. */
-function cluster() {
-  const settings = createSettings(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
-  const watch = watchMetrics(mission, { seed: 1, settings })
-  const sim = startSimulation({ mission, faults, sink: fact => watch.onFact(fact) }, 1, settings)
-  return {
-    sim,
-    p99Ms: () => watch.valuesAt(sim.world.nowMs).values['p99'],
-    act: (seat: number, action: { kind: string; [field: string]: string | number }) =>
-      sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
-    after(ms: number): LatencySummary {
-      sim.runUntil(sim.world.nowMs + ms)
-      return watch.valuesAt(sim.world.nowMs).chart as LatencySummary
-    },
-  }
-}
-
 describe('the policy', () => {
   test('has the results that the runbook lists, and meets the budget only when tuned', () => {
     const plan = planOf(30)
@@ -63,13 +44,13 @@ describe('the policy', () => {
         ...mission,
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
       }
-      const [metrics, earned] = [watchMetrics(tuned, roundStartOf(plan)), watchEarned(tuned, roundStartOf(plan))]
+      const metrics = watchMetrics(tuned, roundStartOf(plan))
+      let total = 0
       playHeadlessRound(tuned, plan, fact => {
         metrics.onFact(fact)
-        earned.onFact(fact)
+        if (fact.kind === 'replied' && fact.reply.kind === 'complete') total++
       })
       const { p99, asks } = metrics.valuesAt(plan.durationMs).values
-      const { total } = earned.result(plan.durationMs)
       expect(Number(p99) <= LATENCY_BUDGET_MS).toBe(
         policy.hedgeDelayMs === tunedPolicy('L3').hedgeDelayMs && policy.queueLimit === tunedPolicy('L3').queueLimit,
       )
@@ -88,7 +69,7 @@ describe('the policy', () => {
   })
 
   test('has sliders that show their trade-offs and apply to the whole cluster', () => {
-    const { sim, act } = cluster()
+    const { sim, act } = startCluster()
     act(3, { kind: 'set-queue-limit', queueLimit: 2 })
     expect(buildSliders(mission, sim.self(0), null).map(({ value, note }) => [value, note])).toEqual([
       [40_000, 'sooner: more GETs'],
@@ -100,7 +81,7 @@ describe('the policy', () => {
 
 describe('the evaluation', () => {
   test('uses the p99 of the histogram at L3, which excludes earlier policies', () => {
-    const { after, act, p99Ms } = cluster()
+    const { after, act, p99Ms } = startCluster()
     after(6 * MINUTE_MS)
     expect(p99Ms()).toBeGreaterThan(LATENCY_BUDGET_MS)
     act(0, { kind: 'set-hedge-delay', hedgeDelayMs: 8_000 })
@@ -140,7 +121,7 @@ describe('the evaluation', () => {
 
 describe('the histogram', () => {
   test('draws a square per page up to a limit, and counts exactly the pages over the budget as misses', () => {
-    const { after } = cluster()
+    const { after } = startCluster()
     expect(after(0)).toEqual({ current: null, previous: null, history: [] })
     const summary = after(30 * MINUTE_MS)
     const { pageCount, columns, missCount, missesByPart } = summary.current!
@@ -154,7 +135,7 @@ describe('the histogram', () => {
   })
 
   test('restarts when the policy changes, and retains the last policy with enough pages for comparison', () => {
-    const { after, act } = cluster()
+    const { after, act } = startCluster()
     const untuned = after(10 * MINUTE_MS).current
     act(0, { kind: 'set-hedge-delay', hedgeDelayMs: 20_000 })
     after(20_000)
@@ -166,7 +147,7 @@ describe('the histogram', () => {
   })
 
   test('lists earlier policies with their p99, except those with too few pages', () => {
-    const { after, act } = cluster()
+    const { after, act } = startCluster()
     const rowsOf = (summary: LatencySummary) => {
       const panel = mission.view.chart!.historyPanel(summary)
       return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
@@ -178,19 +159,31 @@ describe('the histogram', () => {
     act(1, { kind: 'set-give-up-delay', giveUpDelayMs: 15_000 })
     after(3 * MINUTE_MS)
     act(2, { kind: 'set-queue-limit', queueLimit: 3 })
-    expect(rowsOf(after(1_000))).toEqual(['15? 40 15 12', `${Math.round(first.current!.p99Ms / 1_000)} 40 50 12`])
+    expect(rowsOf(after(1_000))).toEqual(['60? 40 15 12', `${Math.round(first.current!.p99Ms / 1_000)} 40 50 12`])
   })
 
-  test('shows a low p99 but many misses when nodes give up early', () => {
-    const { after, act } = cluster()
+  test('counts a partial page as a miss at the deadline, however early the node gave up', () => {
+    const { after, act } = startCluster()
     act(0, { kind: 'set-give-up-delay', giveUpDelayMs: 15_000 })
     const { p99Ms, missCount, pageCount } = after(10 * MINUTE_MS).current!
-    expect(p99Ms).toBe(15_000)
+    expect(p99Ms).toBe(CLIENT_DEADLINE_MS)
     expect(missCount).toBeGreaterThan(pageCount / 4)
   })
 
+  test.each([
+    ['crash', {}, 30_000],
+    ['slow-node', { workMs: 5_000 }, 4 * MINUTE_MS],
+  ])('counts the requests that a node never takes up during the fault %s', (type, params, durationMs) => {
+    const { sim, facts, after } = startCluster()
+    sim.submit({ kind: 'fault', atMs: 0, id: type, type, params: { nodes: ['A'], ...params }, durationMs })
+    const { pageCount, p99Ms } = after(4 * MINUTE_MS).current!
+    const count = (...kinds: string[]): number => facts.filter(({ kind }) => kinds.includes(kind)).length
+    expect(count('expired', 'unreachable')).toBeGreaterThan(0)
+    expect([pageCount, p99Ms]).toEqual([count('replied', 'expired', 'unreachable'), CLIENT_DEADLINE_MS])
+  })
+
   test('fits both canvases in both languages under any policy', () => {
-    const { after, act } = cluster()
+    const { after, act } = startCluster()
     const summaries = [50_000, 10_000, 28_000, 55_000].flatMap(giveUpDelayMs => {
       act(0, { kind: 'set-give-up-delay', giveUpDelayMs })
       return [0, 20_000, MINUTE_MS, (giveUpDelayMs === 10_000 ? 18 : 4) * MINUTE_MS].map(after)

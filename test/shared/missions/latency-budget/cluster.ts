@@ -1,0 +1,43 @@
+import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import { watchResult } from '#shared/analysis/stars.ts'
+import { faults } from '#shared/faults/index.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { RecordedAction } from '#shared/sim/model/inputs.ts'
+import type { Level, RequestId } from '#shared/sim/model/types.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import type { Simulation } from '#shared/sim/simulation.ts'
+
+const mission = missions['latency-budget']!
+
+/** Starts a round without faults for five students. At L3, `watcher` receives no facts, which keeps long runs quick. */
+export function startCluster(level: Level = 'L3') {
+  const round = { seed: 1, settings: createSettings(mission, 1, 5, 7_200_000, level, Array(5).fill('student')) }
+  const metrics = watchMetrics(mission, round)
+  const watcher = watchResult(mission, round, () => sim)
+  const facts: Fact[] = []
+  const sink = (fact: Fact): void => {
+    facts.push(fact)
+    metrics.onFact(fact)
+    if (level !== 'L3') watcher.onFact(fact)
+  }
+  const sim: Simulation = startSimulation({ mission, faults, sink }, round.seed, round.settings)
+  return {
+    sim,
+    facts,
+    watcher,
+    p99Ms: () => metrics.valuesAt(sim.world.nowMs).values['p99'],
+    act: (seat: number, action: RecordedAction) => sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
+    after(ms: number): LatencySummary {
+      sim.runUntil(sim.world.nowMs + ms)
+      return metrics.valuesAt(sim.world.nowMs).chart as LatencySummary
+    },
+    /** Runs until A has a client request, and returns its id. */
+    awaitRequest(): RequestId {
+      while (sim.self(0).requests.length === 0) sim.runUntil(sim.world.nowMs + 100)
+      return sim.world.nodes[0]!.requestIds[sim.self(0).requests[0]!.n]!
+    },
+  }
+}

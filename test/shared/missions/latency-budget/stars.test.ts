@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest'
+import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { missions } from '#shared/missions/index.ts'
+import { tunedPolicy } from '#shared/missions/latency-budget/state.ts'
+import type { ClusterPolicy } from '#shared/missions/latency-budget/state.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { playPacedClass } from '../../analysis/paced-class.ts'
+import { play } from '../../analysis/scripted-students.ts'
+import type { PlayOptions } from '../../analysis/scripted-students.ts'
+import { startCluster } from './cluster.ts'
+
+const mission = missions['latency-budget']!
+
+const watch = (options: PlayOptions) => runToCompletion(computeResultInSteps(play(mission, options).recording, mission))
+
+describe('the third star at L3', () => {
+  /** Returns the inputs with which A moves all three sliders to the tuned policy, except for `changes`. */
+  function sliders(atMs: number, changes: Partial<ClusterPolicy> = {}): Input[] {
+    const { hedgeDelayMs, giveUpDelayMs, queueLimit } = { ...tunedPolicy('L3'), ...changes }
+    return [
+      { kind: 'set-hedge-delay', hedgeDelayMs },
+      { kind: 'set-give-up-delay', giveUpDelayMs },
+      { kind: 'set-queue-limit', queueLimit },
+    ].map(action => ({ kind: 'act', atMs, seat: 0, action }))
+  }
+  const shortfallAfter = (extraInputs: Input[], seed = 1, minutes = 7) =>
+    watch({ seed, level: 'L3', strategy: 'idle', minutes, extraInputs }).result().shortfall
+
+  test('goes to the tuned policy in at least 95% of rounds', () => {
+    const seeds = seedsUpTo(sampleSize({ test: 1, soak: 200 }))
+    const missed = seeds.filter(seed => shortfallAfter(sliders(1_000), seed, 20) !== null)
+    expect(missed.length, `seeds ${missed.join()}`).toBeLessThanOrEqual(0.05 * seeds.length)
+  })
+
+  test.each<[string, Partial<ClusterPolicy>, string]>([
+    ['giving up after 20 s', { hedgeDelayMs: 40_000, giveUpDelayMs: 20_000 }, 'wrong-move'],
+    ['giving up just as the budget ends', { hedgeDelayMs: 40_000, giveUpDelayMs: 30_000 }, 'objective'],
+    ['shedding every GET that would wait', { queueLimit: 1 }, 'wrong-move'],
+    ['hedging every GET', { hedgeDelayMs: 2_000 }, 'wrong-move'],
+    ['hedging late', { hedgeDelayMs: 25_000 }, 'objective'],
+  ])('is not earned by %s', (_what, changes, shortfall) =>
+    expect(shortfallAfter(sliders(1_000, changes))).toBe(shortfall),
+  )
+
+  test('is not earned by restarting the measurement just before the end', () =>
+    expect(shortfallAfter(sliders(410_000, { hedgeDelayMs: 39_000 }))).toBe('objective'))
+})
+
+describe('root causes', () => {
+  test('a timeout costs no star for safety', () => {
+    const watcher = watch({ seed: 1, level: 'L2', strategy: 'idle', minutes: 2, chaos: false })
+    expect(watcher.causes().map(({ effect }) => effect.invariant)).toEqual(['bounded-wait'])
+    expect(watcher.result().safety.violations).toBe(0)
+  })
+
+  test('an incomplete page is traced to the reply, not to an early hedge for the same page', () => {
+    const { act, watcher, awaitRequest } = startCluster('L2')
+    const request = awaitRequest()
+    act(0, { kind: 'hedge', request })
+    act(0, { kind: 'reply-complete', request })
+    expect(watcher.result().moves.wrong).toBe(2)
+    expect(describeChain(watcher.causes()[0]!, mission)[0].sentence).toMatch(
+      /^A returned page \d+ as complete, although it had not received the picture, the text and the prices\.$/,
+    )
+  })
+
+  test('a wrong move at a slow node is named as the cause, but is not counted against the student', () => {
+    const { sim, act, after, watcher, awaitRequest } = startCluster('L2')
+    const request = awaitRequest()
+    const params = { nodes: ['A'], workMs: 500 }
+    sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: 'slow', type: 'slow-node', params, durationMs: 20_000 })
+    act(0, { kind: 'reply-complete', request })
+    after(5_000)
+    expect(watcher.causes()).toMatchObject([{ decision: { kind: 'wrong-move', node: 'A' } }])
+    expect(watcher.result().moves.wrong).toBe(0)
+  })
+
+  test('the witness of a long queue gives its length at each step', () => {
+    const strategyOf = (seat: number) => (seat === 0 ? 'endless-line' : null)
+    const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 500, strategyOf, minutes: 1 })
+    const cause = watcher.causes().find(({ effect }) => effect.invariant === 'short-line')!
+    expect(describeChain(cause, mission)[0].sentence).toBe(
+      'A accepted a GET instead of shedding load, although its queue already held 3 and the limit was 3.',
+    )
+    expect(describeFact(facts[cause.effect.because.at(-1)!]!, mission, cause.effect)).toBe(
+      'A adds a GET to its queue, which now holds 4. The limit is 3.',
+    )
+  })
+})
