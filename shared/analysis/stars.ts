@@ -107,7 +107,8 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const coverage = watchCoverage(mission, round)
   const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
   const service = watchService(mission, round)
-  const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.botMistakes()])
+  const causes = (): readonly RootCause[] =>
+    finder.causes(() => [...quality.decisions(), ...quality.botMistakes(), ...quality.delayedMistakes()])
   return {
     quality,
     causes,
