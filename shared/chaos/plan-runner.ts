@@ -3,6 +3,7 @@ import { drawBetween } from '../sim/engine/random.ts'
 import type { Seed, NodeId, Roles, SimMs } from '../sim/model/types.ts'
 import { hashText } from '../sim/engine/hash.ts'
 import type { Input } from '../sim/model/inputs.ts'
+import { TURN_MS } from '../sim/model/plan.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { World } from '../sim/model/world.ts'
 import { faultRegistry } from '../faults/index.ts'
@@ -34,6 +35,12 @@ export interface PlanContext {
 export const stepId = (step: PlanStep, index: number): string =>
   step.do === 'fault' && step.id !== undefined ? step.id : `plan${index}`
 
+/** Returns the node whose turn it is. All nodes take turns, in an order that depends on the seed. */
+function nodeInTurnAt(atMs: SimMs, ids: readonly NodeId[], seed: Seed): NodeId | undefined {
+  const rank = (id: NodeId): number => drawBetween(seed, 'turn', ids.indexOf(id), 0, 0, 1_000_000)
+  return ids.toSorted((a, b) => rank(a) - rank(b))[Math.floor(atMs / TURN_MS) % ids.length]
+}
+
 /**
  * Returns the input for a planned fault, with its node selectors resolved. If there is no leader, the first node is
  * used instead.
@@ -54,6 +61,7 @@ export function toFaultInput(
           ids,
           leader: leader ?? ids[0] ?? '',
           holder: holder?.node,
+          nodeInTurn: nodeInTurnAt(planned.atMs, ids, seed),
           roles,
           pick,
         })

@@ -11,6 +11,8 @@ export interface SelectorContext {
   leader: NodeId
   /** The last node to acquire the lock, if any. */
   holder?: NodeId | undefined
+  /** The node whose turn it is at the time of a plan's step. Absent outside a plan. */
+  nodeInTurn?: NodeId | undefined
   /** Absent if the mission has no roles, or before they are assigned. */
   roles?: Roles | undefined
   /** Returns an integer from `min` to `max` inclusive. The same `purpose` gives the same number. */
@@ -47,6 +49,7 @@ export const NODE_SELECTORS = {
   all: ({ ids }) => [...ids],
   any: context => sampleNodes(context, 'any', context.ids, 1),
   'any-other': context => sampleNodes(context, 'any other', others(context), 1),
+  'in-turn': ({ nodeInTurn, leader }) => [nodeInTurn ?? leader],
   half: context => sampleNodes(context, 'half', context.ids, context.ids.length >> 1),
   'half-of-others': context => sampleNodes(context, 'half of others', others(context), (context.ids.length - 1) >> 1),
   minority: context => sampleNodes(context, 'minority', context.ids, minoritySize(context)),

@@ -14,6 +14,7 @@ export const SELECTOR_LABELS: { readonly [W in NodeSelector]: string } = {
   all: 'all nodes',
   any: 'one node',
   'any-other': 'one of the others',
+  'in-turn': 'the node in turn',
   half: 'half of the nodes',
   'half-of-others': 'half of the others',
   minority: 'a minority',

@@ -55,8 +55,11 @@ export function defaultFormValues(fault: Fault): FormValues {
   )
 }
 
-/** All node selectors except those for mission roles: the instructor picks a role's node directly on the stage. */
-const allTargetSelectors = selectorsForRoles([])
+/**
+ * All node selectors except those for mission roles, whose nodes the instructor picks directly on the stage, and
+ * `in-turn`, which needs a plan.
+ */
+const allTargetSelectors = selectorsForRoles([]).filter(selector => selector !== 'in-turn')
 const LEADER_ONLY_SELECTORS: readonly NodeSelector[] = ['any', 'leaders-minority', 'leaders-majority']
 /**
  * Returns the node selectors that the form offers, in display order. In a leaderless mission, `leader` means any node.

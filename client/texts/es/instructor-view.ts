@@ -158,6 +158,7 @@ export const texts: Translation<typeof english> = {
     all: 'todos los nodos',
     any: 'un nodo',
     'any-other': 'uno de los demás',
+    'in-turn': 'el nodo de turno',
     bank: 'el banco',
     'any-till': 'una caja',
     lock: 'el cerrojo',

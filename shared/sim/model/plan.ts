@@ -41,3 +41,6 @@ export type PlanCondition =
    * start position.
    */
   | { kind: 'reached'; milestone: string }
+
+/** How long the node selector `in-turn` names the same node, in simulated ms. */
+export const TURN_MS = 50_000

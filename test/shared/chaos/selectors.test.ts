@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { toFaultInput } from '#shared/chaos/plan-runner.ts'
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { oneWay } from '#shared/faults/network/one-way.ts'
@@ -41,4 +42,16 @@ test('resolves a role selector to its nodes, and accepts it only in a mission wi
   const fits = (missionId: string): boolean =>
     parsePlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps })).ok
   expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
+})
+
+test('`in-turn` names one node for 50 s, and every node once before any node twice', () => {
+  const nodes = ['A', 'B', 'C', 'D', 'E']
+  const nodeAt = (seed: number, atMs: number): string => {
+    const step = { do: 'fault', atMs, type: 'crash', params: { nodes: ['in-turn'] }, durationMs: 1_000 } as const
+    const world = { nowMs: atMs, faults: [], violations: {}, seed }
+    return JSON.stringify(toFaultInput(step, `step${atMs}`, { world, ids: nodes, leader: 'A' }).params)
+  }
+  expect(nodeAt(1, 99_000)).toBe(nodeAt(1, 50_000))
+  expect(new Set(nodes.map((_, turn) => nodeAt(1, turn * 50_000))).size).toBe(5)
+  expect(new Set(Array.from({ length: 40 }, (_, seed) => nodeAt(seed, 0))).size).toBe(5)
 })
