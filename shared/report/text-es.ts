@@ -41,7 +41,7 @@ export const reportText: ReportText = {
     minor: 'Violaciones leves',
   },
   why: {
-    noClients: 'en esta misión no hay clientes',
+    noClients: 'en esta ronda no hay clientes',
     nobodyAnswered: 'no se respondió a nadie',
     answeredNobody: 'este nodo no respondió a nadie',
     nobodyDone: 'no contó ninguna petición',

@@ -42,7 +42,7 @@ export const reportText = {
   },
   /** Reasons why a metric has no value. */
   why: {
-    noClients: 'no clients in this mission',
+    noClients: 'no clients in this round',
     nobodyAnswered: 'no request was answered',
     answeredNobody: 'this node answered no requests',
     nobodyDone: 'no request counted',

@@ -8,58 +8,65 @@ import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { InvariantId } from './invariants.ts'
 import { peerOfTimer } from './protocol.ts'
-import type { HeartbeatTypes } from './state.ts'
+import type { HeartbeatTypes, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'You are your node’s failure detector. Every node sends heartbeats, which may arrive late or never. When a peer falls silent, you cannot tell whether it is crashed, slow or partitioned. If you suspect it too soon, you may be wrong. If you wait too long, a crash goes undetected. Trust a suspect again when its next heartbeat arrives.',
+    'You are your node’s failure detector. Your node sends each client’s job to a peer that it trusts. A silent peer may be crashed, slow or partitioned. Suspecting it restarts its jobs on the others: too early wastes their work, too late lets their clients time out. Trust a suspect again when its next heartbeat arrives.',
   ruleCard: {
     title: 'Rules of failure detection',
     rules: [
       {
         strong: time => `A heartbeat every ${time('heartbeatIntervalMs')}`,
-        rest: 'is the only sign that a node is alive.',
+        rest: 'shows that a node is alive. A silent one may be crashed, slow or partitioned.',
       },
-      { strong: 'A silent peer may be', rest: 'crashed, slow or partitioned. You cannot tell which.' },
       {
-        strong: 'When a timeout expires,',
+        strong: time => `A job takes ${time('jobMs')}`,
+        rest: 'at a trusted peer. Reply only with its result: every job runs at least once.',
+      },
+      { strong: 'Suspecting a peer', rest: 'cancels its jobs and restarts them on the others.' },
+      {
+        strong: time => `Wait at least ${time('normalGapMs')}`,
+        rest: 'after a heartbeat, and longer if that peer’s recent gaps were longer.',
+      },
+      {
+        strong: 'Then, when the timeout expires,',
         rest: time => `suspect the peer. Detect every crash within ${time('detectWithinMs')}.`,
       },
-      { strong: time => `Wait at least ${time('normalGapMs')}`, rest: 'after a heartbeat. Shorter gaps are normal.' },
       { strong: 'If a suspect sends a heartbeat,', rest: time => `trust it again within ${time('trustWithinMs')}.` },
-      { strong: 'Links differ in latency.', rest: 'Give a slow link a longer timeout.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'All nodes send heartbeats, which arrive at uneven intervals. In the default fault plan, a node falls silent every half minute.',
+      cue: 'All nodes send heartbeats, which arrive at uneven intervals. In the default fault plan, a node stops every 50 seconds, and others fall silent only briefly.',
       question: 'How long after its last heartbeat would you suspect a peer?',
       answers: ['6 s', '12 s', '20 s', 'Never'],
     },
     {
-      atMs: 66_000,
+      atMs: 51_000,
       cue: 'Crash one node for half a minute.',
       faultType: 'crash',
       question: 'What does a crashed node look like to its peers?',
       answers: [
         'It announces its crash',
-        'Like a slow node',
-        'Like a partitioned node',
+        'Slow, but never partitioned',
+        'Partitioned, but never slow',
         'Like a slow or a partitioned node',
       ],
     },
     {
-      atMs: 126_000,
+      atMs: 101_000,
       cue: 'Pause one node for 30 seconds. A real process that resumes may check its timers first, and suspect all its peers.',
       faultType: 'pause',
-      question: 'Our node resumes, and handles its messages before its timers. Which peers does it suspect?',
-      answers: ['None that sent heartbeats', 'All of them', 'Only those that crashed', 'It cannot know'],
+      question:
+        'Our node resumes, and handles its queued heartbeats before its timers. Which of their senders does it suspect?',
+      answers: ['None of them', 'All of them', 'Some, but not all'],
     },
     {
-      atMs: 201_000,
-      cue: 'Partition one link in one direction only. Its two nodes now disagree about each other, and each is right given the messages that it received.',
-      faultType: 'one-way',
+      atMs: 181_000,
+      cue: 'Partition one node from the others. Each side hears only silence, as if the other side had crashed.',
+      faultType: 'partition',
     },
     { atMs: 282_000, cue: 'Heal all faults, and measure how long the nodes take to trust each other again.' },
   ],
@@ -72,7 +79,7 @@ const lesson: Lesson = {
     {
       question: 'Did the nodes detect each crash in time?',
       facts: 'detection',
-      answers: ['All did', 'Some detected it too late', 'Some never detected it'],
+      answers: ['Yes, every time', 'All detected it, but some too late', 'Some never detected it'],
     },
     {
       question: 'What would a shorter timeout have gained, and what would it have cost?',
@@ -85,9 +92,9 @@ const lesson: Lesson = {
       ],
     },
     {
-      question: 'Did any node suspect a peer too soon? How did that gap compare with earlier ones?',
+      question: 'How many nodes suspected a peer during a normal gap between its heartbeats?',
       facts: 'suspicion-earned',
-      answers: ['No node did', 'Yes, after a normal gap', 'Yes, after an unusually long gap'],
+      answers: ['None', 'One', 'More than one'],
     },
   ],
   glossary: {
@@ -98,6 +105,8 @@ const lesson: Lesson = {
     'failure detector': 'The component that tells a node which peers seem to have crashed. It can be wrong.',
     suspect: 'To believe that a peer has crashed. A node can retract a suspicion and trust the peer again.',
     'false suspicion': 'A suspicion of a peer that has not crashed.',
+    'at-least-once execution':
+      'A client is told that its job is done only if it ran. After a false suspicion, the job runs twice.',
     completeness: 'Every crashed node is eventually and permanently suspected by every live node.',
     accuracy: 'Live nodes are not suspected, or not for long.',
     'detection time': 'The time from a crash until the node is permanently suspected.',
@@ -108,22 +117,28 @@ const lesson: Lesson = {
 
 const invariants: { readonly [Id in InvariantId]: InvariantText } = {
   'strong-completeness': {
-    statement: 'Every running node suspects a crashed node within 30 s (60 s at L0).',
+    statement: 'Every running node suspects a crashed node within 40 s (80 s at L0).',
     prevention: 'Suspect a peer when its timeout expires. You can retract the suspicion later.',
     sentence: values =>
-      `${values['peer']} crashed at ${formatClock(Number(values['crashedAtMs']), 'm:ss')}${values['heartbeatAtMs'] === null ? '' : `, its last heartbeat reached ${values['node']} at ${formatClock(Number(values['heartbeatAtMs']), 'm:ss')}`}, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later ${values['node']} still believed that it was alive.`,
+      `${values['peer']} crashed at ${formatClock(Number(values['crashedAtMs']), 'm:ss')}${values['heartbeatAtMs'] === null ? '' : `, its last heartbeat reached ${values['node']} at ${formatClock(Number(values['heartbeatAtMs']), 'm:ss')}`}, and ${formatSeconds(Number(values['withinMs']), 'whole')} s of silence later ${values['node']} still trusted it with its clients’ jobs.`,
   },
   'accuracy-returns': {
-    statement: 'A node that receives a new heartbeat from a suspect trusts it again within 10 s (20 s at L0).',
+    statement: 'A node that receives a new heartbeat from a suspect trusts it again within 20 s (40 s at L0).',
     prevention: 'A heartbeat proves that its sender was alive when it sent it. Retract the suspicion.',
     sentence: values =>
-      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedAtMs']), 'm:ss')}, then received its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it.`,
+      `${values['node']} suspected ${values['peer']} at ${formatClock(Number(values['suspectedAtMs']), 'm:ss')}, then received its heartbeat, and ${formatSeconds(Number(values['withinMs']), 'whole')} s later still suspected it and sent it no jobs.`,
   },
   'suspicion-earned': {
     statement: 'No node suspects a peer within 12 s (24 s at L0) of a new heartbeat from it.',
     prevention: 'Use a timeout longer than a normal gap between heartbeats, and longer still if the gaps vary.',
     sentence: values =>
       `${values['node']} suspected ${values['peer']} only ${formatSecondsWithUnit(Number(values['silenceMs']), 'tenths')} after receiving its heartbeat. A gap of up to ${formatSeconds(Number(values['silenceMinMs']), 'whole')} s is normal.`,
+  },
+  'at-least-once': {
+    statement: 'A client is told that its job is done only after a worker has finished it.',
+    prevention: 'Reply only when the result has arrived. A peer that you trust may already have crashed.',
+    sentence: values =>
+      `${values['node']} told a client that job ${values['job']} was done, but no worker had finished it.`,
   },
 }
 
@@ -146,6 +161,17 @@ const view = {
     peers.length === 1
       ? `${formatList(peers)} has been silent for your whole timeout. Will you suspect it?`
       : `${formatList(peers)} have been silent for their whole timeouts. Will you suspect them?`,
+  overdue: (peers: readonly string[]): string =>
+    `${formatList(peers)} ${peers.length === 1 ? 'has' : 'have'} missed a heartbeat. Will you suspect or wait?`,
+  job: (job: number): string => `job ${job}`,
+  jobDone: (job: number): string => `job ${job} is done`,
+  jobFrom: (peer: string, job: number): string => `Job ${job} from ${peer}`,
+  resultFrom: (peer: string, job: number): string => `Result of job ${job} from ${peer}`,
+  notSent: 'Not sent to a peer yet.',
+  noTrustedPeer: 'You trust no peer.',
+  sentTo: (peer: string): string => `Sent to ${peer}.`,
+  restartedOn: (peer: string): string => `Restarted on ${peer}.`,
+  finishedBy: (peer: string): string => `${peer} has finished it.`,
   heartbeat: (peer: string, seq: number): string => `Heartbeat ${seq} from ${peer}`,
   heartbeatFromSuspect: (peer: string): string => `${peer} sent a heartbeat. Will you trust it?`,
   youSuspect: (peer: string): string => `You suspect ${peer}. It was alive when it sent this.`,
@@ -158,7 +184,16 @@ const buttons = {
   silentFor: (peer: string, seconds: number): string => `${peer}, silent for ${seconds} s`,
   allSuspected: 'nobody is left',
   warnTooSoon: (peer: string, seconds: number): string =>
-    `You heard ${peer} ${seconds} s ago: such a gap is normal. Press again to suspect it anyway.`,
+    `${peer} has been silent for ${seconds} s: such a gap is normal. Press again to suspect it anyway.`,
+  wait: 'Wait',
+  untilTimeout: 'until the timeout',
+  returnResults: 'Return results',
+  ofFinished: 'of finished jobs',
+  dispatch: 'Send job',
+  toWorker: (peer: string): string => `to ${peer}`,
+  reply: 'Reply',
+  jobIsDone: (job: number): string => `job ${job} is done`,
+  warnNoResult: 'You have no result for this job. Press again to reply anyway.',
   trust: 'Trust again',
   stopSuspecting: (peer: string): string => `stop suspecting ${peer}`,
   setTimeout: 'One timeout',
@@ -173,6 +208,11 @@ const buttons = {
   currentInterval: (seconds: number): string => `now ${seconds} s`,
 }
 
+const nameOf = (message: Message): string =>
+  message.kind === 'heartbeat'
+    ? `heartbeat ${message.seq}`
+    : `${message.kind === 'result' ? 'the result of ' : ''}job ${message.job}`
+
 const facts: MissionFactText<HeartbeatTypes> = {
   acted(node, action) {
     switch (action.kind) {
@@ -180,6 +220,14 @@ const facts: MissionFactText<HeartbeatTypes> = {
         return `${node} sends its heartbeat.`
       case 'suspect':
         return `${node} suspects ${action.peer}.`
+      case 'wait':
+        return `${node} keeps waiting for a late heartbeat.`
+      case 'dispatch':
+        return `${node} assigns a client’s job to the next peer that it trusts.`
+      case 'return-results':
+        return `${node} returns the results of its finished jobs.`
+      case 'reply':
+        return `${node} decides to tell a client that its job is done.`
       case 'trust':
         return `${node} retracts its suspicion.`
       case 'set-timeout':
@@ -192,12 +240,23 @@ const facts: MissionFactText<HeartbeatTypes> = {
         return `${node} will send a heartbeat every ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
-  sent: (from, to, message) => `${from} sends heartbeat ${message.seq} to ${to}.`,
-  delivered: (to, from, message) => `${to} receives heartbeat ${message.seq} from ${from}.`,
+  sent: (from, to, message) => `${from} sends ${nameOf(message)} to ${to}.`,
+  delivered: (to, from, message) => `${to} receives ${nameOf(message)} from ${from}.`,
   timerFired: (node, timer) => {
+    if (timer === 'job') return `${node} finishes a job.`
+    if (timer === 'overdue') return `A heartbeat to ${node} is overdue.`
     const peer = peerOfTimer(timer)
     return peer === null ? null : `The timeout of ${node} for ${peer} expires.`
   },
+}
+
+const wrongMoves = {
+  suspect: (node: string, peer: string, silenceS: number, normalS: number, jobCount: number): string =>
+    `${node} suspected ${peer} after ${silenceS} s of silence, although a gap of ${normalS} s was normal${jobCount === 0 ? '' : `, and cancelled ${jobCount === 1 ? '1 job' : `${jobCount} jobs`} at ${peer}`}.`,
+  suspectAgain: (node: string, peer: string): string => `${node} suspected ${peer}, which it already suspected.`,
+  shortTimeout: (node: string, seconds: number): string =>
+    `${node} set a timeout of ${seconds} s, which is shorter than a normal gap between heartbeats.`,
+  reply: (node: string, job: number): string => `${node} replied to a client without the result of job ${job}.`,
 }
 
 const debrief = {
@@ -237,6 +296,7 @@ const debrief = {
     stillTrust: (peer: string, time: string): string => `${peer} has been silent for ${time}. I still trust it.`,
     trust: (peer: string): string => `${peer} sent a heartbeat. I trust it.`,
     stillSuspect: (peer: string): string => `${peer} sent a heartbeat. I still suspect it.`,
+    replyEarly: (job: number): string => `I have sent job ${job}. I tell the client that it is done.`,
   },
 }
 
@@ -245,19 +305,30 @@ export const english = {
   lesson,
   view,
   buttons,
-  refusals: {},
+  wrongMoves,
+  refusals: {
+    'just-heard': () => 'A heartbeat from that peer has just arrived.',
+    'no-trusted-peer': () => 'You suspect all peers. The job waits until you trust one.',
+    'job-already-sent': () => 'That job has already been sent to a peer.',
+  },
   timers: { heartbeat: 'next heartbeat' },
   misconceptions: {
     impatient: 'A node that misses one heartbeat has crashed. Waiting longer only wastes time.',
     trusting: 'A silent node will be back in a moment. Networks are slow.',
     'one-size': 'One good timeout is enough for all links.',
     'no-forgiveness': 'A node that has failed once never comes back.',
+    'fire-and-forget': 'A peer that I trust is alive, so a job that I have sent to it is as good as done.',
   },
   rules: {
     heartbeat: (time: DurationFormatter) => `Send a heartbeat every ${time('heartbeatIntervalMs')}.`,
     trust: 'When a heartbeat arrives from a suspect, trust it again: it was alive when it sent it.',
     'adapt-timeout': 'Set a peer’s timeout somewhat above its longest recent gap, unless the timeout was set manually.',
-    suspect: 'When a peer is silent for its whole timeout, suspect it.',
+    suspect: (time: DurationFormatter) =>
+      `When a peer is silent for its whole timeout, suspect it. No timeout should be below ${time('normalGapMs')}.`,
+    wait: 'When a heartbeat is overdue but the timeout has not expired, wait: the peer may only be slow.',
+    dispatch: 'Send each client’s job to the next peer that you trust.',
+    'return-results': 'When a job is finished, return its result to the node that sent it.',
+    reply: 'When the result of a job arrives, reply to the client. Ignore the result of a cancelled job.',
   },
   invariants,
   facts,

@@ -5,59 +5,68 @@ import type { Lesson } from '../../sim/model/view/screen.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { HeartbeatText } from './en.ts'
 import { peerOfTimer } from './protocol.ts'
-import type { HeartbeatTypes } from './state.ts'
+import type { HeartbeatTypes, Message } from './state.ts'
 
 const lesson: Lesson = {
   brief:
-    'Eres el detector de fallos de tu nodo. Cada nodo envía latidos, que pueden llegar tarde o nunca. Si un nodo calla, no puedes saber si está caído, lento o aislado por una partición. Si sospechas demasiado pronto, puedes equivocarte. Si esperas demasiado, una caída pasa inadvertida. Vuelve a confiar en un sospechoso cuando llegue su próximo latido.',
+    'Eres el detector de fallos de tu nodo, que envía la tarea de cada cliente a un nodo de confianza. Un nodo que calla puede estar caído, lento o aislado. Sospechar reinicia sus tareas en los demás: demasiado pronto desperdicia trabajo, demasiado tarde agota el plazo de los clientes. Vuelve a confiar cuando llegue su próximo latido.',
   ruleCard: {
     title: 'Reglas de detección de fallos',
     rules: [
       {
         strong: time => `Un latido cada ${time('heartbeatIntervalMs')}`,
-        rest: 'es la única señal de que un nodo está vivo.',
+        rest: 'indica que un nodo vive. Si calla, puede estar caído, lento o aislado.',
       },
-      { strong: 'Un nodo que calla puede estar', rest: 'caído, lento o aislado. No puedes distinguirlo.' },
       {
-        strong: 'Si vence el tiempo de espera,',
-        rest: time => `sospecha. Detecta toda caída en ${time('detectWithinMs')}.`,
+        strong: time => `Una tarea tarda ${time('jobMs')}`,
+        rest: 'en otro nodo. Responde solo con su resultado: se ejecuta al menos una vez.',
       },
+      { strong: 'Sospechar de un nodo', rest: 'cancela sus tareas y las reinicia en los demás.' },
       {
         strong: time => `Espera al menos ${time('normalGapMs')}`,
-        rest: 'tras un latido. Un intervalo menor es normal.',
+        rest: 'tras un latido, y más si sus últimos intervalos fueron mayores.',
+      },
+      {
+        strong: 'Después, si vence la espera,',
+        rest: time => `sospecha. Detecta toda caída en ${time('detectWithinMs')}.`,
       },
       {
         strong: 'Si un sospechoso envía un latido,',
         rest: time => `vuelve a confiar en él en ${time('trustWithinMs')}.`,
       },
-      { strong: 'Cada enlace tiene su latencia.', rest: 'Da más tiempo de espera a uno lento.' },
     ],
   },
   runbook: [
     {
       atMs: 0,
-      cue: 'Todos los nodos envían latidos, que llegan a intervalos irregulares. Con el plan de fallos predeterminado, cada medio minuto calla un nodo.',
+      cue: 'Todos los nodos envían latidos, que llegan a intervalos irregulares. Con el plan de fallos predeterminado, cada 50 segundos se detiene un nodo, y otros callan solo un momento.',
       question: '¿Cuánto tiempo después de su último latido sospecharías de un nodo?',
       answers: ['6 segundos', '12 segundos', '20 segundos', 'Nunca'],
     },
     {
-      atMs: 66_000,
+      atMs: 51_000,
       cue: 'Provoca la caída de un nodo durante medio minuto.',
       faultType: 'crash',
       question: '¿Cómo ven los demás a un nodo caído?',
-      answers: ['Anuncia su caída', 'Como un nodo lento', 'Como un nodo aislado', 'Como un nodo lento o aislado'],
+      answers: [
+        'Anuncia su caída',
+        'Lento, pero nunca aislado',
+        'Aislado, pero nunca lento',
+        'Como un nodo lento o aislado',
+      ],
     },
     {
-      atMs: 126_000,
+      atMs: 101_000,
       cue: 'Pausa un nodo 30 segundos. Al reanudarse, un proceso real puede revisar primero sus temporizadores y sospechar de todos.',
       faultType: 'pause',
-      question: 'Nuestro nodo se reanuda y procesa sus mensajes antes que sus temporizadores. ¿De quién sospecha?',
-      answers: ['De nadie que haya enviado latidos', 'De todos', 'Solo de los nodos caídos', 'No puede saberlo'],
+      question:
+        'Nuestro nodo se reanuda y procesa los latidos en cola antes que sus temporizadores. ¿De cuáles de sus emisores sospecha?',
+      answers: ['De ninguno', 'De todos', 'De algunos, pero no de todos'],
     },
     {
-      atMs: 201_000,
-      cue: 'Crea una partición en un solo sentido de un enlace. Sus dos nodos discrepan ahora, y cada uno tiene razón según los mensajes que recibió.',
-      faultType: 'one-way',
+      atMs: 181_000,
+      cue: 'Aísla un nodo con una partición. Cada lado solo observa silencio, como si el otro hubiera caído.',
+      faultType: 'partition',
     },
     {
       atMs: 282_000,
@@ -73,7 +82,7 @@ const lesson: Lesson = {
     {
       question: '¿Detectaron los nodos cada caída a tiempo?',
       facts: 'detection',
-      answers: ['Sí, todos', 'Algunos la detectaron tarde', 'Algunos nunca la detectaron'],
+      answers: ['Sí, siempre', 'Todos la detectaron, algunos tarde', 'Algunos nunca la detectaron'],
     },
     {
       question: '¿Qué se habría ganado con un tiempo de espera más corto, y qué habría costado?',
@@ -86,9 +95,9 @@ const lesson: Lesson = {
       ],
     },
     {
-      question: '¿Sospechó algún nodo demasiado pronto? ¿Cómo era ese intervalo frente a los anteriores?',
+      question: '¿Cuántos nodos sospecharon de otro durante un intervalo normal entre sus latidos?',
       facts: 'suspicion-earned',
-      answers: ['Ninguno', 'Sí, tras un intervalo normal', 'Sí, tras un intervalo inusualmente largo'],
+      answers: ['Ninguno', 'Uno', 'Más de uno'],
     },
   ],
   glossary: {
@@ -99,6 +108,8 @@ const lesson: Lesson = {
     'detector de fallos': 'El componente que indica a un nodo qué otros nodos parecen caídos. Puede equivocarse.',
     sospechar: 'Creer que un nodo ha caído. La sospecha se puede retirar, para volver a confiar en él.',
     'falsa sospecha': 'Una sospecha sobre un nodo que no ha caído.',
+    'ejecución al menos una vez':
+      'Solo se dice a un cliente que su tarea está hecha si se ejecutó. Tras una falsa sospecha, se ejecuta dos veces.',
     completitud: 'Todo nodo vivo acaba sospechando de forma permanente de todo nodo caído.',
     precisión: 'No se sospecha de los nodos vivos, o no por mucho tiempo.',
     'tiempo de detección': 'El tiempo desde una caída hasta que se sospecha del nodo de forma permanente.',
@@ -109,16 +120,16 @@ const lesson: Lesson = {
 
 const invariants: HeartbeatText['invariants'] = {
   'strong-completeness': {
-    statement: 'Todo nodo en marcha sospecha de un nodo caído en 30 s (60 s en L0).',
+    statement: 'Todo nodo en marcha sospecha de un nodo caído en 40 s (80 s en L0).',
     prevention: 'Sospecha de un nodo cuando venza su tiempo de espera. Puedes retirar la sospecha después.',
     sentence: values =>
-      `${values['peer']} cayó a los ${formatClock(Number(values['crashedAtMs']), 'm:ss')}${values['heartbeatAtMs'] === null ? '' : `, su último latido llegó a ${values['node']} a los ${formatClock(Number(values['heartbeatAtMs']), 'm:ss')}`}, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después ${values['node']} aún lo creía vivo.`,
+      `${values['peer']} cayó a los ${formatClock(Number(values['crashedAtMs']), 'm:ss')}${values['heartbeatAtMs'] === null ? '' : `, su último latido llegó a ${values['node']} a los ${formatClock(Number(values['heartbeatAtMs']), 'm:ss')}`}, y tras ${formatSeconds(Number(values['withinMs']), 'whole')} s de silencio ${values['node']} aún le confiaba las tareas de sus clientes.`,
   },
   'accuracy-returns': {
-    statement: 'Un nodo que recibe un latido nuevo de un sospechoso vuelve a confiar en él en 10 s (20 s en L0).',
+    statement: 'Un nodo que recibe un latido nuevo de un sospechoso vuelve a confiar en él en 20 s (40 s en L0).',
     prevention: 'Un latido prueba que su emisor estaba vivo al enviarlo. Retira la sospecha.',
     sentence: values =>
-      `${values['node']} sospechó de ${values['peer']} a los ${formatClock(Number(values['suspectedAtMs']), 'm:ss')}, luego recibió su latido, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después aún sospechaba.`,
+      `${values['node']} sospechó de ${values['peer']} a los ${formatClock(Number(values['suspectedAtMs']), 'm:ss')}, luego recibió su latido, y ${formatSeconds(Number(values['withinMs']), 'whole')} s después aún sospechaba y no le enviaba tareas.`,
   },
   'suspicion-earned': {
     statement: 'Ningún nodo sospecha de otro en los 12 s (24 s en L0) siguientes a un latido nuevo suyo.',
@@ -126,6 +137,12 @@ const invariants: HeartbeatText['invariants'] = {
       'Usa un tiempo de espera mayor que un intervalo normal entre latidos, y aún mayor si los intervalos varían.',
     sentence: values =>
       `${values['node']} sospechó de ${values['peer']} solo ${formatSecondsWithUnit(Number(values['silenceMs']), 'tenths', ',')} después de recibir su latido. Un intervalo de hasta ${formatSeconds(Number(values['silenceMinMs']), 'whole')} s es normal.`,
+  },
+  'at-least-once': {
+    statement: 'Solo se dice a un cliente que su tarea está hecha después de que un nodo la haya terminado.',
+    prevention: 'Responde solo cuando llegue el resultado. Un nodo en el que confías puede haber caído ya.',
+    sentence: values =>
+      `${values['node']} dijo a un cliente que la tarea ${values['job']} estaba hecha, pero ningún nodo la había terminado.`,
   },
 }
 
@@ -148,6 +165,16 @@ const view: HeartbeatText['view'] = {
     peers.length === 1
       ? `${formatList(peers, 'y')} agotó tu tiempo de espera. ¿Sospechas?`
       : `${formatList(peers, 'y')} agotaron tu tiempo de espera. ¿Sospechas?`,
+  overdue: peers => `Falta un latido de ${formatList(peers, 'y')}. ¿Sospechas o esperas?`,
+  job: job => `tarea ${job}`,
+  jobDone: job => `tarea ${job} hecha`,
+  jobFrom: (peer, job) => `Tarea ${job} de ${peer}`,
+  resultFrom: (peer, job) => `Resultado de la tarea ${job}, de ${peer}`,
+  notSent: 'Aún sin enviar.',
+  noTrustedPeer: 'No confías en ningún nodo.',
+  sentTo: peer => `Enviada a ${peer}.`,
+  restartedOn: peer => `Reiniciada en ${peer}.`,
+  finishedBy: peer => `${peer} la ha terminado.`,
   heartbeat: (peer, seq) => `Latido ${seq} de ${peer}`,
   heartbeatFromSuspect: peer => `${peer} envió un latido. ¿Confías en él?`,
   youSuspect: peer => `Sospechas de ${peer}. Estaba vivo cuando lo envió.`,
@@ -160,7 +187,16 @@ const buttons: HeartbeatText['buttons'] = {
   silentFor: (peer, seconds) => `${peer}, callado ${seconds} s`,
   allSuspected: 'no queda nadie',
   warnTooSoon: (peer, seconds) =>
-    `Oíste a ${peer} hace ${seconds} s: ese intervalo es normal. Pulsa otra vez para sospechar igualmente.`,
+    `${peer} lleva ${seconds} s callado: ese intervalo es normal. Pulsa otra vez para sospechar igualmente.`,
+  wait: 'Seguir esperando',
+  untilTimeout: 'hasta que venza',
+  returnResults: 'Devolver resultados',
+  ofFinished: 'de tareas terminadas',
+  dispatch: 'Enviar tarea',
+  toWorker: peer => `al nodo ${peer}`,
+  reply: 'Responder',
+  jobIsDone: job => `tarea ${job} hecha`,
+  warnNoResult: 'No tienes el resultado de esta tarea. Pulsa otra vez para responder igualmente.',
   trust: 'Volver a confiar',
   stopSuspecting: peer => `dejar de sospechar de ${peer}`,
   setTimeout: 'Esperar a uno',
@@ -175,6 +211,11 @@ const buttons: HeartbeatText['buttons'] = {
   currentInterval: seconds => `ahora ${seconds} s`,
 }
 
+const nameOf = (message: Message): string =>
+  message.kind === 'heartbeat'
+    ? `el latido ${message.seq}`
+    : `${message.kind === 'result' ? 'el resultado de ' : ''}la tarea ${message.job}`
+
 const facts: MissionFactText<HeartbeatTypes> = {
   acted(node, action) {
     switch (action.kind) {
@@ -182,6 +223,14 @@ const facts: MissionFactText<HeartbeatTypes> = {
         return `${node} envía su latido.`
       case 'suspect':
         return `${node} sospecha de ${action.peer}.`
+      case 'wait':
+        return `${node} sigue esperando un latido retrasado.`
+      case 'dispatch':
+        return `${node} asigna la tarea de un cliente al siguiente nodo en el que confía.`
+      case 'return-results':
+        return `${node} devuelve los resultados de sus tareas terminadas.`
+      case 'reply':
+        return `${node} decide decir a un cliente que su tarea está hecha.`
       case 'trust':
         return `${node} retira su sospecha.`
       case 'set-timeout':
@@ -194,12 +243,23 @@ const facts: MissionFactText<HeartbeatTypes> = {
         return `${node} enviará un latido cada ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
-  sent: (from, to, message) => `${from} envía el latido ${message.seq} a ${to}.`,
-  delivered: (to, from, message) => `${to} recibe el latido ${message.seq} de ${from}.`,
+  sent: (from, to, message) => `${from} envía ${nameOf(message)} a ${to}.`,
+  delivered: (to, from, message) => `${to} recibe ${nameOf(message)} de ${from}.`,
   timerFired: (node, timer) => {
+    if (timer === 'job') return `${node} termina una tarea.`
+    if (timer === 'overdue') return `Un latido para ${node} se retrasa.`
     const peer = peerOfTimer(timer)
     return peer === null ? `A ${node} le toca enviar un latido.` : `Vence el tiempo de espera de ${node} para ${peer}.`
   },
+}
+
+const wrongMoves: HeartbeatText['wrongMoves'] = {
+  suspect: (node, peer, silenceS, normalS, jobCount) =>
+    `${node} sospechó de ${peer} tras ${silenceS} s de silencio, aunque un intervalo de ${normalS} s era normal${jobCount === 0 ? '' : `, y canceló ${jobCount === 1 ? '1 tarea' : `${jobCount} tareas`} en ${peer}`}.`,
+  suspectAgain: (node, peer) => `${node} sospechó de ${peer}, del que ya sospechaba.`,
+  shortTimeout: (node, seconds) =>
+    `${node} fijó un tiempo de espera de ${seconds} s, menor que un intervalo normal entre latidos.`,
+  reply: (node, job) => `${node} respondió a un cliente sin el resultado de la tarea ${job}.`,
 }
 
 const debrief: HeartbeatText['debrief'] = {
@@ -238,6 +298,7 @@ const debrief: HeartbeatText['debrief'] = {
     stillTrust: (peer, time) => `${peer} lleva ${time} callado. Aún confío en él.`,
     trust: peer => `${peer} envió un latido. Confío en él.`,
     stillSuspect: peer => `${peer} envió un latido. Aún sospecho de él.`,
+    replyEarly: job => `He enviado la tarea ${job}. Digo al cliente que está hecha.`,
   },
 }
 
@@ -246,20 +307,31 @@ export const spanish: HeartbeatText = {
   lesson,
   view,
   buttons,
-  refusals: {},
+  wrongMoves,
+  refusals: {
+    'just-heard': () => 'Acaba de llegar un latido de ese nodo.',
+    'no-trusted-peer': () => 'Sospechas de todos los nodos. La tarea espera hasta que confíes en alguno.',
+    'job-already-sent': () => 'Esa tarea ya se ha enviado a un nodo.',
+  },
   timers: { heartbeat: 'próximo latido' },
   misconceptions: {
     impatient: 'Si falta un latido, el nodo ha caído. Esperar más es perder el tiempo.',
     trusting: 'Un nodo que calla volverá enseguida. Las redes son lentas.',
     'one-size': 'Un buen tiempo de espera sirve para todos los enlaces.',
     'no-forgiveness': 'Un nodo que ha fallado una vez nunca vuelve.',
+    'fire-and-forget': 'Un nodo en el que confío está vivo, así que una tarea que le he enviado puede darse por hecha.',
   },
   rules: {
     heartbeat: time => `Envía un latido cada ${time('heartbeatIntervalMs')}.`,
     trust: 'Si llega un latido de un sospechoso, vuelve a confiar en él: estaba vivo al enviarlo.',
     'adapt-timeout':
       'Fija el tiempo de espera de un nodo algo por encima de su mayor intervalo reciente, salvo que se haya fijado a mano.',
-    suspect: 'Cuando un nodo calla durante todo su tiempo de espera, sospecha de él.',
+    suspect: time =>
+      `Cuando un nodo calla durante todo su tiempo de espera, sospecha de él. Ninguna espera debe bajar de ${time('normalGapMs')}.`,
+    wait: 'Si un latido se retrasa pero el tiempo de espera no ha vencido, espera: quizá el nodo solo vaya lento.',
+    dispatch: 'Envía la tarea de cada cliente al siguiente nodo en el que confías.',
+    'return-results': 'Cuando termine una tarea, devuelve su resultado al nodo que la envió.',
+    reply: 'Cuando llegue el resultado de una tarea, responde al cliente. Ignora el de una tarea cancelada.',
   },
   invariants,
   facts,

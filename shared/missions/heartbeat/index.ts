@@ -1,6 +1,12 @@
 // The mission `heartbeat`: failure detection with heartbeats and timeouts. Start reading at protocol.ts.
+//
+// Suspecting a peer must pay off, so the fault plan needs long silences, but no student may sit out for more than 30 s.
+// Extra nodes that only bots play could crash for longer. They would make a cluster's size differ from its number of
+// students, and leave no room in a cluster of six or seven. So the crashes are short and hit the nodes in turn, and a
+// partition prolongs each silence while the restarted node's student is already playing again.
 
-import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
+import type { Mission, RandomFaultLimits, Workload } from '../../sim/model/mission.ts'
+import { TURN_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -11,14 +17,42 @@ import type { HeartbeatText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { protocol } from './protocol.ts'
-import { timings } from './state.ts'
+import { DEADLINE_MS, timings } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 import { createView } from './view.ts'
 
 /**
+ * Returns the faults of one turn. One node stops for 30 s, and is then partitioned for about 15 s: its peers should
+ * suspect it. Twice, the network holds the messages of some nodes for 14 s: their peers should wait.
+ */
+function faultsOfTurn(stop: 'crash' | 'pause', turn: number): MissionStep[] {
+  const startMs = turn * TURN_MS
+  const hold = (afterMs: number, from: string): MissionStep => ({
+    do: 'fault',
+    atMs: startMs + afterMs,
+    jitterMs: 2_000,
+    type: 'hold',
+    params: { from: [from], to: ['all'] },
+    durationMs: 14_000,
+  })
+  return [
+    {
+      do: 'fault',
+      atMs: startMs + 1_000,
+      jitterMs: 3_000,
+      type: stop,
+      params: { nodes: ['in-turn'] },
+      durationMs: 30_000,
+    },
+    hold(4_000, 'any'),
+    hold(33_000, 'majority'),
+    { do: 'fault', atMs: startMs + 31_000, type: 'partition', params: { side: ['in-turn'] }, durationMs: 16_000 },
+  ]
+}
+
+/**
  * Throughout the round, one heartbeat in five is delayed by one to four seconds, and B's links to A and C are much
- * slower than the others. About every half minute a node falls silent, because its messages are held, it crashes, it is
- * partitioned in one direction, or it is paused. Its peers cannot distinguish these causes.
+ * slower than the others. Six turns of faults follow. Until a silence ends, a node cannot tell what causes it.
  */
 const faultPlan: readonly MissionStep[] = [
   {
@@ -51,44 +85,21 @@ const faultPlan: readonly MissionStep[] = [
     },
     durationMs: 285_000,
   },
-  {
-    do: 'fault',
-    atMs: 1_000,
-    jitterMs: 2_000,
-    type: 'hold',
-    params: { from: ['any'], to: ['all'] },
-    durationMs: 22_000,
-  },
-  { do: 'fault', atMs: 32_000, jitterMs: 5_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
-  { do: 'fault', atMs: 66_000, jitterMs: 8_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
-  {
-    do: 'fault',
-    atMs: 102_000,
-    jitterMs: 6_000,
-    type: 'one-way',
-    params: { from: ['any'], to: ['all'] },
-    durationMs: 24_000,
-  },
-  { do: 'fault', atMs: 126_000, jitterMs: 8_000, type: 'pause', params: { nodes: ['any'] }, durationMs: 30_000 },
-  { do: 'fault', atMs: 166_000, jitterMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
-  {
-    do: 'fault',
-    atMs: 201_000,
-    jitterMs: 8_000,
-    type: 'one-way',
-    params: { from: ['any'], to: ['half'] },
-    durationMs: 35_000,
-  },
-  { do: 'fault', atMs: 222_000, jitterMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
-  {
-    do: 'fault',
-    atMs: 252_000,
-    jitterMs: 6_000,
-    type: 'hold',
-    params: { from: ['any'], to: ['all'] },
-    durationMs: 24_000,
-  },
+  ...(['crash', 'crash', 'pause', 'crash', 'crash', 'crash'] as const).flatMap(faultsOfTurn),
 ]
+
+/** More than the largest number of clients, so that job numbers are unique. */
+const JOB_NUMBER_STEP = 100
+
+/** At each node, a job arrives about every 6 s. At L0 students also forward and answer them, so fewer arrive. */
+const workload: Workload<HeartbeatTypes> = {
+  clientCount: (nodes, level) => (level === 'L0' ? 2 : 6) * nodes,
+  thinkTimeMs: () => [2_000, 14_000],
+  firstRequestByMs: () => 35_000,
+  deadlineMs: DEADLINE_MS,
+  operation: (client, n) => ({ kind: 'run', job: n * JOB_NUMBER_STEP + client }),
+  guarantee: { name: 'at-least-once execution', invariants: ['at-least-once'] },
+}
 
 const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
 
@@ -98,6 +109,8 @@ const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
  */
 const randomLimits: RandomFaultLimits = {
   ...otherLimits,
+  // Longer than `detectWithinMs`, or completeness would hardly ever be at stake.
+  crash: lastsUpTo(60_000),
   latency: { ...DEFAULT_FAULT_LIMITS.latency, ...lastsUpTo(90_000) },
   rate: { ...lastsUpTo(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
 }
@@ -105,16 +118,10 @@ const randomLimits: RandomFaultLimits = {
 export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
   defineMission<HeartbeatTypes>(t, {
     id: 'heartbeat',
-    version: 7,
+    version: 8,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
     protocol,
-    // The cluster has no clients: it only monitors itself.
-    workload: {
-      clientCount: () => 0,
-      thinkTimeMs: () => [8_000, 16_000],
-      deadlineMs: 20_000,
-      operation: () => ({ kind: 'none' }),
-    },
+    workload,
     // Nodes measure silence on their own clocks, and the invariants assume that those are accurate.
     faults: { plan: faultPlan, randomLimits, allowsClockFaults: false },
     scoring: {

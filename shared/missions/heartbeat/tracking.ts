@@ -66,19 +66,20 @@ export function trackAction(detectors: DetectorStates, fact: FactOf<'acted', Hea
 }
 
 /**
- * Records a heartbeat, and returns whether it is fresh: its sequence number is the highest received since its sender
- * last started. A duplicate or an overtaken heartbeat carries no new information (Chen, Toueg and Aguilera, 2002).
+ * Records a message, and returns whether it is a fresh heartbeat: one with the highest sequence number received since
+ * its sender last started. A duplicate or an overtaken one carries no new information (Chen, Toueg and Aguilera, 2002).
  */
 export function trackDelivery(detectors: DetectorStates, fact: FactOf<'delivered', HeartbeatTypes>): boolean {
+  const senders = (detectors.senders[fact.node] ??= {})
+  senders[fact.inboxNumber] = fact.from
+  delete senders[fact.inboxNumber - INBOX_MAX]
+  if (fact.body.kind !== 'heartbeat') return false
   const delivery = { atMs: fact.atMs, fact: fact.n }
   const seq = fact.body.seq
   const lastFresh = (detectors.lastFreshHeartbeat[fact.node] ??= {})
   const isFresh = seq > (lastFresh[fact.from]?.seq ?? 0)
   if (isFresh) lastFresh[fact.from] = { ...delivery, seq }
   ;(detectors.lastHeartbeat[fact.node] ??= {})[fact.from] = delivery
-  const senders = (detectors.senders[fact.node] ??= {})
-  senders[fact.inboxNumber] = fact.from
-  delete senders[fact.inboxNumber - INBOX_MAX]
   return isFresh
 }
 

@@ -37,7 +37,7 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await press(page, 'Start the round')
   await page.locator('[data-node="B"]').press('Enter')
   await press(page, /^Suspect/)
-  // If a heartbeat from B has arrived, the first press only shows a warning.
+  // Unless B has been silent for long, the first press only shows a warning.
   await page.waitForTimeout(CONFIRM_MS_MIN)
   await page.locator('.key-warned').evaluateAll(keys => keys.forEach(key => (key as HTMLElement).click()))
   await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })

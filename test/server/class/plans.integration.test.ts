@@ -242,7 +242,7 @@ describe("the mission's plan", () => {
     [true, 1],
   ])('with same seed %s, two clusters have %i sets of fault times', async (sameSeed, sets) => {
     const { instructor } = await createTestClass(server.url, 6)
-    // There are nine random times, so two seeds agree on all of them once in thirty million rounds.
+    // There are eighteen random times, so two seeds practically never agree on all of them.
     await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
     const { clusters } = await instructor.first('instructorView')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))

@@ -55,7 +55,7 @@ test.each<[string, string, Level, string]>([
   ['election', 'double-voter', 'L2', 'grant-vote'],
   ['election', 'overconfident', 'L2', 'serve'],
   ['election', 'eager', 'L1', 'become-leader'],
-  ['heartbeat', 'impatient', 'L2', 'suspect'],
+  ['heartbeat', 'impatient', 'L2', 'set-all-timeouts and suspect'],
   ['heartbeat', 'trusting', 'L2', 'nothing'],
   ['heartbeat', 'no-forgiveness', 'L1', 'nothing'],
   ['logical-clocks', 'no-tick', 'L1', 'apply'],
@@ -68,7 +68,7 @@ test.each<[string, string, Level, string]>([
 ])('%s: misconception %s at %s makes only its %s decisions unsound', (id, strategy, level, choice) => {
   const { decisions } = collectDecisions(missions[id] as Mission, { level, strategy })
   const wrong = decisions.filter(({ isSound }) => !isSound)
-  expect([...new Set(wrong.map(item => item.choice))]).toEqual([choice])
+  expect([...new Set(wrong.map(item => item.choice))]).toEqual(choice.split(' and '))
   expect(
     wrong.filter(({ choice: item, applicableRules }) => item === 'nothing' && applicableRules.length === 0),
   ).toEqual([])
@@ -132,7 +132,7 @@ describe('decision quality edge cases', () => {
       {
         extraInputs: [
           { kind: 'fault', atMs: 20_000, id: 'c', type: 'crash', params: { nodes: ['B'] }, durationMs: 30_000 },
-          { kind: 'act', atMs: 38_000, seat: 0, action: { kind: 'suspect', peer: 'B' } },
+          { kind: 'act', atMs: 47_000, seat: 0, action: { kind: 'suspect', peer: 'B' } },
         ],
       },
       heartbeat,

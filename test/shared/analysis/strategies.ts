@@ -45,8 +45,8 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOve
   heartbeat: {
     suspect: {
       on: ['message heartbeat'],
-      when: () => true,
-      act: (_self, event) => (event.on === 'message' ? [{ kind: 'suspect', peer: event.message.from }] : []),
+      when: self => missions['heartbeat']!.protocol.actions['suspect']!.isOffered(self, null),
+      act: ({ peers }) => peers.map(peer => ({ kind: 'suspect', peer })),
     },
     trust: { when: () => false },
   },
@@ -80,7 +80,11 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: RuleOve
 
 /** Rule overrides with which a cluster accepts everything at once, without checks. */
 const agreeing: typeof refusing = {
-  heartbeat: { suspect: { when: () => false }, trust: { when: () => true } },
+  // A student who never suspects, and does not wait for the result of a job.
+  heartbeat: {
+    suspect: never,
+    wait: { on: ['request'], when: () => true, ...replyAtOnce('reply') },
+  },
   'logical-clocks': {
     apply: {
       act: (self, event) =>

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { recordHeadlessRound, recordInputs } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
@@ -133,7 +134,7 @@ describe('seat reports', () => {
       missions['heartbeat']!,
     )
     expect([
-      missed.violations.map(({ invariant }) => invariant),
+      [...new Set(missed.violations.map(({ invariant }) => invariant))],
       missed.seats.flatMap(({ violations }) => violations),
     ]).toEqual([['strong-completeness'], []])
     expect(wrong.violations[0]?.witness).toEqual(
@@ -216,13 +217,20 @@ test('the on-time share matches the score, with excused requests listed separate
   })
 })
 
+/** Returns the report of a round of `heartbeat` whose clients are switched off. */
+function roundWithoutClients(): Report {
+  const heartbeat = missions['heartbeat']!
+  const settings = { ...createSettings(heartbeat, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot']), hasClients: false }
+  return buildReport(replay(recordInputs(heartbeat, 1, settings, [{ kind: 'end', atMs: 60_000 }])), heartbeat)
+}
+
 test('every metric has either a value or a reason for its absence', () => {
-  const heartbeat = botRound(1, 'heartbeat')
+  const heartbeat = roundWithoutClients()
   const clocks = botRound(1, 'logical-clocks')
   expect(metricValuesOf([heartbeat])).toMatchObject({
-    asked: 'no clients in this mission',
-    p99: 'no clients in this mission',
-    timeout: 'no clients in this mission',
+    asked: 'no clients in this round',
+    p99: 'no clients in this round',
+    timeout: 'no clients in this round',
     leaderless: 'no leader in this mission',
     behindMax: 'this mission does not measure lag',
     quality: 'no student played',
@@ -250,13 +258,13 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   expect(latencyRows({ ...seat, latencyMs: { 50: null, 95: null, 99: null, 99.9: null } })).toEqual(
     Array.from({ length: 3 }, () => 'this node answered no requests'),
   )
-  const heartbeat = botRound(1, 'heartbeat')
+  const heartbeat = roundWithoutClients()
   expect(
     heartbeat.seats
       .slice(0, 1)
       .flatMap(item => seatMetricRows(item, heartbeat, reportText))
       .find(({ key }) => key === 'p99')?.missingReason,
-  ).toBe('no clients in this mission')
+  ).toBe('no clients in this round')
 })
 
 test('formats values with units, and never rounds up to 100%', () => {

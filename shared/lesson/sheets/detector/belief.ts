@@ -52,8 +52,8 @@ function buildTimelines({ facts, node, header }: StudentRound, peer: NodeId): Pr
     if (fact.kind === 'crashed') trackCrash(detectors, fact)
     if (fact.kind === 'acted') trackAction(detectors, fact)
     if (fact.kind === 'delivered') trackDelivery(detectors, fact)
-    if (fact.kind === 'delivered' && fact.from === peer && whole.heartbeatTimesMs.at(-1) !== fact.atMs)
-      whole.heartbeatTimesMs.push(fact.atMs)
+    const isHeartbeat = fact.kind === 'delivered' && fact.from === peer && fact.body.kind === 'heartbeat'
+    if (isHeartbeat && whole.heartbeatTimesMs.at(-1) !== fact.atMs) whole.heartbeatTimesMs.push(fact.atMs)
     const belief = isSuspected(detectors, node, peer) ? 'suspected' : 'trusted'
     recordState(whole.belief, fact.atMs, states.has(node) ? 'away' : belief)
     recordState(whole.truth, fact.atMs, states.get(peer) ?? 'runs')

@@ -23,7 +23,7 @@ const common: SheetText<Answers, CriterionCode> = {
   example: {
     states: ['trusted', 'suspected', 'replaced', 'catching up', '', ''],
     arrows: [
-      { from: 0, to: 1, when: 'no new heartbeat for 18 s' },
+      { from: 0, to: 1, when: 'no new heartbeat for 20 s' },
       { from: 1, to: 0, when: 'a new heartbeat; the timeout gets longer' },
       { from: 1, to: 2, when: 'silent for 60 s' },
       { from: 2, to: 3, when: 'asks to come back' },

@@ -27,7 +27,7 @@ export const text: DetectorText = {
   example: {
     states: ['de confianza', 'sospechoso', 'sustituido', 'poniéndose al día', '', ''],
     arrows: [
-      { from: 0, to: 1, when: 'ningún latido nuevo en 18 s' },
+      { from: 0, to: 1, when: 'ningún latido nuevo en 20 s' },
       { from: 1, to: 0, when: 'un latido nuevo; el tiempo de espera aumenta' },
       { from: 1, to: 2, when: '60 s de silencio' },
       { from: 2, to: 3, when: 'pide volver' },

@@ -96,7 +96,7 @@ export interface StudentView {
   incorrectReplies?: readonly string[]
   /** The default target of an action. If absent, it is the peer that was last known as leader. */
   defaultTarget?: NodeId | null
-  /** Panels beside the stage, below the client requests or, in a mission without clients, in their place. */
+  /** Panels beside the stage, below the client requests or, at a node without clients, in their place. */
   panels?: readonly Panel[]
 }
 

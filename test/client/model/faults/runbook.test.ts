@@ -234,7 +234,7 @@ describe('runbook with jittered times and repeated fault types', () => {
 test("a legend lists only its mission's message families", () => {
   const families = Object.fromEntries(Object.entries(missions).map(([id, mission]) => [id, messageFamiliesOf(mission)]))
   expect(families).toMatchObject({
-    heartbeat: ['beat'],
+    heartbeat: ['beat', 'ask', 'answer'],
     election: ['beat', 'ask', 'answer'],
     'quorum-store': ['ask', 'answer', 'order'],
     'logical-clocks': ['answer', 'order'],

@@ -31,7 +31,10 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     if (ada === undefined || bo === undefined) throw new Error('two students')
     await instructor.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
-    expect(await ada.getByText('Clients ask you').count()).toBe(0)
+    await ada
+      .getByText(/^Sent to [A-E]\.$/)
+      .first()
+      .waitFor()
     await ada.locator('.slip', { hasText: 'Heartbeat' }).first().waitFor()
     // Select C explicitly. Otherwise the button retargets with each heartbeat and warns again.
     await ada.locator('[data-node="C"]').press('Enter')
@@ -59,7 +62,6 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       )
       .toBeGreaterThan(0)
     await instructor.locator('.invariant-status-broken', { hasText: 'suspicion-earned' }).waitFor()
-    // She may also have suspected peers that she had never heard from, which gives no warning.
     await expect
       .poll(
         async () => {
@@ -75,7 +77,6 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       )
       .toContain('nobody')
     const replay = await end(instructor, ada)
-    // This mission has no clients, so the debrief shows its own metrics.
     await ada.locator('.debrief .policy-metrics tr', { hasText: 'False suspicions a minute' }).waitFor()
     await replay
       .getByText(/suspected .* after receiving its heartbeat/)

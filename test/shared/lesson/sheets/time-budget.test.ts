@@ -99,6 +99,6 @@ describe('the slowest request of a round', () => {
     expect(flights).toBeGreaterThan(0)
   })
 
-  test('is null in a mission without clients', () =>
-    expect(timeBudgetWorksheet.prefill(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+  test('is null if no client was served', () =>
+    expect(timeBudgetWorksheet.prefill(playedRound('heartbeat', { durationMs: 15_000 }).rounds[0]!)).toBeNull())
 })

@@ -45,7 +45,8 @@ describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix
     const invalidTexts = Object.values(mission.scoring.invariants)
       .flatMap(({ statement, prevention }) => [statement, prevention])
       .filter(text =>
-        (text.match(DURATION_PATTERN) ?? []).some(duration => {
+        // An L0 duration may equal another timing's default.
+        (text.replaceAll(/\(\d+ s \w+ L0\)/g, '').match(DURATION_PATTERN) ?? []).some(duration => {
           const matching = differing.filter(([short]) => short === duration)
           return matching.length > 0 && !matching.some(([, long]) => text.includes(long))
         }),

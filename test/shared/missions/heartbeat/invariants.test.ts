@@ -11,17 +11,17 @@ const heartbeat = (n = 1): { kind: 'heartbeat'; seq: number } => ({ kind: 'heart
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 
 describe('strong-completeness', () => {
-  test('is violated 30 s after an undetected crash, with the crash as witness', () => {
+  test('is violated 40 s after an undetected crash, with the crash as witness', () => {
     const history = court('strong-completeness')
     const crash = history.crash(10_000, 'B')
-    history.advanceTo(39_999)
+    history.advanceTo(49_999)
     expect(history.verdicts).toEqual([])
-    history.advanceTo(40_000)
+    history.advanceTo(50_000)
     expect(history.verdicts).toMatchObject([
       {
-        atMs: 40_000,
+        atMs: 50_000,
         witness: [crash],
-        sentence: 'B crashed at 0:10, and 30 s later A still believed that it was alive.',
+        sentence: 'B crashed at 0:10, and 40 s of silence later A still trusted it with its clients’ jobs.',
       },
     ])
   })
@@ -30,14 +30,14 @@ describe('strong-completeness', () => {
     const history = court('strong-completeness')
     const crash = history.crash(10_000, 'B')
     const heard = history.deliver(14_000, 'A', 'B', heartbeat())
-    history.advanceTo(43_999)
+    history.advanceTo(53_999)
     expect(history.verdicts).toEqual([])
-    history.advanceTo(44_000)
+    history.advanceTo(54_000)
     expect(history.verdicts).toMatchObject([
       {
         witness: [crash, heard],
         sentence:
-          'B crashed at 0:10, its last heartbeat reached A at 0:14, and 30 s later A still believed that it was alive.',
+          'B crashed at 0:10, its last heartbeat reached A at 0:14, and 40 s of silence later A still trusted it with its clients’ jobs.',
       },
     ])
   })
@@ -53,7 +53,7 @@ describe('strong-completeness', () => {
   test('holds if the observer suspects in time, hears the restarted peer, crashes or is paused', () => {
     const suspects = court('strong-completeness')
     suspects.crash(10_000, 'B')
-    suspects.act(39_000, 'A', suspect('B'))
+    suspects.act(49_000, 'A', suspect('B'))
     const heard = court('strong-completeness')
     heard.crash(10_000, 'B')
     heard.restart(15_000, 'B')
@@ -75,29 +75,40 @@ describe('strong-completeness', () => {
     }
   })
 
+  test('does not take a job or a result for a heartbeat', () => {
+    const history = court('strong-completeness')
+    history.crash(10_000, 'B')
+    history.restart(20_000, 'B')
+    const job = { kind: 'job', job: 100, attempt: 1 }
+    history.deliver(30_000, 'A', 'B', job)
+    history.advanceTo(50_000)
+    expect(history.verdicts).toHaveLength(1)
+  })
+
   test('checks each observer separately', () => {
     const history = court('strong-completeness', 3)
     history.crash(10_000, 'C')
     history.act(25_000, 'A', suspect('C'))
     history.advanceTo(60_000)
     expect(history.verdicts.map(({ sentence }) => sentence)).toEqual([
-      'C crashed at 0:10, and 30 s later B still believed that it was alive.',
+      'C crashed at 0:10, and 40 s of silence later B still trusted it with its clients’ jobs.',
     ])
   })
 })
 
 describe('accuracy-returns', () => {
-  test('is violated when a suspicion outlasts a heartbeat by 10 s, with both as witness', () => {
+  test('is violated when a suspicion outlasts a heartbeat by 20 s, with both as witness', () => {
     const history = court('accuracy-returns')
     const suspicion = history.act(20_000, 'A', suspect('B'))
     const heard = history.deliver(25_000, 'A', 'B', heartbeat())
-    history.advanceTo(34_999)
+    history.advanceTo(44_999)
     expect(history.verdicts).toEqual([])
-    history.advanceTo(35_000)
+    history.advanceTo(45_000)
     expect(history.verdicts).toMatchObject([
       {
         witness: [suspicion, heard],
-        sentence: 'A suspected B at 0:20, then received its heartbeat, and 10 s later still suspected it.',
+        sentence:
+          'A suspected B at 0:20, then received its heartbeat, and 20 s later still suspected it and sent it no jobs.',
       },
     ])
   })
@@ -108,9 +119,9 @@ describe('accuracy-returns', () => {
     history.deliver(25_000, 'A', 'B', heartbeat())
     history.pause(30_000, 'A')
     history.resume(60_000, 'A', 30_000)
-    history.advanceTo(64_999)
+    history.advanceTo(74_999)
     expect(history.verdicts).toEqual([])
-    history.advanceTo(65_000)
+    history.advanceTo(75_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
@@ -123,7 +134,7 @@ describe('accuracy-returns', () => {
     history.advanceTo(60_000)
     expect(history.verdicts).toEqual([])
     history.deliver(61_000, 'A', 'B', heartbeat(3))
-    history.advanceTo(71_000)
+    history.advanceTo(81_000)
     expect(history.verdicts).toHaveLength(1)
   })
 
@@ -134,7 +145,7 @@ describe('accuracy-returns', () => {
     const retracted = court('accuracy-returns')
     retracted.act(20_000, 'A', suspect('B'))
     retracted.deliver(25_000, 'A', 'B', heartbeat())
-    retracted.act(34_000, 'A', { kind: 'trust', message: 1 } as { kind: 'trust' })
+    retracted.act(44_000, 'A', { kind: 'trust', message: 1 } as { kind: 'trust' })
     const crashed = court('accuracy-returns')
     crashed.act(20_000, 'A', suspect('B'))
     crashed.deliver(25_000, 'A', 'B', heartbeat())
@@ -157,9 +168,9 @@ describe('accuracy-returns for a crashed peer', () => {
     history.advanceTo(64_000)
     expect(history.verdicts).toEqual([])
     history.deliver(64_000, 'A', 'B', heartbeat(1))
-    history.advanceTo(73_999)
+    history.advanceTo(83_999)
     expect(history.verdicts).toEqual([])
-    history.advanceTo(74_000)
+    history.advanceTo(84_000)
     expect(history.verdicts).toHaveLength(1)
   })
 })

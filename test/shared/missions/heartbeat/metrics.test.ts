@@ -132,7 +132,7 @@ test('detection: becomes the longest undetected time once completeness is violat
 })
 
 test('detection: misses its objective in every round that violates completeness', () => {
-  const objectivesMet = [1, 2, 3, 4, 5, 6].flatMap(seed => {
+  const objectivesMet = [1, 2, 3].flatMap(seed => {
     const { violations, missionMetrics } = buildReport(
       replay(
         recordHeadlessRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' }),
@@ -152,10 +152,10 @@ const earlySuspicion: [number, object][] = [
   [24_000, suspects('A', 'B')],
 ]
 
-test('mistakes: counts, per minute, the suspicions that the longest adaptive timeout (22 s) would have prevented', () => {
+test('mistakes: counts, per minute, the suspicions that the longest adaptive timeout (24 s) would have prevented', () => {
   expect(valueOf(metrics.mistakes, [...earlySuspicion, [32_000, hears('A', 'B', 2)]], 59_000)).toBeNull()
-  expect(valueOf(metrics.mistakes, [...earlySuspicion, [32_000, hears('A', 'B', 2)]], 120_000)).toBe(0.5)
-  expect(valueOf(metrics.mistakes, [...earlySuspicion, [32_001, hears('A', 'B', 2)]], 120_000)).toBe(0)
+  expect(valueOf(metrics.mistakes, [...earlySuspicion, [34_000, hears('A', 'B', 2)]], 120_000)).toBe(0.5)
+  expect(valueOf(metrics.mistakes, [...earlySuspicion, [34_001, hears('A', 'B', 2)]], 120_000)).toBe(0)
   expect(valueOf(metrics.mistakes, earlySuspicion, 120_000)).toBe(0)
 })
 

@@ -28,18 +28,18 @@ const withGaps = (self: Self, gapsMs: number[]): Self => {
   return copy
 }
 
-test('estimates a timeout of 1.25 times the longest gap plus 2 s, from 13 to 22 s, once it has three gaps', () => {
+test('estimates a timeout of 1.25 times the longest gap plus 2 s, from 20 to 24 s, once it has three gaps', () => {
   const { self } = afterFaultFreeRun(30_000)
   expect(estimateTimeoutMs(withGaps(self, [6_000, 6_000]), 'B')).toBeNull()
-  expect(estimateTimeoutMs(withGaps(self, [6_000, 12_000, 7_000]), 'B')).toBe(17_000)
-  expect(estimateTimeoutMs(withGaps(self, [3_000, 3_000, 3_000]), 'B')).toBe(13_000)
-  expect(estimateTimeoutMs(withGaps(self, [6_000, 40_000, 3_000]), 'B')).toBe(22_000)
+  expect(estimateTimeoutMs(withGaps(self, [6_000, 16_000, 7_000]), 'B')).toBe(22_000)
+  expect(estimateTimeoutMs(withGaps(self, [3_000, 3_000, 3_000]), 'B')).toBe(20_000)
+  expect(estimateTimeoutMs(withGaps(self, [6_000, 40_000, 3_000]), 'B')).toBe(24_000)
 })
 
-test('suspects nobody without faults, and adapts the timeouts to the links', () => {
+test('suspects nobody without faults, and keeps the shortest adaptive timeout', () => {
   const { self } = afterFaultFreeRun(200_000)
   expect(Object.values(self.memory.peers).map(({ belief }) => belief)).toEqual(['alive', 'alive'])
-  for (const { adaptiveTimeoutMs } of Object.values(self.memory.peers)) expect(adaptiveTimeoutMs).toBeLessThan(18_000)
+  for (const { adaptiveTimeoutMs } of Object.values(self.memory.peers)) expect(adaptiveTimeoutMs).toBe(20_000)
 })
 
 test('targets the selected peer with its buttons, or else the first to time out', () => {
@@ -58,7 +58,7 @@ test('targets the selected peer with its buttons, or else the first to time out'
     ).dock.map(({ consequence }) => consequence)
   expect(labels(null)[0]).toMatch(/^C, silent for 4\d s$/)
   expect(labels('B')[0]).toMatch(/^B, silent for \d s$/)
-  expect(labels('B')[1]).toBe('set it for B')
+  expect(labels('B')).toContain('set it for B')
 })
 
 test('warns at L1 about a suspicion within 12 s of a heartbeat, but does not refuse it', () => {
@@ -71,7 +71,7 @@ test('warns at L1 about a suspicion within 12 s of a heartbeat, but does not ref
     'B',
   ).dock.find(({ action }) => action.kind === 'suspect')
   expect(suspect).toMatchObject({ refusal: null, action: { kind: 'suspect', peer: 'B' } })
-  expect(suspect?.warning).toMatch(/^You heard B \d s ago/)
+  expect(suspect?.warning).toMatch(/^B has been silent for \d s/)
 })
 
 test('offers to trust a suspect only on a heartbeat that arrived after the suspicion', () => {

@@ -34,12 +34,12 @@ describe('strong-completeness', () => {
   /** A is slow throughout, and B crashes repeatedly. */
   const steps: PlanStep[] = [
     { do: 'fault', atMs: 5_000, type: 'slow-node', params: { nodes: ['A'], workMs: 8_000 }, durationMs: null },
-    ...[30_000, 80_000, 130_000, 180_000].map((atMs): PlanStep => ({
+    ...[30_000, 100_000, 170_000].map((atMs): PlanStep => ({
       do: 'fault',
       atMs,
       type: 'crash',
       params: { nodes: ['B'] },
-      durationMs: 30_000,
+      durationMs: 50_000,
     })),
   ]
   const chaos: FaultPlan = { format: PLAN_FORMAT, title: 'Slow', missionId: null, seed: null, steps }
@@ -65,9 +65,9 @@ describe('strong-completeness', () => {
     endSlowFault(history, 50_000)
     history.deliver(51_000, 'A', 'B', heartbeat)
     history.crash(60_000, 'B')
-    history.advanceTo(89_999)
+    history.advanceTo(99_999)
     expect(history.verdicts).toEqual([])
-    history.advanceTo(90_000)
+    history.advanceTo(100_000)
     expect(history.verdicts).toHaveLength(1)
   })
 })
@@ -80,9 +80,9 @@ test('accuracy-returns does not count time during which the observer is slow, pa
   history.pause(40_000, 'A')
   endSlowFault(history, 50_000)
   history.resume(60_000, 'A', 20_000)
-  history.advanceTo(64_999)
+  history.advanceTo(74_999)
   expect(history.verdicts).toEqual([])
-  history.advanceTo(65_000)
+  history.advanceTo(75_000)
   expect(history.verdicts).toHaveLength(1)
 })
 
@@ -100,9 +100,9 @@ describe('suspicion-earned', () => {
       1,
       createSettings(mission, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']),
     )
-    sim.submit({ kind: 'fault', atMs: 30_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
-    sim.submit({ kind: 'act', atMs: 60_000, seat: 0, action: suspect('B') })
-    sim.runUntil(80_000)
+    sim.submit({ kind: 'fault', atMs: 30_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 4_000 })
+    sim.submit({ kind: 'act', atMs: 33_000, seat: 0, action: suspect('B') })
+    sim.runUntil(40_000)
     expect(kinds).toContain('suspect')
     expect(kinds).not.toContain('violated')
   })

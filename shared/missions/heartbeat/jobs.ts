@@ -1,0 +1,87 @@
+// The work that depends on the failure detector. Every node is both a coordinator and a worker. As a coordinator, it
+// sends each client's job to the next peer that it trusts, and replies when that peer returns the result. When it
+// suspects a worker, it cancels that worker's jobs and restarts them on the others, as MapReduce does (Dean and
+// Ghemawat, 2004). The worker is not told, so a job may run more than once.
+
+import type { Effects } from '../../sim/model/mission.ts'
+import type { ClockMs, NodeId } from '../../sim/model/types.ts'
+import { DEADLINE_MS } from './state.ts'
+import type { Assignment, HeartbeatTypes, JobMessage, Request, Self } from './state.ts'
+
+// The coordinator
+
+/** Returns the latest attempt at a request's job, or undefined if the node has not sent it yet. */
+export const assignmentOf = ({ memory }: Self, { operation }: Request): Assignment | undefined =>
+  memory.assignments.find(({ job }) => job === operation.job)
+
+/** Returns whether a request's job has not been sent yet, or has been cancelled. */
+export const needsWorker = (self: Self, request: Request): boolean =>
+  (assignmentOf(self, request)?.state ?? 'cancelled') === 'cancelled'
+
+export const hasResult = (self: Self, request: Request): boolean => assignmentOf(self, request)?.state === 'done'
+
+/** Returns the pending request that a result answers. Undefined if its attempt was cancelled, or its client is gone. */
+export const requestAnsweredBy = (self: Self, from: NodeId, { job, attempt }: JobMessage): Request | undefined =>
+  self.requests.find(request => {
+    const assignment = request.operation.job === job ? assignmentOf(self, request) : undefined
+    return assignment?.worker === from && assignment.attempt === attempt && assignment.state !== 'cancelled'
+  })
+
+/** Returns the attempts that are running at `worker` and whose clients still wait. */
+export const runningAt = (self: Self, worker: NodeId): Assignment[] =>
+  self.requests
+    .flatMap(request => assignmentOf(self, request) ?? [])
+    .filter(assignment => assignment.worker === worker && assignment.state === 'running')
+
+/** Returns the next trusted peer in round-robin order, or undefined if the node suspects all of them. */
+export function nextWorker({ id, peers, memory }: Self): NodeId | undefined {
+  const trusted = peers.filter(peer => memory.peers[peer]?.belief === 'alive')
+  return trusted.find(peer => peer > (memory.lastWorker ?? id)) ?? trusted[0]
+}
+
+/** Sends a request's job to the next trusted peer. Does nothing if there is none. */
+export function dispatch(self: Self, request: Request, out: Effects<HeartbeatTypes>): void {
+  const worker = nextWorker(self)
+  if (worker === undefined) return
+  const { job } = request.operation
+  const attempt = (assignmentOf(self, request)?.attempt ?? 0) + 1
+  // Rebuilding the list from the pending requests also forgets the jobs of clients that have gone.
+  const others = self.requests.flatMap(other => (other.operation.job === job ? [] : (assignmentOf(self, other) ?? [])))
+  self.memory.assignments = [...others, { job, attempt, worker, state: 'running' }]
+  self.memory.lastWorker = worker
+  out.send(worker, { kind: 'job', job, attempt })
+}
+
+/** Sends every job that needs a worker. */
+export function dispatchAll(self: Self, out: Effects<HeartbeatTypes>): void {
+  for (const request of self.requests) if (needsWorker(self, request)) dispatch(self, request, out)
+}
+
+/** Records a result. That of a cancelled attempt is ignored, or suspecting every peer would cost nothing. */
+export function recordResult(self: Self, from: NodeId, result: JobMessage): void {
+  const request = requestAnsweredBy(self, from, result)
+  const assignment = request === undefined ? undefined : assignmentOf(self, request)
+  if (assignment !== undefined) assignment.state = 'done'
+}
+
+// The worker
+
+/** Starts a job, unless that attempt is already running. A worker runs any number of jobs at once. */
+export function startJob({ memory, clockMs, timings }: Self, coordinator: NodeId, { job, attempt }: JobMessage): void {
+  if (memory.work.some(other => other.job === job && other.attempt === attempt)) return
+  // A student at L0 may never return a result. Nobody waits for one that is older than the clients' deadline.
+  memory.work = memory.work.filter(({ doneAtMs }) => clockMs - doneAtMs < DEADLINE_MS)
+  memory.work.push({ job, attempt, coordinator, doneAtMs: clockMs + timings.jobMs })
+}
+
+/** Returns when the worker's oldest job is done, or null if it has none. */
+export const nextJobDoneAtMs = ({ memory }: Self): ClockMs | null => memory.work[0]?.doneAtMs ?? null
+
+export const hasFinishedJob = (self: Self): boolean => self.clockMs >= (nextJobDoneAtMs(self) ?? Infinity)
+
+/** Sends the result of every finished job to its coordinator. */
+export function returnResults({ memory, clockMs }: Self, out: Effects<HeartbeatTypes>): void {
+  for (const { coordinator, job, attempt, doneAtMs } of memory.work)
+    if (doneAtMs <= clockMs) out.send(coordinator, { kind: 'result', job, attempt })
+  memory.work = memory.work.filter(({ doneAtMs }) => doneAtMs > clockMs)
+}

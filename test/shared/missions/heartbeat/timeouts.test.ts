@@ -1,0 +1,62 @@
+// Scripted students play the mission's fault plan at a human pace.
+
+import { describe, expect, test } from 'vitest'
+import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { playPacedClass } from '../../analysis/paced-class.ts'
+
+const mission = missions['heartbeat']!
+const SEEDS = seedsUpTo(sampleSize({ test: 4, soak: 100 }))
+
+/** Returns a node's longest time without a prompt to suspect, wait or trust. A stop and its end count as events. */
+function longestIdleMs(facts: readonly Fact[], node: string): number {
+  const isEvent = (fact: Fact): boolean =>
+    ['crashed', 'restarted', 'paused', 'resumed'].includes(fact.kind) ||
+    (fact.kind === 'timer' && /^(overdue|timeout)/.test(fact.name)) ||
+    (fact.kind === 'acted' && fact.rule === null)
+  const timesMs = [
+    0,
+    ...facts.filter(fact => fact.node === node && isEvent(fact)).map(({ atMs }) => atMs),
+    facts.at(-1)!.atMs,
+  ]
+  return Math.max(...timesMs.slice(1).map((atMs, index) => atMs - timesMs[index]!))
+}
+
+describe.each([
+  ['one student among bots', ['A']],
+  ['five students', ['A', 'B', 'C', 'D', 'E']],
+])('%s', (_title, nodes) => {
+  const play = (strategy: string, paceMs = 3_000) =>
+    SEEDS.map(seed =>
+      playPacedClass(mission, { seed, paceMs, strategyOf: seat => (seat < nodes.length ? strategy : null) }),
+    )
+  const countServed = (strategy: string): number =>
+    play(strategy)
+      .flatMap(({ facts }) => facts)
+      .filter(fact => fact.kind === 'replied' && nodes.includes(fact.node)).length
+
+  test('the right timeout serves clearly more clients than 10 s, never suspecting or suspecting everybody', () => {
+    const served = countServed('good')
+    expect(countServed('impatient') / served).toBeLessThan(0.9)
+    expect(countServed('trusting') / served).toBeLessThan(0.9)
+    expect(countServed('refusing') / served).toBeLessThan(0.1)
+  })
+
+  test('nobody is stopped, or without a decision, for more than 30 s', () => {
+    for (const { facts } of play('good'))
+      for (const node of nodes) expect(longestIdleMs(facts, node)).toBeLessThanOrEqual(30_000)
+  })
+})
+
+test.each([
+  ['take 6 s for a decision', { paceMs: 6_000 }],
+  ['press a second after they choose', { paceMs: 3_000, lagMs: 1_000 }],
+  ['never act', { paceMs: 3_000, strategyOf: () => 'idle' }],
+])('students who %s violate no safety invariant', (_title, options) => {
+  for (const seed of SEEDS) {
+    const causes = playPacedClass(mission, { seed, ...options }).watcher.causes()
+    expect(causes.flatMap(({ violations }) => violations).filter(isUnsafe)).toEqual([])
+  }
+})
