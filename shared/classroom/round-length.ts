@@ -9,8 +9,8 @@ import { ROUND_MINUTES_MAX } from './limits.ts'
 export const ROUND_MINUTES_DEFAULT = 5
 /**
  * Maximum simulated length of a round: ten minutes at ten times normal speed. Seven nodes at the highest heartbeat rate
- * produce 300,000 facts in that time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts of
- * twelve clusters.
+ * produce about 380,000 facts in that time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts
+ * of twelve clusters.
  */
 export const ROUND_MS_MAX = 6_000_000
 

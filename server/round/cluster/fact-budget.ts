@@ -4,7 +4,7 @@
 import { REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-/** Facts reserved for each remaining simulated ms: the rate of seven nodes at the shortest heartbeat interval. */
+/** Facts reserved for each remaining simulated ms: about the rate of seven nodes with frequent heartbeats. */
 const FACTS_PER_MS = 0.05
 /** Spare capacity below which actions are refused: first for seats with more actions than average, then for all. */
 const SPARE_FACTS_MIN = { busiest: 100_000, all: 30_000 } as const
