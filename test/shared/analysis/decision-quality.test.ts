@@ -41,7 +41,7 @@ describe.each(testedMissions)('decision quality in %s', (_id, mission) => {
     const { decisions, decisionCount, soundCount } = collectDecisions(mission, { level, strategy: 'good' })
     expect(decisions.filter(item => !item.isSound && item.choice !== 'nothing').map(formatDecision)).toEqual([])
     // At the slow timings of L0, a seat may have only routine work.
-    if (level !== 'L0') expect(decisionCount).toBeGreaterThan(0)
+    expect(decisionCount).toBeGreaterThanOrEqual(level === 'L0' ? 0 : 1)
     expect(soundCount).toBeGreaterThanOrEqual(0.98 * decisionCount)
   })
 
