@@ -23,6 +23,7 @@ function measure(mission: Mission) {
   const reckless = play('agreeing', 1_000)
   const idle = play('idle', 3_000)
   const sumOf = (field: 'served' | 'ended'): number => at3s.reduce((sum, result) => sum + result.availability[field], 0)
+  const shortfalls = [...at3s, ...at6s].flatMap(({ shortfall }) => shortfall ?? [])
   const row = {
     mission: mission.id,
     faultlessAt3s: percentOf(index => at3s[index]?.stars === 3),
@@ -31,13 +32,8 @@ function measure(mission: Mission) {
     recklessAbove: percentOf(index => reckless[index]!.stars > Math.min(at3s[index]!.stars, at6s[index]!.stars)),
     idleWithoutStar: percentOf(index => idle[index]?.stars === 0),
     availabilityAt3s: sumOf('ended') === 0 ? null : (100 * sumOf('served')) / sumOf('ended'),
-    shortfalls: Object.entries(
-      Object.groupBy(
-        [...at3s, ...at6s].flatMap(({ shortfall }) => shortfall ?? []),
-        code => code,
-      ),
-    )
-      .map(([code, all]) => `${code} ${all.length}`)
+    shortfalls: [...new Set(shortfalls)]
+      .map(code => `${code} ${shortfalls.filter(other => other === code).length}`)
       .join(', '),
   }
   const ok =
