@@ -1,6 +1,6 @@
 // The Spanish text of the invariants that several missions share.
 
-import { formatSeconds } from '../../i18n/format.ts'
+import { formatClock } from '../../i18n/format.ts'
 import type { InvariantText } from '../../sim/model/invariant.ts'
 import type { Json } from '../../sim/model/types.ts'
 
@@ -19,7 +19,7 @@ const describeOperation = ({ client, f, arg, result, status, atMs: [call, ret] }
       : status === 'ok'
         ? `leyó ${result === null ? 'nada' : JSON.stringify(result)}`
         : 'leía'
-  return `el cliente ${client + 1} ${what} (del segundo ${formatSeconds(Number(call), 'whole')} ${ret === null ? 'en adelante' : `al ${formatSeconds(Number(ret), 'whole')}`})`
+  return `el cliente ${client + 1} ${what} (de ${formatClock(call, 'm:ss')} ${ret === null ? 'en adelante' : `a ${formatClock(ret, 'm:ss')}`})`
 }
 
 /** For missions whose objects are registers. */
