@@ -1,4 +1,4 @@
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { resultText } from '../localized/result-text.ts'
 
 const STAR_PATH = 'M10 1.8l2.5 5.4 5.9.7-4.4 4 1.2 5.9-5.2-3-5.2 3 1.2-5.9-4.4-4 5.9-.7z'

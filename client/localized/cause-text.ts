@@ -1,4 +1,4 @@
-import type { RootCause } from '#shared/analysis/root-cause.ts'
+import type { RootCause } from '#shared/sim/model/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { describeChain } from './fact-text.ts'
 

@@ -1,4 +1,4 @@
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeChain, describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { english as resultText } from '#shared/describe/results.ts'

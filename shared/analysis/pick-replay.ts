@@ -3,7 +3,7 @@
 import type { LeaderlessInterval } from '../chaos/leaderless.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import { compareCauses } from './root-cause.ts'
-import type { RootCause } from './root-cause.ts'
+import type { RootCause } from '../sim/model/results.ts'
 
 /** The outcome of one cluster's round, for `pickReplay`. */
 export interface ClusterOutcome {

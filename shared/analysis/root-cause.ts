@@ -13,37 +13,13 @@
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
+import type { Blame, RootCause } from '../sim/model/results.ts'
 import type { FactNo, NodeId, SimMs } from '../sim/model/types.ts'
 import { VectorClocks } from './causality/vector-clocks.ts'
 import { isLate, isWrongMove } from './decisions/decision-quality.ts'
 import type { NodeDecision } from './decisions/decision-quality.ts'
 
 type Violation = FactOf<'violated'>
-
-/**
- * What a violation is attributed to. `late`: the node did not respond to `trigger` by `atMs`. `assumption`: a fault
- * broke an assumption of the algorithm, so nobody is at fault. `unknown`: no wrong move was found.
- */
-export type Blame =
-  | { kind: 'wrong-move'; node: NodeId; atMs: SimMs; move: FactOf<'acted'> }
-  | { kind: 'late'; node: NodeId; atMs: SimMs; trigger: Fact }
-  | { kind: 'assumption' | 'unknown' }
-
-/**
- * A root cause and its consequences, as plain JSON. `decision`, `fault` and `effect` form the chain that explains it,
- * which `describeChain` in `shared/describe/facts.ts` turns into three sentences.
- */
-export interface RootCause {
-  /** The time of the decision, or of the first violation if no decision is to blame. */
-  atMs: SimMs
-  decision: Blame
-  /** The fault that exposed the decision. Null if none was active. */
-  fault: FactOf<'fault-started'> | null
-  /** The first violation by that decision that a client saw, or else the first. */
-  effect: Violation
-  /** All violations with this cause, in order. */
-  violations: readonly Violation[]
-}
 
 /**
  * Returns whether a violation follows from a broken assumption of the algorithm, such as a clock that leaves its bound.

@@ -1,7 +1,7 @@
 // Selects the one moment of a round that the whole class discusses. It identifies no cluster or student.
 
 import type { ClusterOutcome } from '../analysis/pick-replay.ts'
-import type { RootCause } from '../analysis/root-cause.ts'
+import type { RootCause } from '../sim/model/results.ts'
 import { computeResultInSteps } from '../analysis/stars.ts'
 import { recordingEndMs } from '../recording/format.ts'
 import type { Fact, FactKind } from '../sim/model/facts.ts'

@@ -4,8 +4,7 @@
 
 import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
 import { countMoves } from '../analysis/decisions/decision-quality.ts'
-import type { MoveCounts, RoundResult } from '../analysis/public-results.ts'
-import type { RootCause } from '../analysis/root-cause.ts'
+import type { MoveCounts, RoundResult, RootCause } from '../sim/model/results.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { FactNo, Level, NodeId, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { NodeWorld } from '../sim/model/world.ts'

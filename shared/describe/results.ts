@@ -1,7 +1,6 @@
 // The wording of a round's result, shared by all pages, reports and the command line.
 
-import type { MoveCounts, RoundResult } from '../analysis/public-results.ts'
-import type { Blame } from '../analysis/root-cause.ts'
+import type { MoveCounts, RoundResult, Blame } from '../sim/model/results.ts'
 import type { Translation } from '../i18n/catalogue.ts'
 
 const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`

@@ -1,7 +1,7 @@
 // Puts the root causes of a round into words, and orders its violations by them.
 
 import { isUnsafe } from '../analysis/root-cause.ts'
-import type { RootCause } from '../analysis/root-cause.ts'
+import type { RootCause } from '../sim/model/results.ts'
 import type { FactDescriber } from '../describe/facts.ts'
 import type { FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'

@@ -1,6 +1,6 @@
 import { ERROR_CAUSES } from '../analysis/load.ts'
 import { sumMoves } from '../analysis/decisions/decision-quality.ts'
-import type { RoundResult } from '../analysis/public-results.ts'
+import type { RoundResult } from '../sim/model/results.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport } from './report.ts'

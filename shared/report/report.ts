@@ -1,12 +1,12 @@
 import type { ErrorCause, PERCENTILES } from '../analysis/load.ts'
 import type { RecordedAndCurrentVersions } from '../recording/replay.ts'
-import type { Blame } from '../analysis/root-cause.ts'
+import type { Blame, RoundResult } from '../sim/model/results.ts'
 import type { Chain } from '../describe/facts.ts'
 import type { InvariantOutcome } from '../analysis/invariant-coverage.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import type { Metric } from '../sim/model/metric.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
-import type { QualitySummary, RoundResult } from '../analysis/public-results.ts'
+import type { QualitySummary } from '../analysis/public-results.ts'
 
 /**
  * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are

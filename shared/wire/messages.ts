@@ -3,7 +3,8 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
-import type { QualitySummary, RoundResult } from '../analysis/public-results.ts'
+import type { RoundResult } from '../sim/model/results.ts'
+import type { QualitySummary } from '../analysis/public-results.ts'
 import type { CauseSummary } from '../analysis/root-cause.ts'
 import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/packed-facts.ts'

@@ -1,6 +1,6 @@
 // Stores the selected course and the missions that were practised in this browser.
 
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { tryOr } from './safe-storage.ts'
 
 const courseKey = 'netsplit-course'

@@ -1,5 +1,5 @@
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 

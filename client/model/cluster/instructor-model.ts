@@ -9,7 +9,7 @@ import { foldMetrics, metricsOf, createMetricsState } from '#shared/analysis/met
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { compareCauses } from '#shared/analysis/root-cause.ts'
 import type { CauseSummary } from '#shared/analysis/root-cause.ts'
 import { isServed } from '#shared/analysis/served.ts'

@@ -1,4 +1,4 @@
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { presetPlans } from '#shared/lesson/sessions/presets.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'

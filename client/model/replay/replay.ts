@@ -1,6 +1,5 @@
 import { describeChain, describeViolation, describeFact } from '../../localized/fact-text.ts'
-import type { RoundResult } from '#shared/analysis/public-results.ts'
-import type { Blame } from '#shared/analysis/root-cause.ts'
+import type { RoundResult, Blame } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import type { Chain } from '#shared/describe/facts.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'

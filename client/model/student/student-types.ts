@@ -1,5 +1,6 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import type { QualitySummary, RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
+import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'

@@ -1,4 +1,5 @@
-import type { QualitySummary, RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
+import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { metricGroups, totalResult, formatMetricValue } from '#shared/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'

@@ -1,7 +1,7 @@
 import { findFailure } from '#shared/shrink/failure.ts'
 import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { resultOf, watchService } from '#shared/analysis/stars.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'

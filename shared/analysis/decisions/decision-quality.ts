@@ -30,7 +30,8 @@ import { pendingTasks } from './pending-tasks.ts'
 import { RecentStates } from './recent-states.ts'
 import { Provocation } from './provocation.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
-import type { MoveCounts, QualitySummary } from '../public-results.ts'
+import type { MoveCounts } from '../../sim/model/results.ts'
+import type { QualitySummary } from '../public-results.ts'
 
 /** An action of a student. It is prompted if it answers, in time or late, an offer that the student did not provoke. */
 export interface StudentAction {

@@ -1,7 +1,7 @@
 // The result of a homework round, for instructors. This module does not import the simulation.
 
 import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
-import type { RoundResult } from '../../analysis/public-results.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 

@@ -1,6 +1,6 @@
 import { countGradedMoves, gradeDecisionsInSteps } from '../../analysis/decisions/graded-decisions.ts'
 import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
-import type { RoundResult } from '../../analysis/public-results.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import { replayFromCache, parseCachedFacts } from '../../recording/cached-facts.ts'
 import { isVerified, missionOf, parseRecording, replay, compareVersion } from '../../recording/replay.ts'

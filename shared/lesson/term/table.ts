@@ -2,7 +2,7 @@
 // never shown as zero.
 
 import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
-import type { RoundResult } from '../../analysis/public-results.ts'
+import type { RoundResult } from '../../sim/model/results.ts'
 import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'

@@ -1,6 +1,6 @@
 // Hand-written results and root causes, for tests of the code that shows them.
 
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { CauseSummary } from '#shared/analysis/root-cause.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'

@@ -1,5 +1,5 @@
 import { summarizeCause } from '#shared/analysis/root-cause.ts'
-import type { RootCause } from '#shared/analysis/root-cause.ts'
+import type { RootCause } from '#shared/sim/model/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'

@@ -1,4 +1,4 @@
-import type { RoundResult } from '#shared/analysis/public-results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { Meter } from '../../../components/panels.tsx'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { resultText } from '../../../localized/result-text.ts'

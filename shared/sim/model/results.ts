@@ -1,0 +1,56 @@
+// The results of a round, which `shared/analysis` computes and `shared/describe` puts into words.
+
+import type { Fact, FactOf } from './facts.ts'
+import type { NodeId, SimMs } from './types.ts'
+
+/**
+ * A count of decisions. A move is `right` if a correct node with the same knowledge could have made it, and `wrong`
+ * otherwise. `late` counts the times that a necessary move was not made within ten seconds.
+ */
+export interface MoveCounts {
+  right: number
+  wrong: number
+  late: number
+}
+
+/** The result of a cluster's round. See docs/decisions/24-three-stars.md. */
+export interface RoundResult {
+  /** One for serving clients, a second for violating no invariant, a third for making no wrong move. */
+  stars: 0 | 1 | 2 | 3
+  /** Why the next star was not earned. Null with three stars. */
+  shortfall: 'few-served' | 'many-late' | 'violation' | 'wrong-move' | 'objective' | null
+  /** `ended` counts all requests that were served, refused, timed out or reached no node. */
+  availability: { served: number; ended: number }
+  /**
+   * The violations that cost a star, and their number of root causes. `isExercised` is false until something has
+   * happened that could have violated a safety invariant.
+   */
+  safety: { causes: number; violations: number; isExercised: boolean }
+  /** The moves of all students. Bots' moves never count. */
+  moves: MoveCounts
+}
+
+/**
+ * What a violation is attributed to. `late`: the node did not respond to `trigger` by `atMs`. `assumption`: a fault
+ * broke an assumption of the algorithm, so nobody is at fault. `unknown`: no wrong move was found.
+ */
+export type Blame =
+  | { kind: 'wrong-move'; node: NodeId; atMs: SimMs; move: FactOf<'acted'> }
+  | { kind: 'late'; node: NodeId; atMs: SimMs; trigger: Fact }
+  | { kind: 'assumption' | 'unknown' }
+
+/**
+ * A root cause and its consequences, as plain JSON. `decision`, `fault` and `effect` form the chain that explains it,
+ * which `describeChain` in `shared/describe/facts.ts` turns into three sentences.
+ */
+export interface RootCause {
+  /** The time of the decision, or of the first violation if no decision is to blame. */
+  atMs: SimMs
+  decision: Blame
+  /** The fault that exposed the decision. Null if none was active. */
+  fault: FactOf<'fault-started'> | null
+  /** The first violation by that decision that a client saw, or else the first. */
+  effect: FactOf<'violated'>
+  /** All violations with this cause, in order. */
+  violations: readonly FactOf<'violated'>[]
+}
