@@ -269,6 +269,8 @@ export function placePartitionLabel(
   height: number,
 ): { x: number; y: number } {
   const reach = { x: PARTITION_LABEL_PX.width / 2, y: PARTITION_LABEL_PX.height / 2 }
+  // A small stage has no legend at its foot, and needs the space.
+  const footRoom = height < 240 ? 8 : 30
   let best = { clearance: -Infinity, x: width / 2, y: reach.y }
   for (const [a, b] of lines)
     for (let step = 0; step <= 120; step += 1)
@@ -284,16 +286,16 @@ export function placePartitionLabel(
           x - reach.x < 8 ||
           x + reach.x > width - 8 ||
           y - reach.y < PARTITION_LABEL_PX.headRoom ||
-          y + reach.y > height - 30
+          y + reach.y > height - footRoom
         )
           continue
-        // A node's label hangs below it.
+        // A node extends from its centre to its label, which hangs 20 px below.
         const clearance = Math.min(
           ...Object.values(positions).map(
             position =>
               Math.hypot(
                 Math.max(0, Math.abs(x - position.x) - reach.x),
-                Math.max(0, Math.abs(y - position.y - 20) - reach.y),
+                Math.max(0, Math.abs(y - position.y - 10) - 10 - reach.y),
               ) - position.r,
           ),
         )

@@ -155,6 +155,24 @@ test('draws a partition along a line that separates its sides', () => {
   }
 })
 
+test("a partition's label fits between two nodes of the replay's small stage", () => {
+  const at = (x: number, y: number) => ({ x, y, r: 15 })
+  const spots = { A: at(94, 73), B: at(266, 52), C: at(373, 105), D: at(266, 158), E: at(94, 138) }
+  const label = placePartitionLabel(
+    [
+      [
+        { x: 0, y: 118 },
+        { x: 439, y: 62 },
+      ],
+    ],
+    spots,
+    439,
+    200,
+  )
+  expect(label.x).toBeGreaterThan(spots.E.x + spots.E.r)
+  expect(label.x + 130).toBeLessThan(spots.D.x - spots.D.r)
+})
+
 test("a bridge's label covers no node, for any bridge and sides", () => {
   const width = 802
   const height = 456
