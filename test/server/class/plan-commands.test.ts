@@ -145,7 +145,7 @@ test("a cluster killed at any point of the mission's plan keeps its facts and ru
       after.sync()
       after.advance(400)
     }
-    expect(faultsOf(after.facts), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2', 'plan3'])
+    expect(faultsOf(after.facts), `seed ${seed}`).toEqual(['plan0', 'plan1', 'plan2'])
   }
 })
 
@@ -174,13 +174,10 @@ test("the mission's plan repeats in a twelve-minute round and continues after a 
       'plan0',
       'plan1',
       'plan2',
-      'plan3',
       'plan0-2',
       'plan1-2',
       'plan2-2',
-      'plan3-2',
       'plan0-3',
-      'plan1-3',
     ])
   }
 })

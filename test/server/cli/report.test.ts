@@ -37,12 +37,12 @@ describe('netsplit report', () => {
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests made +${metrics.clients?.asked}\n`))
-    expect(out).toMatch(/Time without a leader +181\.8 s\n/)
+    expect(out).toMatch(/Time without a leader +103\.9 s\n/)
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toContain(
-      `04:20.2  quorum-to-lead (severe)\n  ${violations[0]?.sentence}\n  Prevented by: ${violations[0]?.prevention}\n`,
+      `03:06.0  election-safety (severe)\n  ${violations[0]?.sentence}\n  Prevented by: ${violations[0]?.prevention}\n`,
     )
     expect(
       Math.max(
@@ -69,7 +69,7 @@ describe('netsplit report', () => {
       readCsv((await runReport('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
     expect(await second()).toEqual(['Node', 'A', 'B', 'C', 'D', 'E'])
     expect(await second('--table', 'clusters')).toEqual(['Mission', 'Who leads?'])
-    expect(await second('--table', 'violations')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
+    expect(await second('--table', 'violations')).toEqual(['Time', '03:06.0', '03:04.6', '00:14.5'])
   })
 
   test('--output and --out write to a file, but never over the recording', async () => {

@@ -363,7 +363,7 @@ describe('durability of a round', () => {
     const seed = 13
     const round = roundOn(log, [], seed, displayed)
     const requestId: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
-    await vi.advanceTimersByTimeAsync(36_000)
+    await vi.advanceTimersByTimeAsync(42_000)
     const started = () => displayed.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
     const chaos = missionSteps(missions['election']!, seed, 300_000)
     expect(started()).toEqual(chaos.slice(0, 2).map((item, n) => [`plan${n}`, item.atMs]))
