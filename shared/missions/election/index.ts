@@ -44,7 +44,7 @@ export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
     workload: {
       clientCount: nodes => Math.max(1, nodes - 2),
       thinkTimeMs: () => [8_000, 16_000],
-      // A request may need two students' decisions: a redirect, and then the leader's reply.
+      // A request may have to wait for an election, and then for two students: one redirects it, and one serves it.
       deadlineMs: 60_000,
       operation: (client, n) => ({ kind: 'request', id: (client + 1) * 1_000 + n }),
       guarantee: { name: 'mutual exclusion', invariants: ['no-stale-serve'] },
