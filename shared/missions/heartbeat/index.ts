@@ -109,8 +109,6 @@ const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
  */
 const randomLimits: RandomFaultLimits = {
   ...otherLimits,
-  // Longer than `detectWithinMs`, or completeness would hardly ever be at stake.
-  crash: lastsUpTo(60_000),
   latency: { ...DEFAULT_FAULT_LIMITS.latency, ...lastsUpTo(90_000) },
   rate: { ...lastsUpTo(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
 }

@@ -31,16 +31,13 @@ const endSlowFault = (history: InvariantHarness, atMs: number): unknown =>
   history.emit(atMs, { ...empty, kind: 'fault-ended', fault: 's', type: 'slow-node', healed: true })
 
 describe('strong-completeness', () => {
-  /** A is slow throughout, and B crashes repeatedly. */
+  /** A is slow throughout, and B crashes repeatedly and stays unreachable after each restart. */
   const steps: PlanStep[] = [
     { do: 'fault', atMs: 5_000, type: 'slow-node', params: { nodes: ['A'], workMs: 8_000 }, durationMs: null },
-    ...[30_000, 100_000, 170_000].map((atMs): PlanStep => ({
-      do: 'fault',
-      atMs,
-      type: 'crash',
-      params: { nodes: ['B'] },
-      durationMs: 50_000,
-    })),
+    ...[30_000, 100_000, 170_000].flatMap((atMs): PlanStep[] => [
+      { do: 'fault', atMs, type: 'crash', params: { nodes: ['B'] }, durationMs: 30_000 },
+      { do: 'fault', atMs: atMs + 30_000, type: 'partition', params: { side: ['B'] }, durationMs: 20_000 },
+    ]),
   ]
   const chaos: FaultPlan = { format: PLAN_FORMAT, title: 'Slow', missionId: null, seed: null, steps }
   const blamed = (rules: string): Set<string> => {
