@@ -7,7 +7,7 @@ import type { Recording } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
-import type { RoundStart, SimMs } from '../sim/model/types.ts'
+import type { NodeId, RoundStart, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { countMoves, isLate, isWrongMove, watchDecisionQuality } from './decisions/decision-quality.ts'
 import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
@@ -20,7 +20,7 @@ import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
 /** The share of requests that a cluster must serve for the first star. Faults make many impossible to serve. */
-export const AVAILABILITY_MIN = 0.25
+const AVAILABILITY_MIN = 0.25
 
 /** What a result is computed from. */
 interface ResultInputs {
@@ -29,9 +29,18 @@ interface ResultInputs {
   causes: readonly Pick<RootCause, 'violations'>[]
   isExercised: boolean
   isObjectiveMissed: boolean
+  /** Whether bots stood in for absent or idle students for at least half of the students' time. */
+  isMostlyAbsent?: boolean
 }
 
-const STARS_AT_SHORTFALL = { 'few-served': 0, 'many-late': 0, violation: 1, 'wrong-move': 2, objective: 2 } as const
+const STARS_AT_SHORTFALL = {
+  'few-served': 0,
+  'many-late': 0,
+  absent: 0,
+  violation: 1,
+  'wrong-move': 2,
+  objective: 2,
+} as const
 
 /** Applies the rule for stars. */
 export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResult {
@@ -45,6 +54,7 @@ export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResu
   const checks = [
     ['few-served', availability.served < AVAILABILITY_MIN * availability.ended],
     ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= decisions.length],
+    ['absent', inputs.isMostlyAbsent === true],
     ['violation', unsafeCounts.length > 0],
     ['wrong-move', moves.wrong > 0],
     ['objective', inputs.isObjectiveMissed],
@@ -89,6 +99,28 @@ export function watchService(
   }
 }
 
+/** Compares the time for which students played their seats with the time for which bots stood in for them. */
+function watchAttendance(getSim: () => Simulation): { onFact(fact: Fact): void; isMostlyAbsent(): boolean } {
+  const standIns = new Set<NodeId>()
+  let studentCount = 0
+  let lastMs: SimMs = 0
+  let playedMs = 0
+  let stoodInMs = 0
+  return {
+    onFact(fact) {
+      playedMs += studentCount * (fact.atMs - lastMs)
+      stoodInMs += standIns.size * (fact.atMs - lastMs)
+      lastMs = fact.atMs
+      if (fact.n > 0 && fact.kind !== 'seat-changed') return
+      studentCount = getSim().world.nodes.filter(({ playedBy }) => playedBy === 'student').length
+      if (fact.kind !== 'seat-changed') return
+      if (fact.reason === 'absent' || fact.reason === 'idle') standIns.add(fact.node)
+      else standIns.delete(fact.node)
+    },
+    isMostlyAbsent: () => stoodInMs > 0 && stoodInMs >= playedMs,
+  }
+}
+
 export interface ResultWatcher {
   /** Call from the simulation's sink with every fact, in order from fact 0. */
   onFact(fact: Fact): void
@@ -106,6 +138,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const coverage = watchCoverage(mission, round)
   const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
   const service = watchService(mission, round)
+  const attendance = watchAttendance(getSim)
   const causes = (): readonly RootCause[] =>
     finder.causes(() => [...quality.decisions(), ...quality.botMistakes(), ...quality.delayedMistakes()])
   return {
@@ -116,10 +149,12 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       coverage.onFact(fact)
       finder.onFact(fact)
       service.onFact(fact)
+      attendance.onFact(fact)
     },
     result: () =>
       resultOf(mission, {
         ...service.result(),
+        isMostlyAbsent: attendance.isMostlyAbsent(),
         decisions: quality.decisions(),
         causes: causes(),
         isExercised: coverage.isSafetyExercised(),

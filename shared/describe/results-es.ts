@@ -8,6 +8,7 @@ export const spanish: ResultText = {
   shortfall: {
     'few-served': 'Se atendió menos de la cuarta parte de las peticiones.',
     'many-late': 'Al menos la mitad de las decisiones llegaron tarde o fueron rechazos sin motivo.',
+    absent: 'Los bots sustituyeron a los estudiantes al menos la mitad del tiempo.',
     violation: 'Se atendió a los clientes, pero se violó un invariante.',
     'wrong-move': 'Seguro, pero por suerte: una jugada incorrecta no llegó a causar daño.',
     objective: 'Seguro, pero no se alcanzó el objetivo.',

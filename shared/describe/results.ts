@@ -13,6 +13,7 @@ export const english = {
   shortfall: {
     'few-served': 'Fewer than a quarter of the requests were served.',
     'many-late': 'At least half of the decisions were late or refused for no reason.',
+    absent: 'Bots stood in for the students for at least half of the time.',
     violation: 'Clients were served, but an invariant was violated.',
     'wrong-move': 'Safe, but by luck: a wrong move happened to do no harm.',
     objective: 'Safe, but the objective was missed.',

@@ -170,15 +170,7 @@ test("the mission's plan repeats in a twelve-minute round and continues after a 
     const after = new ClusterRun(3, before.log, initialPlan, durationMs)
     expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
     runUntil(after, Infinity)
-    expect(faultsOf(after.facts)).toEqual([
-      'plan0',
-      'plan1',
-      'plan2',
-      'plan0-2',
-      'plan1-2',
-      'plan2-2',
-      'plan0-3',
-    ])
+    expect(faultsOf(after.facts)).toEqual(['plan0', 'plan1', 'plan2', 'plan0-2', 'plan1-2', 'plan2-2', 'plan0-3'])
   }
 })
 

@@ -5,8 +5,11 @@ import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { computeResultInSteps, resultOf } from '#shared/analysis/stars.ts'
 import { missions } from '#shared/missions/index.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { recordInputs } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { playPacedClass } from './paced-class.ts'
 
@@ -92,4 +95,27 @@ test('a recording gives the same result and causes as the live round', () => {
   const replayed = runToCompletion(computeResultInSteps(recording, quorumStore))
   expect(watcher.causes()).not.toEqual([])
   expect([replayed.result(), replayed.causes()]).toEqual([watcher.result(), watcher.causes()])
+})
+
+test.each([
+  [100_000, 'absent'],
+  [140_000, null],
+])('students who leave a round of four minutes after %i ms lack: %s', (atMs, shortfall) => {
+  const { recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 3_000 })
+  const leaving = [0, 1, 2, 3, 4].map((seat): Input => ({
+    kind: 'seat',
+    atMs,
+    seat,
+    playedBy: 'bot',
+    reason: 'absent',
+  }))
+  const inputs = [...inputsOf(recording).filter(input => input.kind !== 'act' || input.atMs < atMs), ...leaving]
+  const { seed, settings } = recording.header
+  const left = recordInputs(
+    quorumStore,
+    seed,
+    settings,
+    inputs.toSorted((a, b) => a.atMs - b.atMs),
+  )
+  expect(runToCompletion(computeResultInSteps(left, quorumStore)).result().shortfall).toBe(shortfall)
 })
