@@ -25,7 +25,7 @@ type Violation = FactOf<'violated'>
  * Returns whether a violation follows from a broken assumption of the algorithm, such as a clock that leaves its bound.
  * An invariant says so by naming the assumption in `values.assumption`.
  */
-export const isExcused = ({ values }: Pick<Violation, 'values'>): boolean => typeof values['assumption'] === 'string'
+const isExcused = ({ values }: Pick<Violation, 'values'>): boolean => typeof values['assumption'] === 'string'
 
 /** Returns whether a violation costs a star. Violations of liveness are listed, but do not. */
 export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boolean =>

@@ -103,7 +103,7 @@ const english = {
 export type FactText = Translation<typeof english>
 
 /** One step of the chain that explains a root cause. `atMs` and `fact` are null if the step did not occur. */
-export interface ChainStep {
+interface ChainStep {
   atMs: SimMs | null
   fact: FactNo | null
   sentence: string

@@ -2,14 +2,12 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
-/** Returns whether a cluster of this size has clients at any help level. If not, pages omit all mention of them. */
-export const missionHasClients = (mission: Pick<Mission, 'workload'>, nodeCount: number): boolean =>
-  LEVELS.some(level => mission.workload.clientCount(nodeCount, level) > 0)
-
-/** Returns whether clients send requests to this node. Some roles never receive any. */
+/** Returns whether clients send requests to this node. Some roles never receive any, and the tutorial has none. */
 export const nodeHasClients = (
   mission: Pick<Mission, 'workload'>,
   nodeCount: number,
   id: NodeId,
   roles: Roles = {},
-): boolean => missionHasClients(mission, nodeCount) && (mission.workload.contactNodes?.(roles).includes(id) ?? true)
+): boolean =>
+  LEVELS.some(level => mission.workload.clientCount(nodeCount, level) > 0) &&
+  (mission.workload.contactNodes?.(roles).includes(id) ?? true)

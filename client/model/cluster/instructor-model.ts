@@ -27,7 +27,6 @@ import { createClusterObserver } from './observer.ts'
 import type { ClusterObserver } from './observer.ts'
 import { createClusterClock } from './cluster-clock.ts'
 import type { ClusterClock } from './cluster-clock.ts'
-import { missionHasClients } from './has-clients.ts'
 
 /** How long packets are retained. The instructor view shows only the present. */
 const PACKET_RETENTION_MS = 60_000
@@ -69,8 +68,6 @@ export interface ObservedCluster {
   readonly badges: readonly NodeBadge[]
   readonly clock: ClusterClock
   readonly ended: boolean
-  /** Whether the mission has clients. */
-  readonly hasClients: boolean
   readonly hasLeaderRole: boolean
   /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
@@ -248,7 +245,6 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     result: start.result,
     causes: start.causes,
     ended: false,
-    hasClients: missionHasClients(mission, nodes.length),
     hasLeaderRole: mission.faults.leaderTracker !== undefined,
     leaders: () => leaders.current(),
     leaderless: nowMs => leaderless.longest(nowMs),

@@ -13,13 +13,12 @@ import { missionForRole } from '#shared/missions/resolve-text.ts'
 import { initialTimings } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '../../texts/common.ts'
-import { WRONG_ANSWER_PENALTY_KEY } from '#shared/sim/model/limits.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
 /** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
   const { parameters = {} } = mission.setup
-  if (!Object.hasOwn(parameters, WRONG_ANSWER_PENALTY_KEY)) return null
+  if (!Object.hasOwn(parameters, 'refusalPrice')) return null
   const round = initialTimings(mission, level, clusterSize, chosen)
   return <p class="quiet">{Object.entries(parameters).map(([name, { label }]) => `${label} ${round[name]}. `)}</p>
 }

@@ -17,7 +17,6 @@ import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from './own-rounds
 import { ResultMeters } from './round/result-meters.tsx'
 import { describeShortfall } from '../../components/stars.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
-import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { getDebriefModule } from './debrief/load.ts'
@@ -82,10 +81,7 @@ export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyVie
             {result !== null && (
               <>
                 <p>
-                  <ResultMeters
-                    result={result}
-                    hasClients={mission === undefined || missionHasClients(mission, lobby.clusterSize)}
-                  />
+                  <ResultMeters result={result} />
                 </p>
                 <p>{describeShortfall(result)}</p>
               </>

@@ -8,7 +8,6 @@ import { texts } from '../../texts/projector.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { Icon } from '../../components/icon.tsx'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
-import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { countFittingSentences, fontSizePx, layOutArc, cellScale } from './layout.ts'
 import type { GridCell } from './layout.ts'
@@ -143,7 +142,7 @@ export function ClusterCard({
           <Stars stars={result.stars} />
         </p>
       )}
-      {play !== null && (mission === undefined || missionHasClients(mission, cluster.seats.length)) && (
+      {play !== null && (
         <p>
           {resultText.availabilityLabel}: <b>{resultText.availability(play.availability)}</b>
         </p>

@@ -9,7 +9,6 @@ import { describeLoadState, texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/projector.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
-import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { ruleCardAtLevel } from '#shared/missions/resolve-text.ts'
 import { ClusterCard, OutcomeIcon } from './cluster-card.tsx'
 import { ProjectorLobby } from './lobby.tsx'
@@ -181,8 +180,6 @@ function ClusterOverview({
   const isOver = view.phase === 'debrief'
   const showsScore = view.live || isOver
   const mission = allMissions[view.mission]
-  const hasRequests =
-    mission === undefined || view.clusters.some(({ seats }) => missionHasClients(mission, seats.length))
   return (
     <main class="projector projector-islands">
       <Header view={view}>
@@ -202,7 +199,7 @@ function ClusterOverview({
         <Icon name="eye" sizePx={34} />
         <b>{isOver ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
         {isOver && <span class="projector-rule">{common.starRule}</span>}
-        {hasRequests && !isOver && (
+        {!isOver && (
           <>
             <span>{texts.lastTen}</span>
             <span>

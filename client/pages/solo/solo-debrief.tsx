@@ -7,7 +7,6 @@ import { Button } from '../../components/controls.tsx'
 import { handOverRecording } from '../../link/storage/hand-over.ts'
 import { openReplay } from '../../link/page/open-replay.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { DecisionReview } from '../play/decisions.tsx'
@@ -35,7 +34,7 @@ export interface SoloDebriefProps {
 
 /** The screen after a solo round: beliefs against the true state, the violations and where to look next. */
 export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: SoloDebriefProps) {
-  const { mission, nodes } = solo.choice
+  const { mission } = solo.choice
   const { hidden } = solo
   const recording = useMemo(() => solo.partialRecording(), [solo])
   const recordingText = (): string => encodeRecording(solo.recording())
@@ -88,7 +87,7 @@ export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: 
             <div class="solo-after">
               <section>
                 <p>
-                  <ResultMeters result={result} hasClients={missionHasClients(mission, nodes)} />
+                  <ResultMeters result={result} />
                 </p>
                 <p>{describeShortfall(result)}</p>
                 {!result.safety.isExercised && <p>{texts.untried}</p>}

@@ -30,7 +30,6 @@ export const defineMetric = <T extends object, S extends MissionTypes = MissionT
     fold(state: T, fact: Fact<S>): void
     value(state: T, nowMs: SimMs): number | null
     totals?: { at(state: T, nowMs: SimMs): MetricTotals; value(increase: MetricTotals): number | null }
-    valueForNode?(state: T, nowMs: SimMs, node: NodeId): number | null
   },
 ): MetricDefinition => metric
 

@@ -1,6 +1,5 @@
 import type { ClusterInfo } from './invariant.ts'
 import type { Fact } from './facts.ts'
-import type { NodeId } from './types.ts'
 
 /** Counts and durations accumulated since the start of the round. */
 export type MetricTotals = { readonly [name: string]: number }
@@ -19,8 +18,6 @@ export interface Metric {
    * a window. Absent for a metric about a single event, such as the last heal.
    */
   totals?: { at(state: object, nowMs: number): MetricTotals; value(increase: MetricTotals): number | null }
-  /** Returns the value for one node. Needed if the mission's score is based on this metric. */
-  valueForNode?(state: object, nowMs: number, node: NodeId): number | null
   objective: { atMost?: number; atLeast?: number } | null
   /** Percentile bounds for correct bots: the value is at most `atMost` in at least `percent` percent of runs. */
   percentileBounds?: readonly { percent: number; atMost: number }[]

@@ -29,7 +29,7 @@ test('says when no invariant was exercised, on the projector and on student page
   const exercised = { ...INITIAL_RESULT, safety: { causes: 0, violations: 0, isExercised: true } }
   expect(rendered({ result: exercised })).not.toContain('not exercised')
   expect(rendered({ result: INITIAL_RESULT })).toContain('not exercised')
-  expect(JSON.stringify(ResultMeters({ result: INITIAL_RESULT, hasClients: true }))).toContain('not exercised')
+  expect(JSON.stringify(ResultMeters({ result: INITIAL_RESULT }))).toContain('not exercised')
 })
 
 test('shows availability but no safety while the result is hidden', () => {

@@ -254,13 +254,12 @@ function SuggestedReplay({ session, recordingIdOf }: ResultProps) {
 function MetricsTable({ session, recordingIdOf }: ResultProps) {
   // Clusters with equal stars tie, and stay in their usual order.
   const clusters = (session.classView.value?.clusters ?? []).toSorted((a, b) => b.result.stars - a.result.stars)
-  const hasRequests = clusters.some(cluster => cluster.hasClients)
   const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (
     <table class="debrief-metrics">
       <thead>
         <tr>
-          {[t.cluster, texts.metrics.result, ...(hasRequests ? [t.p99] : [])].map(title => (
+          {[t.cluster, texts.metrics.result, t.p99].map(title => (
             <th scope="col" key={title}>
               {title}
             </th>
@@ -294,7 +293,7 @@ function MetricsTable({ session, recordingIdOf }: ResultProps) {
                   {resultText.safetyLabel}: <b>{resultText.safety(result.safety)}</b>
                 </p>
               </td>
-              {hasRequests && <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>}
+              <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
                 <td key={metric.id}>
                   {formatMetric(metric, t.none)}{' '}

@@ -41,9 +41,7 @@ function MetricValues({ session, cluster }: { session: InstructorSession; cluste
   const { result } = cluster
   const resultRows = [
     { label: texts.result, value: <Stars stars={result.stars} />, note: describeShortfall(result) },
-    ...(cluster.hasClients
-      ? [{ label: resultText.availabilityLabel, value: resultText.availability(result.availability) }]
-      : []),
+    { label: resultText.availabilityLabel, value: resultText.availability(result.availability) },
     { label: resultText.safetyLabel, value: resultText.safety(result.safety) },
   ]
   return (

@@ -28,7 +28,7 @@ import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
 import { Button } from '../../../components/controls.tsx'
 import { DisconnectedBanner, PlayTopBar } from './top-bar.tsx'
-import { missionHasClients, nodeHasClients } from '../../../model/cluster/has-clients.ts'
+import { nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { missionForRole } from '#shared/missions/resolve-text.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, pressGuessShortcut } from '../paused-overlay.tsx'
@@ -297,9 +297,7 @@ export function RoundScreen({ game, lobby, seat, tools = null, coach = null, asi
         {game.seating.value !== null && !game.isSolo && (
           <span class="wide-only">{texts.cluster(game.seating.value.cluster)}</span>
         )}
-        {student.result.value !== null && (
-          <ResultMeters result={student.result.value} hasClients={missionHasClients(seat.mission, nodes)} />
-        )}
+        {student.result.value !== null && <ResultMeters result={student.result.value} />}
         {lobby.paused && !game.isSolo && student.question.value === null && (
           <span class="stopped" role="status">
             {lobby.pauseReason === '' ? texts.stopped : texts.stoppedItself}

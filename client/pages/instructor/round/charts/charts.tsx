@@ -82,12 +82,8 @@ export function ClusterCharts({ session, cluster }: { session: InstructorSession
   return (
     <>
       <section class="charts" aria-label={texts.label}>
-        {cluster.hasClients && (
-          <>
-            <LatencyChart metrics={metrics} faultTimesMs={faultTimesMs} />
-            <ErrorsChart metrics={metrics} />
-          </>
-        )}
+        <LatencyChart metrics={metrics} faultTimesMs={faultTimesMs} />
+        <ErrorsChart metrics={metrics} />
         {metrics.replicationLag !== null && (
           <LagChart
             title={texts.behind(metrics.replicationLag.unit)}
@@ -95,29 +91,27 @@ export function ClusterCharts({ session, cluster }: { session: InstructorSession
             values={metrics.replicationLag.byNode}
           />
         )}
-        {cluster.hasClients && <QueueChart metrics={metrics} nodes={nodes} faultTimesMs={faultTimesMs} />}
+        <QueueChart metrics={metrics} nodes={nodes} faultTimesMs={faultTimesMs} />
         {metrics.missedHeartbeats !== null && <MissedHeartbeatsChart nodes={nodes} values={metrics.missedHeartbeats} />}
         <ClockSkewChart nodes={nodes} offsetsMs={nodes.map(node => cluster.observer.offsetMs(node, nowMs))} />
       </section>
-      {cluster.hasClients && (
-        <p class="charts-key" aria-hidden="true">
-          {PERCENTILES.map(percent => (
-            <span key={percent}>
-              <LegendLine percentile={percent} />p{percent.replace('.', '')}
-            </span>
-          ))}
-          <span>
-            <i class="key-fault" />
-            {texts.faultBegan}
+      <p class="charts-key" aria-hidden="true">
+        {PERCENTILES.map(percent => (
+          <span key={percent}>
+            <LegendLine percentile={percent} />p{percent.replace('.', '')}
           </span>
-          {ERROR_CAUSES.map(cause => (
-            <span key={cause} class={`key-${cause}`}>
-              <i />
-              {texts.causes[cause]}
-            </span>
-          ))}
-        </p>
-      )}
+        ))}
+        <span>
+          <i class="key-fault" />
+          {texts.faultBegan}
+        </span>
+        {ERROR_CAUSES.map(cause => (
+          <span key={cause} class={`key-${cause}`}>
+            <i />
+            {texts.causes[cause]}
+          </span>
+        ))}
+      </p>
     </>
   )
 }
