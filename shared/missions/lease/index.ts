@@ -21,9 +21,10 @@ const CLIENTS_PER_NODE = 9
 /** Many clients with long think times, so that a slow cluster receives as many requests as a fast one. */
 const workload: Workload<LeaseTypes> = {
   clientCount: nodes => CLIENTS_PER_NODE * nodes,
-  thinkTimeMs: () => [280_000, 320_000],
+  // The wide range spreads out the clients that one batch has served together.
+  thinkTimeMs: () => [200_000, 400_000],
   // Some clients start at once, so that the workers do not begin the round idle.
-  firstRequestByMs: client => (client % CLIENTS_PER_NODE === 0 ? 5_000 : null),
+  firstRequestByMs: client => (client % CLIENTS_PER_NODE === 0 ? 5_000 : 320_000),
   // More than four leases: two other workers may come first, one holder may pause, and a write may be lost.
   deadlineMs: 180_000,
   contactNodes: roles => nodesWithRole('worker', roles),
@@ -56,7 +57,7 @@ const pauseHolder = {
   when: holderIsWorking,
   type: 'pause',
   params: { nodes: ['holder'] },
-  durationMs: 45_000,
+  durationMs: 40_000,
 } as const
 
 /**
@@ -92,7 +93,7 @@ const faultPlan: readonly MissionStep[] = [
 interface LockTrackerState {
   holder: NodeId | null
   isWorking: boolean
-  /** Whether a holder has been paused during its work. */
+  /** Whether the latest pause of a holder came during its work, and not after its check. */
   wasWorkInterrupted: boolean
   /** The workers that have requested the lock manually, and so must be played by students. */
   students: { [node: NodeId]: true }
@@ -102,7 +103,7 @@ interface LockTrackerState {
 /**
  * Tracks the lock holder for the fault plan. If students play workers, the plan waits for one of them, preferably one
  * who has not been paused yet. A fault that hit a bot would deprive them of the experience that the mission is about.
- * Once a holder has been paused during its work, later faults wait for the second between a check and the send.
+ * After a pause during the work, and until the next pause, faults wait for the second between a check and the send.
  */
 const lockTracker: LockTracker = {
   init: (): LockTrackerState => ({
@@ -115,7 +116,8 @@ const lockTracker: LockTracker = {
   fold(state: LockTrackerState, fact) {
     if (fact.kind === 'seat-changed') delete state.students[fact.node]
     if (fact.kind === 'paused') state.everPaused[fact.node] = true
-    if (fact.kind === 'paused' && fact.node === state.holder) state.wasWorkInterrupted ||= state.isWorking
+    if (fact.kind === 'paused' && fact.node === state.holder && state.isWorking)
+      state.wasWorkInterrupted = !state.wasWorkInterrupted
     if ((fact.kind === 'paused' || fact.kind === 'crashed') && fact.node === state.holder) state.isWorking = false
     if (fact.kind !== 'acted') return
     const { node, rule, action } = fact

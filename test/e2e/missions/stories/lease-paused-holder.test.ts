@@ -9,7 +9,7 @@ describe.skipIf(isMissing('chromium'))('a paused lease holder in a class', () =>
   test('writes after its lease has expired, and both debriefs say so', async () => {
     const { lock, worker, command, runTo } = await playUntilLeaseGranted(app)
     await runTo(worker, /Work done\./)
-    await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 37_000 })
+    await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })
     await runTo(worker, /By your clock the lease has expired/)
     await worker.getByText('Your memory: the lock is yours', { exact: true }).waitFor()
     await press(worker, '1')

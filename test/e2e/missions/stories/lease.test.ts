@@ -12,7 +12,7 @@ describe.skipIf(isMissing('chromium'))('lease in a class', () => {
     await runTo(lock, /D asks for the lock/)
     await press(lock, '1')
     // After 4 s the grant has reached D, and D's read has reached the file server.
-    await runTo(lock, /D's lease expires in (3[0-5]|[12]?\d) s|D releases token 2/)
+    await runTo(lock, /D's lease expires in (3[01]|[12]?\d) s|D releases token 2/)
     await worker.getByText('You believe: the lock is yours', { exact: true }).waitFor()
     await press(worker, '1')
     await runTo(worker, /C rejects token 1: it has seen 2/)

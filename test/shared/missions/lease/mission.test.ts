@@ -116,7 +116,7 @@ describe('a paused holder', () => {
     const cluster = startWithPausedHolder()
     cluster.wait(46_000)
     expect(mission.view.drawing!(cluster.self('B'), CANVASES[0], null).summary).toMatch(
-      /the lock is yours.* 10 s past expiry/,
+      /the lock is yours.* 14 s past expiry/,
     )
     expect(mission.view.drawing!(cluster.self('B'), CANVASES[0], null).marks).toContainEqual(
       expect.objectContaining({ text: 'you were paused' }),
@@ -176,7 +176,7 @@ describe('a paused holder', () => {
   })
 })
 
-/** B has finished its work, and has about 30 s of its lease left. */
+/** B has finished its work, and has about 28 s of its lease left. */
 function startWithFinishedWork(...otherStudents: string[]): Cluster {
   const cluster = startCluster(['B', 'D', ...otherStudents])
   cluster.press('B', 'acquire')
@@ -274,7 +274,7 @@ describe('clock faults', () => {
     cluster.fault('clock-drift', { nodes: ['B'], msPerSecond: -50 }, 60_000)
     cluster.press('D', 'acquire')
     cluster.press('A', 'enqueue')
-    cluster.until(() => cluster.self('A').clockMs >= cluster.self('A').disk.grant!.grantedAtMs + 40_000)
+    cluster.until(() => cluster.self('A').clockMs >= cluster.self('A').disk.grant!.grantedAtMs + 36_000)
     cluster.press('A', 'grant-next')
     cluster.wait(500)
     expect([cluster.violated(), cluster.result().safety.violations]).toEqual([['one-holder'], 1])
@@ -412,7 +412,7 @@ describe('the lock service', () => {
     cluster.press('D', 'acquire')
     cluster.wait(3_000)
     cluster.fault('partition', { side: ['D'] }, 60_000)
-    cluster.wait(45_000)
+    cluster.wait(40_000)
     expect(cluster.self('A').disk.grant?.token).toBe(1)
   })
 })

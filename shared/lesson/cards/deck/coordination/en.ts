@@ -58,7 +58,7 @@ export const english = {
     idea: ['A lease is a lock that expires.', 'Nobody has to reach its holder.'],
     speakerNotes:
       'The holder counts from when it sent the request that was granted. The lock service counts from when it granted the lease. So the holder stops first.',
-    question: 'The holder is partitioned. When is the earliest safe time to grant the lock again?',
+    question: 'The holder is partitioned. How soon may another have the lock?',
     answer:
       'When the lease has expired by the lock service’s clock, and a drift margin later: the two clocks may run at different speeds.',
     vote: {

@@ -59,7 +59,7 @@ export const spanish: typeof english = {
     idea: ['Una concesión es un cerrojo que caduca.', 'No hace falta contactar con su titular.'],
     speakerNotes:
       'El titular cuenta desde que envió la petición que fue concedida. El servicio de cerrojos cuenta desde que la concedió. Así el titular se detiene primero.',
-    question: 'El titular está aislado. ¿Cuál es el primer momento seguro para volver a conceder el cerrojo?',
+    question: 'El titular está aislado. ¿Desde cuándo queda libre el cerrojo?',
     answer:
       'Cuando la concesión caduca según el reloj del servicio de cerrojos, y un margen de deriva después: los dos relojes pueden ir a distinto ritmo.',
     vote: {
