@@ -284,11 +284,9 @@ function MetricsTable({ session, recordingIdOf }: ResultProps) {
               <th scope="row">{cluster.name}</th>
               <td class="debrief-result">
                 <Stars stars={result.stars} /> {result.shortfall !== null && <small>{describeShortfall(result)}</small>}
-                {hasRequests && (
-                  <p>
-                    {resultText.availabilityLabel}: <b>{resultText.availability(result.availability)}</b>
-                  </p>
-                )}
+                <p>
+                  {resultText.availabilityLabel}: <b>{resultText.availability(result.availability)}</b>
+                </p>
                 <p>
                   {resultText.safetyLabel}: <b>{resultText.safety(result.safety)}</b>
                 </p>
