@@ -86,7 +86,7 @@ const faultPlan: readonly MissionStep[] = [
     params: { from: ['holder'], to: ['file'], ...uniformDelay, extraMs: 40_000, spreadMs: 0, share: 100 },
     durationMs: 30_000,
   },
-  { ...pauseHolder, atMs: 170_000 },
+  { ...pauseHolder, atMs: 170_000, durationMs: 36_000 },
 ]
 
 interface LockTrackerState {
@@ -155,7 +155,6 @@ export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
     scoring: {
       invariants,
       metrics,
-      // Granting early or writing late serves a few more clients, so the penalty must outweigh that gain.
     },
     buttons: createButtons(t.buttons),
     view: createView(t),

@@ -38,7 +38,7 @@ describe('a student', () => {
     const page = await joinByLink(app, code)
     await startIdleRound(app, opened, page)
     await page.keyboard.press('?')
-    await page.getByRole('dialog').getByText('Lead only with a majority,').waitFor()
+    await page.getByRole('dialog').getByText('Lead only with a majority').waitFor()
     await page.keyboard.press('5')
     await page.keyboard.press('Escape')
     await page.getByRole('dialog').waitFor({ state: 'detached' })

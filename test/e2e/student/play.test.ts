@@ -153,7 +153,7 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     for (const text of [
       'Left: your peers tell you.',
       'Your cluster needs exactly one leader',
-      'Vote once per term.',
+      'Vote once per term,',
       'Level 2.',
       'Left to you',
       'Otherwise deny the vote, and include your current term.',

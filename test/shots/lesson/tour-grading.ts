@@ -39,7 +39,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
   await page.goto(`${url}/grades?class=${code}&lang=es`)
   await page.getByRole('button', { name: 'Atrás' }).click()
-  await page.getByText('El clúster ganó').waitFor()
+  await page.getByText('Según la hoja:').waitFor()
   await capture('grades-sheet-light-es', page, true)
   await page.getByRole('radio', { name: 'Estudiantes' }).click()
   await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
