@@ -25,7 +25,7 @@ export const english = {
     set: 'Set it, and show its address',
   },
   results: {
-    rule: 'The grade depends on decision quality: the share of right moves. A late answer does not count; no answer counts as wrong. Every result comes from replaying the round.',
+    rule: 'The grade depends on decision quality: the share of right moves. A late answer does not count; a missing answer counts as wrong. Every result comes from replaying the round.',
     name: 'Student',
     result: 'Result of the round',
     quality: 'Decision quality',

@@ -29,7 +29,7 @@ export const english = {
   start: 'Start the round',
   again: 'Play it again',
   triesNote:
-    'Try as often as you like: the seed is the same each time. You choose which attempt you hand in. It is graded by its share of right moves: a late answer does not count, and no answer counts as wrong.',
+    'Try as often as you like: the seed is the same each time. You choose which attempt you hand in. It is graded by its share of right moves: a late answer does not count, and a missing answer counts as wrong.',
   whichTry: 'The attempt that you hand in',
   attempt: (n: number) => `Attempt ${n}`,
   goOn: { sheets: 'Continue to the worksheets', handIn: 'Continue to hand in' },

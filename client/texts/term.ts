@@ -13,7 +13,7 @@ export const english = {
   measures: { label: 'Rounds show', quality: 'Decision quality', stars: 'Cluster’s stars', played: 'Time played' },
   explained: {
     quality:
-      'Decision quality: the share of the student’s own moves that were right. A late answer does not count; no answer counts as wrong.',
+      'Decision quality: the share of the student’s own moves that were right. A late answer does not count; a missing answer counts as wrong.',
     stars:
       'The whole cluster’s stars: for serving clients, for no violation, and for no wrong move. They are not one student’s result.',
     played: 'How much of the round the student played. For the rest a bot stood in.',
@@ -48,7 +48,7 @@ export const english = {
     byQuality: 'A homework round gets its level from decision quality',
     from: (level: string): string => `${level} from (%)`,
     early:
-      'A late answer does not count. No answer counts as wrong, also in a skipped part of a round. Work that is handed in late is flagged, without a penalty.',
+      'A late answer does not count. A missing answer counts as wrong, also in a skipped part of a round. Work that is handed in late is flagged, without a penalty.',
     storageNote: 'Your numbers are saved with the class, on the server.',
     notSaved: 'Your numbers are not saved.',
     wrong: (max: number): string => `Type a number from 0 to ${max}, with two decimals at most.`,

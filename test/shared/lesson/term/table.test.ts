@@ -112,7 +112,7 @@ describe('the term table', () => {
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
 
-  test('ignores a late answer in decision quality, and counts no answer as wrong', () => {
+  test('ignores a late answer in decision quality, and counts a missing answer as wrong', () => {
     const quality = (right: number, wrong: number, late: number, missed: number) =>
       qualityPercentOf({ right, wrong, late, missed })
     expect([
