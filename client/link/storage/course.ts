@@ -13,8 +13,8 @@ export function saveCourse(course: string): void {
 }
 
 /**
- * Returns the missions with a finished practice round in this browser: the most stars of each by id, or null if no round
- * was played to its end.
+ * Returns the missions with a finished practice round in this browser: the most stars of each by id, or null if no
+ * round was played to its end.
  */
 export function loadPractisedMissions(): Map<string, RoundResult['stars'] | null> {
   const entries = tryOr(() => localStorage.getItem(practisedKey), null)?.split(' ') ?? []

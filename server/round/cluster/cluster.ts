@@ -203,8 +203,8 @@ export class Cluster {
   }
 
   /**
-   * Returns the result so far and its root causes. It is computed at most once per fact, and a part that has not changed
-   * keeps its identity.
+   * Returns the result so far and its root causes. It is computed at most once per fact, and a part that has not
+   * changed keeps its identity.
    */
   summary(): ClusterSummary {
     const before = this.#summarized

@@ -59,8 +59,8 @@ export function latenessAt(dueAtMs: number, { by, atMs, firstAtMs }: SubmissionT
 
 /**
  * Returns decision quality in whole percent: the share of right moves, where a decision that was never answered counts
- * as wrong. A late answer does not count, so a slow student loses nothing and one who leaves gains nothing. Returns null
- * if there were no decisions.
+ * as wrong. A late answer does not count, so a slow student loses nothing and one who leaves gains nothing. Returns
+ * null if there were no decisions.
  */
 export function qualityPercentOf(moves: GradedMoves | null): number | null {
   if (moves === null || moves.right + moves.wrong + moves.late + moves.missed === 0) return null

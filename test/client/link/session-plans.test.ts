@@ -37,8 +37,8 @@ test.each([
   ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2: "cues.1.kind" must be one of: card, sheet,'],
   [
     'another card',
-    withStep({ cues: [{ kind: 'card', card: 'raft' }] }),
-    'There is no card "raft". Use one of: definition,',
+    withStep({ cues: [{ kind: 'card', card: 'zab' }] }),
+    'There is no card "zab". Use one of: definition,',
   ],
   [
     'a mission to come',

@@ -32,7 +32,7 @@ test('the current slide and session progress survive a restart, and students nev
     slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
     submissionCount: 0,
   })
-  expect(await coInstructor.command({ kind: 'show', slide: { kind: 'card', card: 'raft' } })).toEqual({
+  expect(await coInstructor.command({ kind: 'show', slide: { kind: 'card', card: 'zab' } })).toEqual({
     ok: false,
     reason: 'This server has no such card, sheet or mission.',
   })

@@ -131,7 +131,11 @@ describe('the glossary', () => {
 
   test('ranks an exact match first, with all its meanings and cards', () => {
     expect(first(' Lease', 'en')).toMatchObject({ term: 'lease', cards: ['ladder', 'lease', 'fencing'] })
-    expect(first('quorum', 'en')?.meanings.map(meaning => meaning.missions)).toEqual([['quorum-store'], ['election']])
+    expect(first('quorum', 'en')?.meanings.map(meaning => meaning.missions)).toEqual([
+      ['quorum-store'],
+      ['election'],
+      ['cap'],
+    ])
     expect(first('hot', 'en')?.term).toBe('hot')
   })
 
