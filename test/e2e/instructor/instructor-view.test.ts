@@ -103,7 +103,7 @@ describe.skipIf(isMissing('chromium'))("the instructor view's inspection tools",
     await page.keyboard.press('Enter')
     const panel = page.getByRole('region', { name: 'Why election-safety was violated' })
     await panel
-      .getByText(/leader of term \d/)
+      .getByText(/led term \d/)
       .first()
       .waitFor()
     await panel.getByText('What would have prevented it').waitFor()

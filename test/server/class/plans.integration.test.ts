@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -242,11 +243,12 @@ describe("the mission's plan", () => {
     [true, 1],
   ])('with same seed %s, two clusters have %i sets of fault times', async (sameSeed, sets) => {
     const { instructor } = await createTestClass(server.url, 6)
-    // There are eighteen random times, so two seeds practically never agree on all of them.
+    // There are many random times, so two seeds practically never agree on all of them.
     await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameSeed })
     const { clusters } = await instructor.first('instructorView')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
-    expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.faults.plan.length))
+    const stepCount = missionSteps(registry['heartbeat']!, 1, 300_000).length
+    expect(times.map(({ length }) => length)).toEqual([stepCount, stepCount])
     expect(new Set(times.map(String)).size).toBe(sets)
     await expectOk(instructor.command({ kind: 'end' }))
   })
