@@ -8,7 +8,7 @@ import { searchedMissions } from '../../../../missions.ts'
 
 const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
 /** The listed seeds expose the planted bugs below, which few seeds do. */
-const SEEDS = seedsUpTo(ROUNDS, [62, 74, 27, 34])
+const SEEDS = seedsUpTo(ROUNDS, [20, 30, 12, 15])
 
 test.each(Object.keys(searchedMissions))(
   `%s: correct bots violate no invariant in ${ROUNDS} rounds against an omniscient adversary`,
