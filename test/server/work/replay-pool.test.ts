@@ -53,7 +53,7 @@ describe('ReplayPool', () => {
       pool.verify(sender('A', controller.signal), long, longCode).catch((error: unknown) => error),
     )
     const short = taskOf('election')
-    const { solution } = solve(short)
+    const { solution } = solve(short, 0)
     expect(await pool.verify(sender('B'), short, encodeAttempt(short, solution))).toMatchObject({
       result: { result: { moves: { right: expect.toSatisfy(count => count > 0) } } },
     })

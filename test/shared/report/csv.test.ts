@@ -61,7 +61,7 @@ describe('reportCsv', () => {
       'Headless',
       formatClock(report.causes[0]?.chain[2].atMs ?? 0),
       String(report.violations[0]?.atMs),
-      'election-safety',
+      'quorum-to-lead',
       'severe',
       report.causes[0]?.chain[2].sentence,
     ])

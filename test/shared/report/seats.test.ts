@@ -41,7 +41,7 @@ const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   )
 
 describe('seat reports', () => {
-  const played = play(mission, { seed: 4, level: 'L1', strategy: 'eager', minutes: 3, extraInputs: standInInputs })
+  const played = play(mission, { seed: 6, level: 'L1', strategy: 'eager', minutes: 3, extraInputs: standInInputs })
   const replayed = replay(played.recording)
   const report = buildReport(replayed, mission)
   const [own, other] = report.seats
@@ -300,7 +300,7 @@ test('the JSON format is stable', () => {
           ? 'null'
           : typeof value
   const eager = buildReport(
-    replay(play(mission, { seed: 2, level: 'L1', strategy: 'double-voter' }).recording),
+    replay(play(mission, { seed: 9, level: 'L1', strategy: 'double-voter' }).recording),
     mission,
   )
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
