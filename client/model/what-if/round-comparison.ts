@@ -195,7 +195,9 @@ function* comparableFacts(facts: readonly Fact[], fromMs: SimMs): Generator<Fact
 
 /** Returns a key for what happened, ignoring who decided it. A changed latency shows at the delivery, not the send. */
 function outcomeKey(fact: Fact): string {
-  return factComparisonKey(
-    fact.kind === 'sent' ? { ...fact, arrivals: [] } : fact.kind === 'acted' ? { ...fact, rule: null } : fact,
-  )
+  if (fact.kind === 'sent') return factComparisonKey({ ...fact, arrivals: [] })
+  if (fact.kind !== 'acted') return factComparisonKey(fact)
+  // A student's action and a rule's action list the same fields in different orders.
+  const sortedFields = Object.fromEntries(Object.entries(fact.action).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+  return factComparisonKey({ ...fact, action: { ...sortedFields, ...fact.action }, rule: null })
 }

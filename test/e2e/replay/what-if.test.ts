@@ -39,8 +39,9 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
 
   test("opens a fork's history beside the original by keyboard, and returns", async () => {
     const page = await openReplay()
+    // Fork at the witness's first fact, before the second vote. After that vote, A plays by the rules anyway.
     await page.keyboard.press('b')
-    await page.keyboard.press('ArrowLeft')
+    await page.keyboard.press('.')
     await page.keyboard.press('w')
     await page.locator('.what-if').waitFor()
     const choices = page.locator('.what-if [role="radiogroup"] input')
@@ -70,8 +71,8 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
   })
 
   test('composes a fork from faults and a misconception, and saves it as a recording that replays', async () => {
-    // All faults are still to come at 00:30.
-    const page = await openReplay(replayDoubleVote(3.5))
+    // All three faults are still to come at 00:30. Removing all of them would have a label of its own.
+    const page = await openReplay(replayDoubleVote(4))
     const { keyboard } = page
     await keyboard.press('w')
     await page.locator('.what-if').waitFor()

@@ -267,6 +267,20 @@ test('a fork without the second vote has no violation and reports the dropped de
   })
 })
 
+test('a bot that makes the same moves as the student does not diverge', () => {
+  const correct = replay(play(missions['election']!, { seed: 68, minutes: 1, level: 'L1', strategy: 'good' }).recording)
+  const redirect = inputsOf(correct.recording).find(input => input.kind === 'act' && input.action.kind === 'redirect')!
+  const branch = runToCompletion(
+    buildForkComparison(
+      runToCompletion(buildReplayRound(correct)),
+      { key: 'x', label: 'x', changes: [{ kind: 'play', seat: 0, misconception: null }] },
+      redirect.atMs - 1,
+    ),
+  )!
+  expect(branch.fork?.dropped[0]).toMatchObject({ atMs: redirect.atMs, cause: 'replaced' })
+  expect(branch.firstDifference).toBeNull()
+})
+
 test('the first difference is the first differing effect, never the change itself', () => {
   const changes = new Set([
     'seat-changed',
@@ -277,14 +291,18 @@ test('the first difference is the first differing effect, never the change itsel
     'fault-refused',
   ])
   const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
-  /** Normalises facts by removing their numbers, planned arrivals and rules. */
+  /** Normalises facts by removing their numbers, planned arrivals and rules, and by sorting their fields. */
   const happened = (facts: readonly Fact[]) =>
     facts
       .filter(({ kind }) => !changes.has(kind))
       .map(fact => ({
         n: fact.n,
         atMs: fact.atMs,
-        as: JSON.stringify({ ...fact, n: 0, before: [], because: [], arrivals: [], rule: null }),
+        as: JSON.stringify(
+          { ...fact, n: 0, before: [], because: [], arrivals: [], rule: null },
+          (_key, value: unknown) =>
+            value?.constructor === Object ? Object.entries(value).toSorted(([a], [b]) => a.localeCompare(b)) : value,
+        ),
       }))
   const ours = happened(replayed.facts)
   let changesFirst = 0
