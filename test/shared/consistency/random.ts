@@ -136,6 +136,16 @@ export const referenceObjects: { readonly [type: string]: ReferenceObject } = {
   },
 }
 
+/** A counter whose updates return the new value, as Redis's INCR does. */
+export const returningCounter: ReferenceObject = {
+  ...referenceObjects['counter']!,
+  apply(state, request) {
+    const next = referenceObjects['counter']!.apply(state, request)!.state
+    return { state: next, result: next }
+  },
+  randomResult: random => random(5) - 1,
+}
+
 /** Size limits of a random history. */
 export interface Sizes {
   clientsMax: number

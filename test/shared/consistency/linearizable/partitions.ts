@@ -5,7 +5,7 @@ import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'
-import type { Random } from '../random.ts'
+import type { Random, ReferenceObject } from '../random.ts'
 
 /** The orders that checks enforce, each with its name for test titles. */
 export const orders: readonly (readonly [string, Precedes])[] = [
@@ -17,11 +17,15 @@ export const orders: readonly (readonly [string, Precedes])[] = [
 export const REGRESSION_SEEDS: readonly number[] = [362, 624, 2202]
 
 /** Returns up to eight operations of one partition of a random history. */
-export function randomPartition(type: string, seed: number): { model: Model; operations: Operation[] } {
+export function randomPartition(
+  type: string,
+  seed: number,
+  reference?: ReferenceObject,
+): { model: Model; operations: Operation[] } {
   const {
     model: { init },
     operations,
-  } = randomHistory(type, seed, seed % 4 === 0 ? MEDIUM_SIZES : undefined)
+  } = randomHistory(type, seed, seed % 4 === 0 ? MEDIUM_SIZES : undefined, reference)
   const model = models[type]!.create(init)
   return {
     model,

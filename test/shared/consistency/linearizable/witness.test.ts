@@ -11,6 +11,7 @@ import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/
 import { models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
 import { hasOrder } from '../orders/has-order.ts'
+import { returningCounter } from '../random.ts'
 import { orders, randomPartition } from './partitions.ts'
 import type { Mutation } from './mutation.ts'
 import { withMutations } from './mutation.ts'
@@ -98,8 +99,8 @@ describe('operations dropped from a witness explain no response', () => {
       [
         {
           file,
-          from: 'read.result !== undefined && !before(read, op)',
-          to: 'read.result !== undefined && op.call < read.call',
+          from: `typeof other.result === 'number' && !before(other, op)`,
+          to: `typeof other.result === 'number' && op.call < other.call`,
         },
       ],
     ],
@@ -187,6 +188,30 @@ describe('a suffix is a violation only if the whole history is', () => {
         (mutant: SuffixModule) => compareSuffixes(mutant.findViolatingSuffix, type, COUNT).seed,
       ),
     ).not.toBeNull()
+  })
+})
+
+describe('a counter whose updates return the new value', () => {
+  test.each(orders)('dropping useless operations does not change the brute-force verdict: %s', (_, before) => {
+    const compared = compareRelaxation(relaxationRulesFor, 'counter', before, COUNT, returningCounter)
+    expect(compared).toMatchObject({ seed: null })
+    expect(Math.min(compared.dropped, compared.violated)).toBeGreaterThan(COUNT / 30)
+  })
+
+  test('the comparison detects a mutation: only reads can observe an update', async () => {
+    const file = 'linearizable/relaxation-rules.ts'
+    expect(
+      await withMutations(
+        file,
+        [{ file, from: `typeof other.result === 'number'`, to: `other.f === 'read' && other.result !== undefined` }],
+        (mutant: RulesModule) =>
+          compareRelaxation(mutant.relaxationRulesFor, 'counter', realTimeOrder, COUNT, returningCounter).seed,
+      ),
+    ).not.toBeNull()
+  })
+
+  test('a suffix is a violation only if the whole history is', () => {
+    expect(compareSuffixes(findViolatingSuffix, 'counter', COUNT, returningCounter)).toMatchObject({ seed: null })
   })
 })
 

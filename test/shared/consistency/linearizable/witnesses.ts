@@ -16,6 +16,7 @@ import { largeHistory } from '../large.ts'
 import { hasOrder } from '../orders/has-order.ts'
 import { REGRESSION_SEEDS, randomPartition, relaxRandomly } from './partitions.ts'
 import { createRandom } from '../random.ts'
+import type { ReferenceObject } from '../random.ts'
 
 /** The module under test, either the original or a mutant. */
 export interface RulesModule {
@@ -37,11 +38,12 @@ export function compareRelaxation(
   type: string,
   before: Precedes,
   count: number,
+  reference?: ReferenceObject,
 ): { seed: number | null; dropped: number; violated: number } {
   let dropped = 0
   let violated = 0
   for (const seed of seedsUpTo(count, REGRESSION_SEEDS)) {
-    const { model, operations } = randomPartition(type, seed)
+    const { model, operations } = randomPartition(type, seed, reference)
     const random = createRandom(seed)
     const { isReadOnly, dropUseless } = rules(type, model, before)
     const subset = relaxRandomly(operations, random, isReadOnly, 1 + random(6))
@@ -66,11 +68,12 @@ export function compareSuffixes(
   findSuffix: SuffixModule['findViolatingSuffix'],
   type: string,
   count: number,
+  reference?: ReferenceObject,
 ): { seed: number | null; suffixes: number; fine: number } {
   let suffixes = 0
   let fine = 0
   for (const seed of seedsUpTo(count, REGRESSION_SEEDS)) {
-    const { model, operations } = randomPartition(type, seed)
+    const { model, operations } = randomPartition(type, seed, reference)
     const suffix = findSuffix(
       type,
       operations,
