@@ -15,8 +15,15 @@ const crashAt = (atMs: number): MissionStep => ({
   durationMs: 5_000,
 })
 
-describe.each(Object.entries(missions))('default fault plan of %s', (_, mission) => {
+/** The number of steps that start too late for a round of one lap, and so run only if another lap follows. */
+const LATE_STEP_COUNTS: { readonly [id: string]: number } = { heartbeat: 2 }
+
+describe.each(Object.entries(missions))('default fault plan of %s', (id, mission) => {
   const planOf = (seed: number, durationMs = LAP_MS) => missionSteps(mission, seed, durationMs)
+
+  test('fits a round of one lap, except for its known late steps', () => {
+    expect(planOf(1)).toHaveLength(mission.faults.plan.length - (LATE_STEP_COUNTS[id] ?? 0))
+  })
 
   test('has times that are determined by the seed and vary between seeds', () => {
     const plans = seeds.map(seed => planOf(seed))
@@ -25,7 +32,7 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
   })
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
-    const plans = seeds.map(seed => planOf(seed))
+    const plans = seeds.map(seed => planOf(seed, 2 * LAP_MS))
     for (const [index, { jitterMs = 0, ...step }] of mission.faults.plan.entries()) {
       const allowed = Array.from({ length: jitterMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
       expect(new Set(plans.map(plan => plan[index]?.atMs))).toEqual(new Set(allowed))
@@ -35,7 +42,9 @@ describe.each(Object.entries(missions))('default fault plan of %s', (_, mission)
 
   test('draws new delays in each lap', () => {
     const repeats = seeds.filter(seed => {
-      const times = timesOf(planOf(seed, 2 * LAP_MS)).map(atMs => atMs % LAP_MS)
+      const times = timesOf(planOf(seed, 3 * LAP_MS))
+        .filter(atMs => atMs < 2 * LAP_MS)
+        .map(atMs => atMs % LAP_MS)
       expect(times).toHaveLength(2 * mission.faults.plan.length)
       return times.slice(0, mission.faults.plan.length).join() === times.slice(mission.faults.plan.length).join()
     })

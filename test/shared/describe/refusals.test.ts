@@ -16,7 +16,7 @@ const missionRefusals = Object.entries(missions).flatMap(([id, mission]) =>
   Object.keys(mission.protocol.refusals).map((code): [string, string, Refusal] => [
     id,
     code,
-    { code, name: 'B7', id: 'B7', count: 5, logLength: 5 } as Refusal,
+    { code, name: 'B7', id: 'B7', count: 5, logLength: 5, ballot: 11, promisedBallot: 12 } as Refusal,
   ]),
 )
 

@@ -112,6 +112,15 @@ describe('a parameter that a rule also sets', () => {
     const sim = startAtL3(mission)
     const slider = slidersOf(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Slider
     setSlider(sim, slider, 33_000)
+    // Without a long gap between heartbeats, an adaptive timeout stays at its minimum.
+    sim.submit({
+      kind: 'fault',
+      atMs: 3 * MINUTE_MS - 30_000,
+      id: 'hold',
+      type: 'hold',
+      params: { from: ['A', 'B'], to: ['C'] },
+      durationMs: 16_000,
+    })
     const tuned = new Set<number>()
     for (let minute = 2; minute < 12; minute++) {
       sim.runUntil(minute * MINUTE_MS)
