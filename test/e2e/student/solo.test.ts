@@ -2,9 +2,12 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
-import { setUpApp } from '../browser.ts'
+import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
 import { launchBrowser } from '../../bench/page/browser.ts'
+import { missions } from '#shared/missions/index.ts'
+import { playWithStudents } from '../../shared/debrief/students.ts'
+import { resumeSoloRound } from './resume-solo.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')
@@ -107,6 +110,21 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     expect(await page.locator('.result').count()).toBe(1)
     expect(new URL(page.url()).searchParams.get('seed')).toBe('4711')
     await replay.close()
+  })
+
+  test("shows all of heartbeat's gaps panel below a long list of jobs", async () => {
+    const mission = missions['heartbeat']!
+    const page = await app.visit('/solo')
+    const { recording } = playWithStudents(mission, { seed: 3, seats: [0], mistakePercent: 0, durationMs: 120_000 })
+    await resumeSoloRound(page, mission, recording, 40_000)
+    await page.locator('.ticket').nth(4).waitFor({ state: 'attached' })
+    const clippedPx = () => page.locator('.view-panels').evaluate(panels => panels.scrollHeight - panels.clientHeight)
+    for (const viewport of [LAPTOP_VIEWPORT, SHORT_VIEWPORT]) {
+      await page.setViewportSize(viewport)
+      await page.locator('.waits').waitFor()
+      await expect.poll(clippedPx).toBe(0)
+    }
+    expect(await findAxeViolations(page)).toEqual([])
   })
 
   test('offers the tutorial in the lobby, and leaves it when the class moves on', async () => {

@@ -54,13 +54,18 @@ export function RequestsPanel({
         {children}
       </section>
     )
+  // Without a button inside, the list itself must take the focus so that the keyboard can scroll it.
+  const needsTabStop = controls.tickets.length > 1 && controls.tickets.every(({ buttons }) => buttons.length === 0)
   return (
     <section class="side side-right" aria-label={texts.requestsTitle}>
       <h2 class="side-head">
         {texts.requestsTitle}
         {controls.tickets.length > 0 && <span>{texts.wait(controls.tickets.length)}</span>}
       </h2>
-      <div class="side-list">
+      <div
+        class="side-list"
+        {...(needsTabStop ? { tabIndex: 0, role: 'group', 'aria-label': texts.requestsTitle } : {})}
+      >
         {controls.tickets.length === 0 && (
           <p class="side-empty">{game.student.crash.value === null ? texts.noClient : texts.clientsDown}</p>
         )}
