@@ -29,7 +29,6 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       students: [ada, bo],
     } = await begin('heartbeat', 'L1')
     if (ada === undefined || bo === undefined) throw new Error('two students')
-    await instructor.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
     await ada
       .getByText(/^Sent to [A-E]\.$/)
