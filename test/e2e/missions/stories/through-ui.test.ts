@@ -187,7 +187,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
       expect(await answer(coordinator, false)).toMatch(/is (before|after)|are concurrent/)
       await instructor.locator('.invariant-status-broken', { hasText: 'right-answer' }).waitFor()
-      expect(await countViolations()).toBe(1)
+      await expect.poll(countViolations).toBe(1)
       const replay = await end(instructor, ada)
       expect(await replay.locator('body').innerText()).not.toContain('undefined')
     },
