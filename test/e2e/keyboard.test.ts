@@ -112,7 +112,8 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
         if ((await page.locator('.ask-form').count()) > 0) await page.keyboard.press('b')
         await page.waitForTimeout(300)
       }
-      await redirected.waitFor()
+      // The list of answers is hidden while an idle student is offered a bet.
+      await redirected.waitFor({ state: 'attached' })
       await expectOk(
         instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
       )
