@@ -102,13 +102,13 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     // Each of these letters is a page shortcut.
     await keyboard.type('vwpbo')
     expect(await field.inputValue()).toBe('vwpbo')
-    await field.fill('leader of term 2')
+    await field.fill('heartbeat for term 2')
     await expect
       .poll(async () => Number(await page.locator('.diagram-search output').getAttribute('data-matches')))
       .toBeGreaterThan(0)
     await fits(page)
     await keyboard.press('Enter')
-    await expect.poll(() => fact.textContent()).toContain('leader of term 2')
+    await expect.poll(() => fact.textContent()).toContain('heartbeat for term 2')
     await keyboard.press('Escape')
     await field.waitFor({ state: 'hidden' })
     expect(await page.locator('.replay.is-projector .diagram').count()).toBe(1)
