@@ -2,11 +2,11 @@
 
 import type { IncomingHttpHeaders } from 'node:http'
 import { ADDRESS_KEYS_MAX } from '#shared/wire/headers.ts'
-import { findInstructorRank } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import { hashSecret, matchesHash } from '../infra/secrets.ts'
 import type { Store } from '../store/types.ts'
 import { readBearerKeys } from './bearer-keys.ts'
+import { isProjectorKey } from './projector.ts'
 
 /** Returns whether `given` is the key for opening classes, comparing in constant time. */
 export const isOpenClassKey = (given: string, expected: string): boolean =>
@@ -21,10 +21,7 @@ export const isOpenClassKey = (given: string, expected: string): boolean =>
 export async function hasInstructorKey(store: Store, headers: IncomingHttpHeaders): Promise<boolean> {
   for (const { code, key } of (readBearerKeys(headers) ?? []).slice(0, ADDRESS_KEYS_MAX)) {
     const row = code === null ? null : await store.readClass(code)
-    if (row === null) continue
-    const record = recordOf(row)
-    if (findInstructorRank(record, row.instructorSecretHash, key) !== null) return true
-    if (record?.keys !== undefined && matchesHash(key, record.keys.projectorHash)) return true
+    if (row !== null && isProjectorKey(recordOf(row), row.instructorSecretHash, key)) return true
   }
   return false
 }

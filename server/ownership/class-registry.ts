@@ -130,13 +130,24 @@ export class ClassRegistry {
     }
   }
 
-  get dormantIds(): string[] {
-    return [...this.#dormant]
-  }
-
-  /** Forgets those of the dormant `candidates` that are not in `owned`: they were closed or acquired elsewhere. */
-  pruneDormant(owned: ReadonlyMap<string, unknown>, candidates: readonly string[] = this.dormantIds): void {
-    for (const classId of candidates) if (!owned.has(classId)) this.#dormant.delete(classId)
+  /**
+   * Call before reading the epochs from the store, and pass them to the returned function. It drops the classes that
+   * were held at the first call and have since been lost, logging `why`, and returns the sessions that are still owned.
+   * A class that is acquired between the two calls is left alone, because the epochs may predate it.
+   */
+  startEpochCheck(why: string): (epochs: ReadonlyMap<string, number>) => ClassSession[] {
+    const { sessions } = this
+    const dormantIds = [...this.#dormant]
+    return epochs => {
+      const owned: ClassSession[] = []
+      for (const session of sessions) {
+        if (session.record.phase === 'closed' || this.find(session.id) !== session) continue
+        if (epochs.get(session.id) === session.ownerEpoch) owned.push(session)
+        else session.stopServing(why)
+      }
+      for (const classId of dormantIds) if (!epochs.has(classId)) this.#dormant.delete(classId)
+      return owned
+    }
   }
 
   #mayRestore(classId: string): boolean {

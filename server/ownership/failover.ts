@@ -48,18 +48,12 @@ export async function startFailover(
 
   await lease.start(address, {
     renewing: () => {
-      // A renewal may overtake other calls, so its answer says nothing about classes that are acquired meanwhile.
-      const before = classes.sessions
-      const dormantBefore = classes.dormantIds
+      const dropLost = classes.startEpochCheck(
+        'Another server took it over after its lease expired, or an operator changed it.',
+      )
       if (lease.untilMs > 0 && !lease.isValid) state.takeoverAllowedAtMs = performance.now() + TAKEOVER_DELAY_MS
       return owned => {
-        for (const session of before) {
-          const hasEnded = session.record.phase === 'closed' || classes.find(session.id) !== session
-          if (hasEnded) continue
-          if (owned.get(session.id) === session.ownerEpoch) lease.logOwnership(session.id, session.ownerEpoch)
-          else session.stopServing('Another server took it over after its lease expired, or an operator changed it.')
-        }
-        classes.pruneDormant(owned, dormantBefore)
+        for (const session of dropLost(owned)) lease.logOwnership(session.id, session.ownerEpoch)
         state.restoring ??= restoreAvailable([...owned.keys()])
       }
     },

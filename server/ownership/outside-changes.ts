@@ -16,15 +16,8 @@ export function watchOutsideChanges(classes: ClassRegistry, store: Store): () =>
     if (isPolling) return
     isPolling = true
     try {
-      const before = classes.sessions
-      const dormantBefore = classes.dormantIds
-      const epochs = new Map((await store.listEpochs()).map(({ classId, ownerEpoch }) => [classId, ownerEpoch]))
-      for (const session of before) {
-        const hasEnded = session.record.phase === 'closed' || classes.find(session.id) !== session
-        if (!hasEnded && epochs.get(session.id) !== session.ownerEpoch)
-          session.stopServing('An operator deleted it or replaced its key.')
-      }
-      classes.pruneDormant(epochs, dormantBefore)
+      const dropLost = classes.startEpochCheck('An operator deleted it or replaced its key.')
+      dropLost(new Map((await store.listEpochs()).map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))
     } catch (error) {
       // The classes report a failing store themselves, and the next poll tries again.
       if (!(error instanceof StoreError)) throw error

@@ -15,12 +15,24 @@ export const locationFromEnvironment = (): DataLocation => ({
   databaseUrl: process.env['DATABASE_URL'] || undefined,
 })
 
+/**
+ * Captures the user, the password and the rest. It allows no `@` in the rest. One there means that an unescaped
+ * character ended the user name or password early, and part of the password could be taken for the host name.
+ */
+const URL_FORM = /^postgres(?:ql)?:\/\/(?:([^:@/?#]*)(?::([^@/?#]*))?@)?([^@]*)$/
+
+/** Separates the credentials of a PostgreSQL URL, still escaped, from the rest. Returns null if it is malformed. */
+export function splitDatabaseUrl(text: string): { user: string; password: string; url: URL } | null {
+  const [, user = '', password = '', rest] = URL_FORM.exec(text) ?? []
+  const url = rest === undefined ? null : URL.parse(`postgres://${rest}`)
+  return url === null ? null : { user, password, url }
+}
+
 /** Names a location for the operator, as in `the folder /srv/data`. The result never contains a password. */
 export function describeLocation({ folder, databaseUrl }: DataLocation): string {
   if (databaseUrl === undefined) return `the folder ${resolve(folder)}`
-  const [, rest] = /^postgres(?:ql)?:\/\/(?:[^@/?#]*@)?([^@]*)$/.exec(databaseUrl) ?? []
-  const url = rest === undefined ? null : URL.parse(`postgres://${rest}`)
-  if (url === null) return 'the PostgreSQL database of DATABASE_URL'
+  const url = splitDatabaseUrl(databaseUrl)?.url
+  if (url === undefined) return 'the PostgreSQL database of DATABASE_URL'
   const name = url.pathname.length > 1 ? ` ${url.pathname.slice(1)}` : ''
   return `the PostgreSQL database${name} on ${url.searchParams.get('host') ?? (url.host || 'localhost')}`
 }

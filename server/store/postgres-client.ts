@@ -11,6 +11,7 @@ import type { ConnectionOptions } from 'node:tls'
 import { Client, DatabaseError, escapeLiteral } from 'pg'
 import type { ClientConfig } from 'pg'
 import { CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS } from './limits.ts'
+import { splitDatabaseUrl } from './location.ts'
 import { StoreError } from './types.ts'
 
 /** The type OID of BIGINT, which `pg` returns as a string by default. No stored number exceeds 2^53. */
@@ -22,11 +23,6 @@ const WRONG_PASSWORD = '28P01'
 /** The SQLSTATE of a rejection by `pg_hba.conf`, which may depend on whether the connection is encrypted. */
 const NOT_AUTHORIZED = '28000'
 
-/**
- * Captures the user, the password and the rest. It allows no `@` in the rest. One there means that an unescaped
- * character ended the user name or password early, and part of the password could be taken for the host name.
- */
-const URL_FORM = /^postgres(?:ql)?:\/\/(?:([^:@/?#]*)(?::([^@/?#]*))?@)?([^@]*)$/
 const ESCAPES = '% @ : / ? # in the password written as %25 %40 %3A %2F %3F %23'
 /** Matches the search path among the server options of a URL, where a backslash escapes a space. */
 const SEARCH_PATH_OPTION = /(?:^|\s)(?:-c\s*|--)search[_-]path=((?:\\.|\S)*)/
@@ -150,13 +146,13 @@ interface DatabaseAddress {
 
 /** Parses a connection URL of libpq. `pg` takes omitted parts from the usual variables, such as `PGPASSWORD`. */
 function parseDatabaseUrl(text: string): DatabaseAddress {
-  const [, user = '', password = '', rest] = URL_FORM.exec(text) ?? []
-  const url = rest === undefined ? null : URL.parse(`postgres://${rest}`)
-  if (url === null)
+  const parts = splitDatabaseUrl(text)
+  if (parts === null)
     throw new StoreError(
       'storage-failed',
       `DATABASE_URL must read postgres://USER:PASSWORD@HOST:5432/DATABASE, with ${ESCAPES}.`,
     )
+  const { user, password, url } = parts
   // Unlike in a web form, a plus sign is not a space.
   const parameters = new URLSearchParams(url.search.replaceAll('+', '%2B'))
   const read = (name: string, fallback = ''): string | undefined =>
