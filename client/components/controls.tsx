@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
 import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
-import { readKey } from '../model/read-key.ts'
+import { arrowDirectionOf } from '../model/read-key.ts'
 
 export interface ButtonProps {
   children: ComponentChildren
@@ -110,8 +110,7 @@ export function SegmentedControl<T extends string | number>({
   onChange,
 }: SegmentedControlProps<T>) {
   const move = (event: KeyboardEvent) => {
-    const key = readKey(event)
-    const step = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 0
+    const step = arrowDirectionOf(event)
     const next =
       step === 0
         ? undefined

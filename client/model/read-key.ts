@@ -37,3 +37,9 @@ export function digitOf(event: KeyPress): number | null {
   const digit = key === '' ? '' : (/^(?:Digit|Numpad)(\d)$/.exec(event.code)?.[1] ?? key)
   return /^[1-9]$/.test(digit) ? Number(digit) : null
 }
+
+/** Returns 1 for the right and down arrows, -1 for the left and up arrows, and 0 for any other key. */
+export function arrowDirectionOf(event: KeyPress): -1 | 0 | 1 {
+  const key = readKey(event)
+  return key === 'ArrowRight' || key === 'ArrowDown' ? 1 : key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 0
+}

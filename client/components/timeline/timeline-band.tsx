@@ -40,10 +40,11 @@ export function FaultBand({
       </span>
     )
   const onKeyDown = (event: KeyboardEvent): void => {
+    const key = readKey(event)
     const stepMs = event.shiftKey ? 10_000 : 1_000
-    const deltaMs = readKey(event) === 'ArrowLeft' ? -stepMs : readKey(event) === 'ArrowRight' ? stepMs : 0
+    const deltaMs = key === 'ArrowLeft' ? -stepMs : key === 'ArrowRight' ? stepMs : 0
     if (deltaMs !== 0) edit.move(deltaMs)
-    else if (readKey(event) === 'Delete' || readKey(event) === 'Backspace') edit.remove()
+    else if (key === 'Delete' || key === 'Backspace') edit.remove()
     else return
     event.preventDefault()
     event.stopPropagation()

@@ -8,8 +8,7 @@ import { tryOr } from './safe-storage.ts'
 import { loadSeat, saveSeat } from './seats.ts'
 
 const identitiesSchema = z.object({
-  /** `token` is null for a student who has a personal link, so that the next user of a shared laptop cannot use it. */
-  previous: z.array(z.object({ id: z.string(), name: z.string(), token: z.string().nullable() })),
+  previous: z.array(z.object({ id: z.string(), name: z.string(), token: z.string() })),
 })
 type Identities = z.infer<typeof identitiesSchema>
 
@@ -25,9 +24,7 @@ export const idOfToken = (token: string): string => token.split('.', 1)[0] ?? ''
 
 /** Returns the students with a typed name as whom this browser was signed in before. */
 export const listPreviousStudents = (code: string): StudentCredentials[] =>
-  loadIdentities(code).previous.flatMap(({ id, name, token }) =>
-    token === null ? [] : { student: { id, name }, token },
-  )
+  loadIdentities(code).previous.map(({ id, name, token }) => ({ student: { id, name }, token }))
 
 /**
  * Signs this browser in with a token that the server has accepted, and remembers the student before. Resolves to false,
@@ -40,19 +37,15 @@ export async function switchStudent(code: string, seat: { name: string; token: s
   const heldId = heldToken === null ? null : idOfToken(heldToken)
   if (heldId === id) return saveSeat(code, seat)
   const heldWork = heldToken === null ? null : await fetchOwnWork({ code, key: heldToken })
+  const own = heldWork?.ok === true ? heldWork.value : null
+  const previous = loadIdentities(code).previous.filter(student => student.id !== id && student.id !== heldId)
+  // A student with a personal link is not remembered, so that the next user of a shared laptop cannot switch to them.
+  const hasOwnLink = own?.isListed === true && own.student.id === heldId
   // The server may have numbered the typed name, or an instructor may have changed it.
-  if (held !== null && heldWork?.ok === true) held.name = heldWork.value.student.name
-  const hasOwnLink = heldWork?.ok === true && heldWork.value.isListed && heldWork.value.student.id === heldId
-  const { previous } = loadIdentities(code)
-  const others = previous.filter(student => student.id !== id && student.id !== heldId)
-  const next: Identities = {
-    previous:
-      heldId === null
-        ? others
-        : [...others, { id: heldId, name: held?.name ?? '', token: hasOwnLink ? null : heldToken }],
-  }
+  const name = own?.student.name ?? held?.name ?? ''
+  if (heldToken !== null && !hasOwnLink) previous.push({ id: idOfToken(heldToken), name, token: heldToken })
   return tryOr(() => {
-    localStorage.setItem(storageKey(code), JSON.stringify(next))
+    localStorage.setItem(storageKey(code), JSON.stringify({ previous }))
     return saveSeat(code, seat)
   }, false)
 }

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks'
+import { isListed } from '#shared/classroom/seats.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyableLink } from '../../../components/class/copy-link.tsx'
@@ -50,7 +51,7 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
           <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
           <CopyableLink label={texts.address} url={url} />
           <AddressNotice use="homework" />
-          {work.students.every(({ listKey }) => listKey === undefined) && (
+          {!work.students.some(isListed) && (
             <p>
               {texts.noList.text} <a href={gradesPath(access.code, access.key, 'students')}>{texts.noList.link}</a>
             </p>

@@ -1,12 +1,13 @@
 import { useMemo } from 'preact/hooks'
+import { isListed } from '#shared/classroom/seats.ts'
 import { sanitizeText } from '#shared/classroom/sanitize-text.ts'
 import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
 import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
-import { FilePicker, Notice } from '../../../components/index.ts'
+import { Notice } from '../../../components/index.ts'
 import { addToClassList } from '../../../link/api/work.ts'
 import { texts as all } from '../../../texts/students.ts'
 import type { GradesTabProps } from '../tab.ts'
-import { ColumnPicker } from './column-picker.tsx'
+import { ColumnPicker, ListFilePicker } from './column-picker.tsx'
 import type { ListImport } from './column-picker.tsx'
 import { ConfirmDialog } from './confirm-dialog.tsx'
 
@@ -37,7 +38,7 @@ export function ClassListDialog({
   )
   // A listed student whose key is not in this list, but whose name is, is probably about to be added again.
   const otherNames = work.students
-    .filter(student => student.listKey !== undefined && !entries.some(({ known }) => known === student))
+    .filter(student => isListed(student) && !entries.some(({ known }) => known === student))
     .map(({ name }) => name)
   const repeats = entries.filter(({ name, known }) => known === undefined && otherNames.includes(name))
   return (
@@ -65,13 +66,7 @@ export function ClassListDialog({
         />
       </label>
       <div class="list-line">
-        <FilePicker
-          label={texts.file}
-          kind="button button-plain"
-          icon="open"
-          accept=".csv,.txt,.tsv"
-          onFile={file => void list.readFile(file)}
-        />
+        <ListFilePicker list={list} label={texts.file} />
         <small>{texts.stored}</small>
       </div>
       <ColumnPicker list={list} />

@@ -6,7 +6,7 @@ import { LIST_BYTES_MAX, parseListFile, parseListText } from '#shared/lesson/ter
 import type { ListError, ListRows, ParsedList } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { columnIndices, guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { ColumnsError, ListColumns, Roster } from '#shared/lesson/term/gradebook/roster.ts'
-import { Notice } from '../../../components/index.ts'
+import { FilePicker, Notice } from '../../../components/index.ts'
 import { texts as all } from '../../../texts/students.ts'
 import './lists.css'
 
@@ -60,6 +60,19 @@ export function useListImport(): ListImport {
   }
 }
 
+/** A button that reads a file into `list`. */
+export function ListFilePicker({ list, label, isPrimary }: { list: ListImport; label: string; isPrimary?: boolean }) {
+  return (
+    <FilePicker
+      label={label}
+      kind={`button button-${isPrimary === true ? 'primary' : 'plain'}`}
+      icon="open"
+      accept=".csv,.txt,.tsv"
+      onFile={file => void list.readFile(file)}
+    />
+  )
+}
+
 function describeError(error: ColumnsError): string {
   if (error.code === 'no-names') return texts.noNames
   return error.code === 'key-missing' ? texts.keyMissing(error.name) : texts.keyShared(error.name)
@@ -95,6 +108,7 @@ export function ColumnPicker({ list }: { list: ListImport }) {
     <label>
       <span>{texts[part]}</span>
       <select
+        class="compact-field"
         value={String(columns[part] ?? '')}
         onChange={({ currentTarget: { value } }) =>
           list.setColumns({ ...columns, [part]: value === '' ? null : Number(value) })

@@ -1,6 +1,7 @@
 // The students' personal links: one in a dialog, or all as a CSV file for a mail merge or on paper.
 
 import { useEffect, useState } from 'preact/hooks'
+import { isListed } from '#shared/classroom/seats.ts'
 import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
 import type { RosterEntry, StudentCredentials } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
@@ -32,9 +33,9 @@ export function PersonalLinkDialog({
 }) {
   const [credentials, setCredentials] = useState<StudentCredentials | null>(null)
   const [errorText, setErrorText] = useState<string | null>(null)
-  const [isBusy, setBusy] = useState(student.listKey !== undefined)
+  const [isBusy, setBusy] = useState(isListed(student))
   useEffect(() => {
-    if (student.listKey === undefined) return
+    if (!isListed(student)) return
     void fetchPersonalLinks(access).then(response => {
       setBusy(false)
       if (response.ok) setCredentials(response.value.links.find(link => link.student.id === student.id) ?? null)

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
+import { isListed } from '#shared/classroom/seats.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
@@ -29,8 +30,6 @@ type OpenDialog =
   | { is: 'merge'; merges: readonly Merge[] }
   | { is: 'remove'; students: readonly RosterEntry[] }
 
-const isVerified = ({ listKey }: RosterEntry): boolean => listKey !== undefined
-
 /** Confirms and makes merges. For one pair of the same kind, the instructor chooses which record stays. */
 function MergeStudentsDialog({
   access,
@@ -40,7 +39,7 @@ function MergeStudentsDialog({
   onClose,
 }: GradesTabProps & { proposed: readonly Merge[]; onClose: () => void }) {
   const [merges, setMerges] = useState(proposed)
-  const canSwap = merges.length === 1 && merges.every(({ from, into }) => isVerified(from) === isVerified(into))
+  const canSwap = merges.length === 1 && merges.every(({ from, into }) => isListed(from) === isListed(into))
   // Newest first, because a student may claim an older record that is itself merged into another.
   const request = () =>
     mergeStudents(
@@ -76,7 +75,7 @@ export function StudentsTab(props: GradesTabProps) {
     void list.readFile(file)
   })
 
-  const verified = students.filter(isVerified)
+  const verified = students.filter(isListed)
   // In joining order.
   const ticked = students.filter(({ id }) => tickedIds.includes(id))
   const [older, newer] = ticked
@@ -87,7 +86,7 @@ export function StudentsTab(props: GradesTabProps) {
   // The class list may have been added after a flood of typed names, and is not part of it.
   const tickLater = (): void => {
     const later = students.slice(students.findIndex(student => student === older))
-    setTickedIds(later.filter(student => !isVerified(student) || ticked.includes(student)).map(({ id }) => id))
+    setTickedIds(later.filter(student => !isListed(student) || ticked.includes(student)).map(({ id }) => id))
   }
   const close = (): void => {
     if (dialog?.is === 'list') list.readText('')
@@ -140,7 +139,7 @@ export function StudentsTab(props: GradesTabProps) {
                   <b>
                     <bdi>{student.name}</bdi>
                   </b>
-                  {isVerified(student) && student.listKey !== student.name && <small> {student.listKey}</small>}
+                  {isListed(student) && student.listKey !== student.name && <small> {student.listKey}</small>}
                 </label>
                 <small>
                   {describeOrigin(student)} · {texts.pieces(countPieces([student]))}
@@ -156,7 +155,7 @@ export function StudentsTab(props: GradesTabProps) {
             {newer !== undefined && ticked.length === 2 && (
               <Button
                 onClick={() => {
-                  const keepsNewer = isVerified(newer) && !isVerified(older)
+                  const keepsNewer = isListed(newer) && !isListed(older)
                   const merge = keepsNewer ? { from: older, into: newer } : { from: newer, into: older }
                   setDialog({ is: 'merge', merges: [merge] })
                 }}

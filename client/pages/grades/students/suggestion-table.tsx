@@ -70,6 +70,7 @@ export function SuggestionTable<Person>({
         </th>
         <td>
           <select
+            class="compact-field"
             aria-label={texts.personFor(student.name)}
             value={person === undefined ? '' : idOf(person)}
             onChange={event => setChoices({ ...choices, [student.id]: event.currentTarget.value })}

@@ -8,11 +8,11 @@ import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import type { StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
-import { Button, Dialog, FilePicker, Notice } from '../../../components/index.ts'
+import { Button, Dialog, Notice } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
-import { ColumnPicker } from '../students/column-picker.tsx'
+import { ColumnPicker, ListFilePicker } from '../students/column-picker.tsx'
 import type { ListImport } from '../students/column-picker.tsx'
 import { MergeDialog } from '../students/confirm-dialog.tsx'
 import { nameWithKey } from '../students/student-name.tsx'
@@ -67,13 +67,7 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
         </>
       )}
       <div class="term-line">
-        <FilePicker
-          label={table === null ? texts.choose : texts.another}
-          kind={`button button-${table === null ? 'primary' : 'plain'}`}
-          icon="open"
-          accept=".csv,.txt,.tsv"
-          onFile={file => void list.readFile(file)}
-        />
+        <ListFilePicker list={list} label={table === null ? texts.choose : texts.another} isPrimary={table === null} />
         <small>{texts.private}</small>
       </div>
       <ColumnPicker list={list} />

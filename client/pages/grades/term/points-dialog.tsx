@@ -36,6 +36,7 @@ function LevelInputs<L extends GradeLevel>({ values, max, labelOf, onChange }: L
         <label key={level}>
           <b>{labelOf(all.text.levels[level])}</b>
           <input
+            class="compact-field"
             inputMode="decimal"
             value={drafts[level] ?? values[level].toLocaleString(language, { useGrouping: false })}
             aria-invalid={isInvalid(level)}

@@ -13,7 +13,7 @@ import { SeatEditor } from '../class/roster.tsx'
 import { viewAsNode } from '../state/node-view.ts'
 import type { Seat } from '../class/roster.tsx'
 import type { InstructorSession } from '../state/session.ts'
-import { readKey } from '../../../model/read-key.ts'
+import { arrowDirectionOf } from '../../../model/read-key.ts'
 
 /** Order of the fault groups in the menu. */
 const GROUP_ORDER: readonly FaultGroup[] = ['nodes', 'network', 'messages', 'clocks']
@@ -37,8 +37,7 @@ function positionMenu(menu: HTMLElement, anchor: MenuAnchor): void {
 
 /** Moves the focus between the entries with the arrow keys, wrapping around. */
 function moveFocus(event: KeyboardEvent): void {
-  const key = readKey(event)
-  const direction = key === 'ArrowDown' || key === 'ArrowRight' ? 1 : key === 'ArrowUp' || key === 'ArrowLeft' ? -1 : 0
+  const direction = arrowDirectionOf(event)
   if (direction === 0 || !(event.currentTarget instanceof HTMLElement)) return
   const entries = [...event.currentTarget.querySelectorAll('button')]
   const index = entries.findIndex(entry => entry === document.activeElement)

@@ -7,7 +7,7 @@ import { texts as all } from '../../../texts/instructor-view.ts'
 import { stageHighlight } from '../faults/fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { readKey } from '../../../model/read-key.ts'
+import { arrowDirectionOf, readKey } from '../../../model/read-key.ts'
 
 const texts = all.checker
 
@@ -50,9 +50,7 @@ export function WitnessPanel({
       class="witness-panel"
       aria-label={texts.witnessTitle(item.invariant)}
       onKeyDown={event => {
-        const key = readKey(event)
-        const direction =
-          key === 'ArrowDown' || key === 'ArrowRight' ? 1 : key === 'ArrowUp' || key === 'ArrowLeft' ? -1 : 0
+        const direction = arrowDirectionOf(event)
         if (direction !== 0) moveBy(direction)
         else if (readKey(event) === 'Escape') onClose()
         else return

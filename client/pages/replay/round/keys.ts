@@ -31,17 +31,12 @@ function isHandledElsewhere(event: KeyboardEvent, wasClicked: boolean): boolean 
   if (document.querySelector('dialog[open]') !== null) return true
   const { target } = event
   if (!(target instanceof HTMLElement)) return false
+  const key = readKey(event)
   const field = target.closest('input:not([type="file"]), select, textarea')
   // A radio group uses only Space, Up and Down.
-  if (field !== null)
-    return (
-      !field.matches('[type="radio"]') ||
-      readKey(event) === ' ' ||
-      readKey(event) === 'ArrowUp' ||
-      readKey(event) === 'ArrowDown'
-    )
+  if (field !== null) return !field.matches('[type="radio"]') || key === ' ' || key === 'ArrowUp' || key === 'ArrowDown'
   // In the diagram, Shift with an arrow key pans.
-  if (event.shiftKey && readKey(event).startsWith('Arrow') && target.closest('.diagram') !== null) return true
+  if (event.shiftKey && key.startsWith('Arrow') && target.closest('.diagram') !== null) return true
   const control = target.closest('button, a, label, input, [role="slider"]')
   if (control === null) return false
   if (wasClicked) {
@@ -51,24 +46,23 @@ function isHandledElsewhere(event: KeyboardEvent, wasClicked: boolean): boolean 
     else target.blur()
     return false
   }
-  if (readKey(event) === ' ' || readKey(event) === 'Enter') return true
-  return readKey(event).startsWith('Arrow') && target.closest('[role="radiogroup"], [role="slider"]') !== null
+  if (key === ' ' || key === 'Enter') return true
+  return key.startsWith('Arrow') && target.closest('[role="radiogroup"], [role="slider"]') !== null
 }
 
 /**
  * Forwards the diagram's shortcuts to it when the focus is elsewhere. Returns true if the page should ignore the key.
  */
 function forwardToDiagram(event: KeyboardEvent): boolean {
-  const isDiagramKey = /^[+=\-_lLtT/]$/.test(readKey(event)) || (event.shiftKey && readKey(event).startsWith('Arrow'))
+  const key = readKey(event)
+  const isDiagramKey = /^[+=\-_lLtT/]$/.test(key) || (event.shiftKey && key.startsWith('Arrow'))
   const plot = document.querySelector('.diagram-plot')
   const isInside = event.target instanceof Element && event.target.closest('.diagram') !== null
-  if (isInside) return isDiagramKey || readKey(event) === '0' || readKey(event) === '9'
+  if (isInside) return isDiagramKey || key === '0' || key === '9'
   if (!isDiagramKey || plot === null) return false
   event.preventDefault()
   event.stopPropagation()
-  plot.dispatchEvent(
-    new KeyboardEvent('keydown', { key: readKey(event), shiftKey: event.shiftKey, bubbles: true, cancelable: true }),
-  )
+  plot.dispatchEvent(new KeyboardEvent('keydown', { key, shiftKey: event.shiftKey, bubbles: true, cancelable: true }))
   return true
 }
 
@@ -93,7 +87,8 @@ export function useReplayKeys(keys: ReplayKeyHandlers): void {
     const onKeyDown = (event: KeyboardEvent): void => {
       if (isHandledElsewhere(event, wasClicked)) return
       if (forwardToDiagram(event)) return
-      switch (readKey(event)) {
+      const key = readKey(event)
+      switch (key) {
         case ' ':
           if (!event.repeat) latest.current.toggle()
           break
@@ -163,8 +158,8 @@ export function useReplayKeys(keys: ReplayKeyHandlers): void {
           latest.current.escape()
           break
         default:
-          if (!/^[0-9]$/.test(readKey(event))) return
-          latest.current.selectNode(Number(readKey(event)) - 1)
+          if (!/^[0-9]$/.test(key)) return
+          latest.current.selectNode(Number(key) - 1)
       }
       event.preventDefault()
       event.stopPropagation()

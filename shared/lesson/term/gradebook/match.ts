@@ -1,6 +1,7 @@
 // Matches the students of a class to the people of a list. Only a list key makes a match. Anybody can type any name, so
 // a name gives at most a suggestion, which takes effect when the instructor confirms it.
 
+import { isListed } from '../../../classroom/seats.ts'
 import type { RosterEntry } from '../../../wire/work.ts'
 import { compareNames, NAME_FITS, toComparable } from './name-fit.ts'
 import type { NameFit } from './name-fit.ts'
@@ -73,7 +74,7 @@ export function matchByKey(
   people: readonly RosterPerson[],
   activeIds: ReadonlySet<string> = new Set(),
 ): Map<RosterPerson, RosterEntry> {
-  const verified = students.filter(({ listKey }) => listKey !== undefined)
+  const verified = students.filter(isListed)
   const searchPeople = createNameSearch(people)
   const searchVerified = createNameSearch(verified)
   const findPeople = ({ name, listKey = '' }: RosterEntry): RosterPerson[] => {
@@ -108,7 +109,7 @@ export function matchStudents(
   const search = createNameSearch(people)
   const suggestions = withRivals(
     students
-      .filter(student => !matched.has(student) && (student.listKey === undefined || activeIds.has(student.id)))
+      .filter(student => !matched.has(student) && (!isListed(student) || activeIds.has(student.id)))
       .map(student => ({ student, ...search(student.name) })),
     person => {
       const holder = matches.get(person)
@@ -123,9 +124,9 @@ export function suggestMerges(
   students: readonly RosterEntry[],
   activeIds: ReadonlySet<string>,
 ): Suggestion<RosterEntry>[] {
-  const search = createNameSearch(students.filter(({ listKey }) => listKey !== undefined))
+  const search = createNameSearch(students.filter(isListed))
   const suggestions = students
-    .filter(({ listKey }) => listKey === undefined)
+    .filter(student => !isListed(student))
     .map((student): Omit<Suggestion<RosterEntry>, 'rivals'> => {
       const claimed = students.find(({ id }) => id === student.claims)
       return { student, ...(claimed === undefined ? search(student.name) : { candidates: [claimed], fit: 'claim' }) }
