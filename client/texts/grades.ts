@@ -64,9 +64,10 @@ export const english = {
     takeBack: 'Undo the grade',
     allGraded: 'All are graded.',
     unverified: "Unverified: the round data on this sheet comes from the student's browser.",
-    workedExample: 'This is the problem of the model sheet, whose answers every student can see. Nothing is counted.',
+    workedExample:
+      'This sheet answers the same problem as the model sheet, which every student can see. The checklist is hidden.',
     round: {
-      claimed: 'According to the sheet:',
+      accordingToSheet: 'According to the sheet:',
       none: "This sheet is about the example, not about the student's own round.",
       alone: (node: string): string => `Played alone, as node ${node}.`,
       where: (round: number, cluster: string, node: string): string => `Round ${round}, ${cluster}, as node ${node}.`,

@@ -48,8 +48,8 @@ export const english = {
   chooseVersion: (sheet: number) => `Worksheet ${sheet} has two versions: choose one.`,
   otherAttempt: 'You handed in this worksheet for another attempt. New answers replace it when you hand in.',
   showSubmitted: 'Show what you handed in',
-  unclaimed: (name: string) => `This browser also has homework that was begun as ${name}.`,
-  claim: 'That is mine',
+  unseatedWork: (name: string) => `This browser also has homework that was begun as ${name}.`,
+  adoptWork: 'That is mine',
   blankSheets: (count: number) => (count === 1 ? 'One worksheet is empty.' : `${count} worksheets are empty.`),
   otherPage: 'Something was handed in from another page, and is shown now. Check it before you hand in again.',
   code: {

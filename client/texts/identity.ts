@@ -10,7 +10,7 @@ export const english = {
     yes: 'Yes, that is me',
     no: 'No, I am somebody else',
     claimTitle: 'Your instructor will confirm it',
-    claim: 'You can start now. Once your instructor has confirmed, your earlier and your new work are together.',
+    claim: 'You can start now. Your earlier and new work are merged once your instructor confirms who you are.',
     link: 'If you have a personal link, open it instead. It works at once.',
     proceed: 'Continue',
     unanswered: 'This class already has a student with this name.',
@@ -20,7 +20,7 @@ export const english = {
     switchNote: (name: string): string =>
       `This browser is signed in as ${name}. The work under that name is kept separately.`,
     continueAs: (name: string): string => `Continue as ${name}`,
-    stayAs: (name: string): string => `Stay ${name}`,
+    stayAs: (name: string): string => `Stay signed in as ${name}`,
     failedTitle: 'Your personal link could not be opened',
     invalid: 'This link is incomplete or was replaced. Ask your instructor for your current link.',
     retry: 'Try again',

@@ -15,7 +15,7 @@ export const english = {
   forget: 'Forget',
   forgetOne: (title: string): string => `Forget ${title} in this browser`,
   forgetDescription:
-    'This removes the key of the class and its gradebook matches from this browser. The class stays on the server, and you need your instructor link to open it again.',
+    'This removes the key of the class and its computed term results from this browser. The class stays on the server, and you need your instructor link to open it again.',
   forgetConfirm: 'Forget the key',
   cancel: 'Keep it',
 }

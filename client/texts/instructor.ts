@@ -39,7 +39,7 @@ export const english = {
     lost: 'The server does not answer. This page comes back by itself; nothing that was confirmed is lost.',
     refused: 'The class did not let this page in.',
     unknownHere:
-      'If you did not delete the class, the server may have started with the wrong data: ask its operator. Keep your link. This browser has forgotten nothing.',
+      'If you did not delete the class, the server may have started with the wrong data: ask its operator. Keep your link. Nothing was deleted from this browser.',
     elsewhere: 'The instructor view is open in another tab',
     elsewhereDescription: "A newer page has taken this one's place. It runs the class now.",
     closed: 'This class is closed.',

@@ -75,7 +75,7 @@ export const english = {
     fitting: 'The name fits',
     others: 'All others',
     fits: {
-      claim: 'says so',
+      claim: 'says they are this person',
       written: 'same name',
       rearranged: 'same name',
       folded: 'similar name',
@@ -83,7 +83,7 @@ export const english = {
     },
     noFit: 'no name fits',
     several: (count: number): string => `${count} people fit`,
-    rivals: (names: string): string => `Also fits: ${names}`,
+    competitors: (names: string): string => `Also fits: ${names}`,
     confirm: 'Confirm',
     confirmAll: (count: number): string => (count === 1 ? 'Confirm 1 clear match' : `Confirm ${count} clear matches`),
     chooseFirst: 'Choose a person first.',

@@ -140,8 +140,9 @@ export class InstructorFeed {
     if (cursors?.has(cursor) !== true) return
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
-      const isLevel = other.next === cursor.next && other.plans === cursor.plans && other.bookmarks === cursor.bookmarks
-      if (other === cursor || !isLevel) continue
+      const isSamePosition =
+        other.next === cursor.next && other.plans === cursor.plans && other.bookmarks === cursor.bookmarks
+      if (other === cursor || !isSamePosition) continue
       for (const page of other.pages) cursor.pages.add(page)
       cursors.delete(other)
     }

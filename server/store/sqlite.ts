@@ -32,7 +32,7 @@ function makeFolder(path: string): void {
  * Creates a data directory if it is missing, and locks it. Returns a function that unlocks it. Throws a `StoreError`:
  * 'in-use' if another process holds it, or 'storage-failed' if it cannot be created or written.
  */
-export function claimFolder(path: string): () => void {
+export function createAndLockFolder(path: string): () => void {
   try {
     makeFolder(path)
     if (!statSync(path).isDirectory()) throw new Error('it is not a folder.')
@@ -61,7 +61,7 @@ export async function openSqliteStore({
   isShared = false,
 }: SqliteOptions): Promise<Store & { counts(): CommitCounts }> {
   const path = resolve(folder)
-  const unlock = isShared ? () => {} : claimFolder(path)
+  const unlock = isShared ? () => {} : createAndLockFolder(path)
   if (hasOrphanedLog(join(path, DATA_FILE))) {
     unlock()
     throw new StoreError(

@@ -1,11 +1,11 @@
 // Saves a worksheet as it is edited: to browser storage at once, and to the server shortly after, at which point the
 // draft is deleted. On a conflict, nothing is overwritten until the student has chosen a version.
 //
-// The worksheet may be open in several tabs, which hear of each other's writes late. Three rules keep them in step:
+// The worksheet may be open in several tabs, which see each other's writes with a delay. Three rules apply:
 // 1. Only the tab in which the student types writes the draft. The others show it. They send it to the server only when
 //    the student turns to them, or when the typing tab has closed.
 // 2. A tab accepts a stored draft only if it is later than the version that the tab shows.
-// 3. A draft carries the fingerprints of its earlier versions, so that its own past on the server is no conflict.
+// 3. A draft carries the fingerprints of its earlier versions, so finding one on the server is not a conflict.
 
 import { batch, computed, signal } from '@preact/signals'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -35,7 +35,7 @@ export interface SheetEndpoint {
 /** Where the latest edits are stored. `saving`: a write is pending. `nowhere`: only in this page's memory. */
 export type SaveState = 'untouched' | 'saving' | 'server' | 'browser' | 'nowhere'
 
-/** One tab's copy of a worksheet, kept in step with browser storage and the server. */
+/** One tab's copy of a worksheet, synchronised with browser storage and the server. */
 export class SheetSync {
   readonly work
   /** The server's metadata for the worksheet; null outside a class. */
@@ -238,7 +238,7 @@ export class SheetSync {
 
   /** Records that the server has `content` at `revision`. */
   private rebase(revision: number, content: SheetWork | null): void {
-    // A write of this tab may still be on its way, and only the same writer can supersede it.
+    // A write of this tab may still be in flight, and only the same writer can supersede it.
     if (revision !== this.baseRevision) this.writer = null
     this.baseRevision = revision
     if (content !== null) this.unacknowledged = withFingerprint(this.unacknowledged, fingerprintWork(content))
@@ -267,15 +267,16 @@ export class SheetSync {
         this.change(this.work.value)
       }
       this.summary.value = summary
-      const isOwnPast = this.unacknowledged.includes(fingerprint) || this.recent.includes(fingerprint)
+      const isEarlierVersion = this.unacknowledged.includes(fingerprint) || this.recent.includes(fingerprint)
       // A tab deletes a draft only after saving it, or a later version of it.
-      const wasSavedByOtherTab = this.isInBrowser.value && this.readDraft() === null && !(this.isAuthor && isOwnPast)
+      const wasSavedByOtherTab =
+        this.isInBrowser.value && this.readDraft() === null && !(this.isAuthor && isEarlierVersion)
       if (theirs !== null && (!this.isDirty.value || isSame || wasSavedByOtherTab)) {
         this.markSynced(summary.revision, theirs)
         // A submission may have succeeded even though its response was lost.
         if (this.submitState.value === 'failed' && summary.handed !== null && !summary.hasDraft)
           this.submitState.value = 'idle'
-      } else if (theirs === null || isOwnPast) {
+      } else if (theirs === null || isEarlierVersion) {
         this.rebase(summary.revision, theirs)
         if (this.isDirty.value && this.isAuthor && this.readDraft() === null) this.store()
         if (this.isDirty.value && this.isSender) this.scheduleSave(SAVE_INTERVAL_MS)

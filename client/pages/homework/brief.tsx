@@ -86,9 +86,9 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           </p>
         )}
         {storedAttempts.length > 0 && attempts.length === 0 && <Notice kind="info">{texts.outdated}</Notice>}
-        {homework.unclaimedName.value !== null && (
-          <Notice kind="info" action={<Button onClick={() => homework.claim()}>{texts.claim}</Button>}>
-            {texts.unclaimed(homework.unclaimedName.value)}
+        {homework.unseatedName.value !== null && (
+          <Notice kind="info" action={<Button onClick={() => homework.adoptUnseatedWork()}>{texts.adoptWork}</Button>}>
+            {texts.unseatedWork(homework.unseatedName.value)}
           </Notice>
         )}
         {attempts.length > 0 && <AttemptPicker homework={homework} />}

@@ -38,9 +38,9 @@ export interface Homework extends Omit<LoadedExercise, 'seat' | 'pieces'> {
   /** The attempt that the server has, unless it was played with another version of the game. */
   readonly submittedAttempt: ReadonlySignal<Attempt | null>
   /** The name under which somebody without a seat began this homework here. Null if there is no such work. */
-  readonly unclaimedName: ReadonlySignal<string | null>
+  readonly unseatedName: ReadonlySignal<string | null>
   /** Makes that work the seated student's. */
-  claim(): void
+  adoptUnseatedWork(): void
   /** Returns what the server had for an item when the page last asked. */
   piece(item: WorkItem): OwnPiece | undefined
   remoteSheet(sheet: SheetId): SheetWork | null
@@ -66,13 +66,13 @@ export function createHomework(loaded: LoadedExercise): Homework {
   const pieces = signal(loaded.pieces)
   const keyOf = (student: string | null): string => homeworkStorageKey(code, exercise.id, student)
   const ownKey = (): string => keyOf(seat.peek()?.id ?? null)
-  const unclaimedName = signal<string | null>(null)
+  const unseatedName = signal<string | null>(null)
   if (loaded.seat !== null) {
     for (const id of loaded.seat.formerIds) moveStoredHomework(keyOf(id), ownKey())
     // On a shared laptop, work that was begun under another name may be somebody else's.
     const unseated = readStoredHomework(keyOf(null))
     if (['', loaded.seat.name].includes(unseated.name.trim())) moveStoredHomework(keyOf(null), ownKey())
-    else if (hasWork(unseated)) unclaimedName.value = unseated.name
+    else if (hasWork(unseated)) unseatedName.value = unseated.name
   }
   const stored = signal(readStoredHomework(ownKey()))
   const isPersisted = signal(!isStorageUnavailable())
@@ -116,9 +116,9 @@ export function createHomework(loaded: LoadedExercise): Homework {
     return attemptCode
   }
 
-  function claim(): void {
+  function adoptUnseatedWork(): void {
     moveStoredHomework(keyOf(null), ownKey())
-    unclaimedName.value = null
+    unseatedName.value = null
     if (isPersisted.peek()) stored.value = readStoredHomework(ownKey())
   }
 
@@ -148,7 +148,7 @@ export function createHomework(loaded: LoadedExercise): Homework {
     const result = await fetchOwnSeat({ code, key: token }, exercise)
     if (!result.ok) return result
     seat.value = result.value
-    claim()
+    adoptUnseatedWork()
     return result
   }
 
@@ -160,8 +160,8 @@ export function createHomework(loaded: LoadedExercise): Homework {
     attempts,
     selectedAttempt,
     submittedAttempt,
-    unclaimedName,
-    claim,
+    unseatedName,
+    adoptUnseatedWork,
     piece,
     remoteSheet: sheet => parseWorkForSheet(upgradeSheetWork(piece(sheetItemOf(exercise, sheet))?.content), sheet),
     setPiece,

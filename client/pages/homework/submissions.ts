@@ -37,15 +37,15 @@ export async function submitHomework(homework: Homework, sheets: readonly SheetW
   const loaded = await homework.refresh()
   if (!loaded.ok) return { is: 'failed', reason: loaded.reason }
 
-  // A version that this browser sent itself is no news, even if the response was lost.
-  const isRoundNews = ![shownRound, attempt?.code].includes(homework.submittedAttempt.peek()?.code)
-  const isSheetNews = sheets.some(({ sheet }, index) => {
+  // A version that this browser sent itself is not a conflict, even if the response was lost.
+  const hasUnseenRound = ![shownRound, attempt?.code].includes(homework.submittedAttempt.peek()?.code)
+  const hasUnseenSheet = sheets.some(({ sheet }, index) => {
     const remote = homework.remoteSheet(sheet)
     const shown = shownSheets[index]
     const known = [shown && checksumAnswers(shown), ...(homework.stored.peek().replaceable[sheet] ?? [])]
     return remote !== null && !known.includes(checksumAnswers(remote))
   })
-  if (isRoundNews || isSheetNews) return { is: 'outdated' }
+  if (hasUnseenRound || hasUnseenSheet) return { is: 'outdated' }
 
   const access = { code: homework.code, key: seat.value.token }
   const baseOf = (item: WorkItem): number => homework.piece(item)?.revision ?? 0

@@ -62,9 +62,10 @@ export const texts: Translation<typeof english> = {
     takeBack: 'Retirar la calificación',
     allGraded: 'Todas tienen calificación.',
     unverified: 'Sin verificar: los datos de la ronda en esta hoja vienen del navegador del estudiante.',
-    workedExample: 'Este es el problema de la hoja modelo, cuyas respuestas puede ver cualquiera. No se cuenta nada.',
+    workedExample:
+      'Esta hoja responde al mismo problema que la hoja modelo, que cualquiera puede ver. Se oculta la lista de comprobación.',
     round: {
-      claimed: 'Según la hoja:',
+      accordingToSheet: 'Según la hoja:',
       none: 'Esta hoja trata del ejemplo, no de una ronda propia.',
       alone: node => `Jugada a solas, como nodo ${node}.`,
       where: (round, cluster, node) => `Ronda ${round}, ${cluster}, como nodo ${node}.`,

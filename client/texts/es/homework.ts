@@ -46,8 +46,8 @@ export const texts: Translation<typeof english> = {
   chooseVersion: sheet => `La hoja ${sheet} tiene dos versiones: elige una.`,
   otherAttempt: 'Entregaste esta hoja para otro intento. Las respuestas nuevas la sustituyen cuando entregues.',
   showSubmitted: 'Ver lo que entregaste',
-  unclaimed: name => `Este navegador también tiene una tarea empezada como ${name}.`,
-  claim: 'Es mía',
+  unseatedWork: name => `Este navegador también tiene una tarea empezada como ${name}.`,
+  adoptWork: 'Es mía',
   blankSheets: count => (count === 1 ? 'Hay una hoja vacía.' : `Hay ${count} hojas vacías.`),
   otherPage: 'Se entregó algo desde otra página, y ahora lo ves. Revísalo antes de entregar otra vez.',
   code: {

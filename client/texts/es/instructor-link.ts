@@ -14,7 +14,7 @@ export const texts: Translation<typeof english> = {
   forget: 'Olvidar',
   forgetOne: title => `Olvidar ${title} en este navegador`,
   forgetDescription:
-    'Esto quita de este navegador la clave de la clase y quién es quién en tu plataforma. La clase sigue en el servidor, y necesitas tu enlace de docente para abrirla otra vez.',
+    'Esto quita de este navegador la clave de la clase y los resultados calculados del curso. La clase sigue en el servidor, y necesitas tu enlace de docente para abrirla otra vez.',
   forgetConfirm: 'Olvidar la clave',
   cancel: 'Conservarla',
 }

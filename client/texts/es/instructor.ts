@@ -37,7 +37,7 @@ export const texts: Translation<typeof english> = {
     lost: 'El servidor no responde. La página vuelve sola; no se pierde nada de lo confirmado.',
     refused: 'La clase no dejó entrar a esta página.',
     unknownHere:
-      'Si no borraste la clase, puede que el servidor haya arrancado con otros datos: pregunta a quien lo administra. Conserva tu enlace. Este navegador no ha olvidado nada.',
+      'Si no borraste la clase, puede que el servidor haya arrancado con otros datos: pregunta a quien lo administra. Conserva tu enlace. No se ha borrado nada de este navegador.',
     elsewhere: 'La vista del docente está abierta en otra pestaña',
     elsewhereDescription: 'Esta página tiene la misma identidad que otra más reciente. La otra dirige ahora.',
     closed: 'Esta clase está cerrada.',

@@ -73,7 +73,7 @@ export const texts: Translation<typeof english> = {
     fitting: 'El nombre encaja',
     others: 'Todos los demás',
     fits: {
-      claim: 'dice serlo',
+      claim: 'dice ser esta persona',
       written: 'mismo nombre',
       rearranged: 'mismo nombre',
       folded: 'nombre parecido',
@@ -81,7 +81,7 @@ export const texts: Translation<typeof english> = {
     },
     noFit: 'ningún nombre encaja',
     several: count => `encajan ${count} personas`,
-    rivals: names => `También encaja: ${names}`,
+    competitors: names => `También encaja: ${names}`,
     confirm: 'Confirmar',
     confirmAll: count => (count === 1 ? 'Confirmar 1 coincidencia clara' : `Confirmar ${count} coincidencias claras`),
     chooseFirst: 'Elige antes a una persona.',

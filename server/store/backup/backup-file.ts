@@ -1,5 +1,5 @@
 // The backup format, which is the same for both stores: an SQLite database with the store's schema, plus a manifest
-// with the date and a checksum of all rows. SQLite's own checks find a truncated file, but not a changed letter.
+// with the date and a checksum of all rows. SQLite's own checks find a truncated file, but not a changed byte.
 // A plain copy of a data file has no manifest, and is accepted too. Tables and columns are read from the schema.
 
 import { createHash } from 'node:crypto'
@@ -84,7 +84,7 @@ function summarize(db: DatabaseSync, createdAtMs: number | null): BackupSummary 
   }
 }
 
-/** Verifies a fresh copy of the data, and adds the manifest of a backup. Throws the reason if it is unfit. */
+/** Verifies a fresh copy of the data, and adds the manifest of a backup. Throws the reason if it is invalid. */
 export function sealBackup(file: string, nowMs: number): BackupSummary {
   return withDatabase(file, {}, db => {
     requireNetsplitData(db)
@@ -106,7 +106,7 @@ function verifyManifest(db: DatabaseSync): number | null {
 
 /**
  * Turns a private copy of a backup into data that a server can start on: verifies it, migrates it, and removes what
- * belonged to the servers that were running. Throws the reason if it is unfit.
+ * belonged to the servers that were running. Throws the reason if it is invalid.
  *
  * Every class counts as used at `nowMs`, and the clock history starts anew. Otherwise the classes of an old backup
  * would expire as soon as they are back.

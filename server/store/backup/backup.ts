@@ -19,7 +19,7 @@ import type { DataLocation } from '../location.ts'
 import { DATA_FILE, isFolderLocked, LOCK_FILE } from '../lock.ts'
 import { openPostgresStore } from '../postgres.ts'
 import { readSchemaVersion, withDatabase } from '../sqlite-connection.ts'
-import { claimFolder, hasOrphanedLog } from '../sqlite.ts'
+import { createAndLockFolder, hasOrphanedLog } from '../sqlite.ts'
 import { prepareForRestore, sealBackup, syncPath } from './backup-file.ts'
 import type { BackupSummary } from './backup-file.ts'
 import {
@@ -128,7 +128,7 @@ function holdsNoClasses(file: string): boolean {
 
 async function restoreFolder(folder: string, file: string, mayReplace: boolean): Promise<RestoreResult> {
   if (isFolderLocked(folder)) throw new Error(SERVER_IS_RUNNING)
-  const unlock = claimFolder(folder)
+  const unlock = createAndLockFolder(folder)
   try {
     return await withTemporaryFile(join(folder, 'restore.incomplete-'), staged => {
       const summary = stageBackup(file, staged)

@@ -40,7 +40,8 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
     <section class="marking-round">
       <h3>{entry === undefined ? from.mission : getCourseEntryText(entry).question}</h3>
       <p>
-        {texts.claimed} {recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}
+        {texts.accordingToSheet}{' '}
+        {recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}
       </p>
       {report !== null && <Summary report={report} node={from.node} />}
       {recording !== null && (

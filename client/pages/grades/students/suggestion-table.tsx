@@ -60,7 +60,7 @@ export function SuggestionTable<Person>({
       </optgroup>
     )
   const renderRow = (suggestion: Suggestion<Person>) => {
-    const { student, candidates, fit, rivals } = suggestion
+    const { student, candidates, fit, competitors } = suggestion
     const person = chosenFor(suggestion)
     return (
       <tr key={student.id}>
@@ -85,7 +85,7 @@ export function SuggestionTable<Person>({
         </td>
         <td>
           {candidates.length > 1 ? texts.several(candidates.length) : fit === null ? texts.noFit : texts.fits[fit]}
-          {rivals.length > 0 && <b>{texts.rivals(rivals.map(({ name }) => name).join(', '))}</b>}
+          {competitors.length > 0 && <b>{texts.competitors(competitors.map(({ name }) => name).join(', '))}</b>}
         </td>
         <td>
           <Button

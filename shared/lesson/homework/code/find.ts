@@ -8,7 +8,7 @@ import { CODE_CHARS_MAX, END_MARKER, GROUP_LENGTH, START_MARKER, normalizeCode, 
 const SPAN_MAX = 8 * CODE_CHARS_MAX
 /** How many start markers before an end marker are tried. Prose such as "on split votes" looks like one. */
 const STARTS_MAX = 4
-/** How many words are tried as a code's last group, and as an intruder among its groups. */
+/** How many words are tried as a code's last group, and as a stray word among its groups. */
 const GUESSES_MAX = 12
 /** How far from a marker a group must be for the text to count as a damaged code. */
 const NEAR_CHARS = 120
@@ -44,9 +44,9 @@ function* groupReadings(words: readonly string[]): Generator<string> {
     .filter(word => word.length < GROUP_LENGTH && isBase32(word))
   const lastGroups = new Set([...tail.slice(0, GUESSES_MAX / 2), ...tail.slice(-GUESSES_MAX / 2), ''])
   // A phone number or a name in capitals can look like a group.
-  const intruders = [...new Set(groups.filter(group => !isMixed(group)))].slice(0, GUESSES_MAX)
-  for (const intruder of ['', ...intruders]) {
-    const body = groups.filter(group => group !== intruder).join('')
+  const strayWords = [...new Set(groups.filter(group => !isMixed(group)))].slice(0, GUESSES_MAX)
+  for (const strayWord of ['', ...strayWords]) {
+    const body = groups.filter(group => group !== strayWord).join('')
     for (const last of lastGroups) yield body + last
   }
 }

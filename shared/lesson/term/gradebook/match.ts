@@ -21,12 +21,12 @@ export interface Suggestion<Person> {
   /** `claim`: the student said that they are this person. Null if there are no candidates. */
   fit: NameFit | 'claim' | null
   /** The other students who fit one of the candidates, or who are that person and have work. */
-  rivals: readonly RosterEntry[]
+  competitors: readonly RosterEntry[]
 }
 
 /** Returns the person to preselect: the only candidate, if no other student fits them. */
-export const preselectedOf = <Person>({ candidates, rivals }: Suggestion<Person>): Person | undefined =>
-  candidates.length === 1 && rivals.length === 0 ? candidates[0] : undefined
+export const preselectedOf = <Person>({ candidates, competitors }: Suggestion<Person>): Person | undefined =>
+  candidates.length === 1 && competitors.length === 0 ? candidates[0] : undefined
 
 const isExact = (fit: Suggestion<unknown>['fit']): boolean => fit === 'written' || fit === 'rearranged'
 
@@ -47,13 +47,13 @@ function createNameSearch<Person extends Named>(
   }
 }
 
-function withRivals<Person>(
-  suggestions: readonly Omit<Suggestion<Person>, 'rivals'>[],
+function withCompetitors<Person>(
+  suggestions: readonly Omit<Suggestion<Person>, 'competitors'>[],
   activeHolderOf: (person: Person) => RosterEntry | undefined,
 ): Suggestion<Person>[] {
   return suggestions.map(own => ({
     ...own,
-    rivals: [
+    competitors: [
       ...(own.fit === 'claim' ? [] : own.candidates.flatMap(person => activeHolderOf(person) ?? [])),
       ...suggestions
         .filter(other => other !== own && other.candidates.some(person => own.candidates.includes(person)))
@@ -107,7 +107,7 @@ export function matchStudents(
   const matches = matchByKey(students, people, activeIds)
   const matched = new Set(matches.values())
   const search = createNameSearch(people)
-  const suggestions = withRivals(
+  const suggestions = withCompetitors(
     students
       .filter(student => !matched.has(student) && (!isListed(student) || activeIds.has(student.id)))
       .map(student => ({ student, ...search(student.name) })),
@@ -127,10 +127,10 @@ export function suggestMerges(
   const search = createNameSearch(students.filter(isListed))
   const suggestions = students
     .filter(student => !isListed(student))
-    .map((student): Omit<Suggestion<RosterEntry>, 'rivals'> => {
+    .map((student): Omit<Suggestion<RosterEntry>, 'competitors'> => {
       const claimed = students.find(({ id }) => id === student.claims)
       return { student, ...(claimed === undefined ? search(student.name) : { candidates: [claimed], fit: 'claim' }) }
     })
     .filter(({ fit }) => fit !== null)
-  return withRivals(suggestions, person => (activeIds.has(person.id) ? person : undefined))
+  return withCompetitors(suggestions, person => (activeIds.has(person.id) ? person : undefined))
 }
