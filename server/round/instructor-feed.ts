@@ -153,12 +153,12 @@ export class InstructorFeed {
     if (cursors?.has(cursor) !== true) return
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
-      const isLevel =
+      const isSamePosition =
         other.next === cursor.next &&
         other.plans === cursor.plans &&
         other.bookmarks === cursor.bookmarks &&
         other.summary === cursor.summary
-      if (other === cursor || !isLevel) continue
+      if (other === cursor || !isSamePosition) continue
       for (const page of other.pages) cursor.pages.add(page)
       cursors.delete(other)
     }

@@ -1,6 +1,7 @@
 // Matches the students of a class to the people of a list. Only a list key makes a match. Anybody can type any name, so
 // a name gives at most a suggestion, which takes effect when the instructor confirms it.
 
+import { isListed } from '../../../classroom/seats.ts'
 import type { RosterEntry } from '../../../wire/work.ts'
 import { compareNames, NAME_FITS, toComparable } from './name-fit.ts'
 import type { NameFit } from './name-fit.ts'
@@ -20,12 +21,12 @@ export interface Suggestion<Person> {
   /** `claim`: the student said that they are this person. Null if there are no candidates. */
   fit: NameFit | 'claim' | null
   /** The other students who fit one of the candidates, or who are that person and have work. */
-  rivals: readonly RosterEntry[]
+  competitors: readonly RosterEntry[]
 }
 
 /** Returns the person to preselect: the only candidate, if no other student fits them. */
-export const preselectedOf = <Person>({ candidates, rivals }: Suggestion<Person>): Person | undefined =>
-  candidates.length === 1 && rivals.length === 0 ? candidates[0] : undefined
+export const preselectedOf = <Person>({ candidates, competitors }: Suggestion<Person>): Person | undefined =>
+  candidates.length === 1 && competitors.length === 0 ? candidates[0] : undefined
 
 const isExact = (fit: Suggestion<unknown>['fit']): boolean => fit === 'written' || fit === 'rearranged'
 
@@ -46,13 +47,13 @@ function createNameSearch<Person extends Named>(
   }
 }
 
-function withRivals<Person>(
-  suggestions: readonly Omit<Suggestion<Person>, 'rivals'>[],
+function withCompetitors<Person>(
+  suggestions: readonly Omit<Suggestion<Person>, 'competitors'>[],
   activeHolderOf: (person: Person) => RosterEntry | undefined,
 ): Suggestion<Person>[] {
   return suggestions.map(own => ({
     ...own,
-    rivals: [
+    competitors: [
       ...(own.fit === 'claim' ? [] : own.candidates.flatMap(person => activeHolderOf(person) ?? [])),
       ...suggestions
         .filter(other => other !== own && other.candidates.some(person => own.candidates.includes(person)))
@@ -73,7 +74,7 @@ export function matchByKey(
   people: readonly RosterPerson[],
   activeIds: ReadonlySet<string> = new Set(),
 ): Map<RosterPerson, RosterEntry> {
-  const verified = students.filter(({ listKey }) => listKey !== undefined)
+  const verified = students.filter(isListed)
   const searchPeople = createNameSearch(people)
   const searchVerified = createNameSearch(verified)
   const findPeople = ({ name, listKey = '' }: RosterEntry): RosterPerson[] => {
@@ -106,9 +107,9 @@ export function matchStudents(
   const matches = matchByKey(students, people, activeIds)
   const matched = new Set(matches.values())
   const search = createNameSearch(people)
-  const suggestions = withRivals(
+  const suggestions = withCompetitors(
     students
-      .filter(student => !matched.has(student) && (student.listKey === undefined || activeIds.has(student.id)))
+      .filter(student => !matched.has(student) && (!isListed(student) || activeIds.has(student.id)))
       .map(student => ({ student, ...search(student.name) })),
     person => {
       const holder = matches.get(person)
@@ -123,13 +124,13 @@ export function suggestMerges(
   students: readonly RosterEntry[],
   activeIds: ReadonlySet<string>,
 ): Suggestion<RosterEntry>[] {
-  const search = createNameSearch(students.filter(({ listKey }) => listKey !== undefined))
+  const search = createNameSearch(students.filter(isListed))
   const suggestions = students
-    .filter(({ listKey }) => listKey === undefined)
-    .map((student): Omit<Suggestion<RosterEntry>, 'rivals'> => {
+    .filter(student => !isListed(student))
+    .map((student): Omit<Suggestion<RosterEntry>, 'competitors'> => {
       const claimed = students.find(({ id }) => id === student.claims)
       return { student, ...(claimed === undefined ? search(student.name) : { candidates: [claimed], fit: 'claim' }) }
     })
     .filter(({ fit }) => fit !== null)
-  return withRivals(suggestions, person => (activeIds.has(person.id) ? person : undefined))
+  return withCompetitors(suggestions, person => (activeIds.has(person.id) ? person : undefined))
 }
