@@ -54,7 +54,9 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
       expect(delayMs).toBeGreaterThanOrEqual(0)
       expect(delayMs).toBeLessThanOrEqual(when === undefined ? 0 : WAIT_MS_MAX)
     }
-    for (const faults of laps) expect(faults.map(({ type }) => type)).toEqual(laps[0]?.map(({ type }) => type))
+    // The drawn delays may reorder steps that are close together.
+    const typesOf = (faults: typeof started = []) => faults.map(({ type }) => type).toSorted()
+    for (const faults of laps) expect(typesOf(faults)).toEqual(typesOf(laps[0]))
     expect(
       new Set(laps.map(faults => JSON.stringify(faults.map(({ nodes, links }) => [nodes, links])))).size,
     ).toBeGreaterThan(2)

@@ -10,7 +10,7 @@ import type { Json } from '#shared/sim/model/types.ts'
 /** CPU time budget for one cluster. A room halts up to twelve clusters synchronously, which blocks the server. */
 const RELEASE_MS_MAX = 80
 const TRIES = 3
-const UNTIL_MS = 290_000
+const UNTIL_MS = 390_000
 
 test('releases thousands of held messages quickly, in the order in which they were held', () => {
   const mission = missions['election'] as Mission
@@ -31,7 +31,7 @@ test('releases thousands of held messages quickly, in the order in which they we
       mission,
       7,
       7,
-      300_000,
+      400_000,
       'L2',
       allNodes.map(() => 'bot'),
     ),
