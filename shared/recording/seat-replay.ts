@@ -133,6 +133,7 @@ export class SeatReplay {
     const past: TimedFact[] = []
     let clockMinMs = 0
     let stoppedAtMs: SimMs | null = null
+    let restartedAtMs: SimMs | null = null
     for (const n of this.#ownFacts) {
       const fact = facts[n] as Fact
       if (fact.atMs > ms) break
@@ -150,7 +151,9 @@ export class SeatReplay {
       })
       if (visible === null) continue
       past.push({ fact: visible, atMs: fact.atMs })
-      if (visible.kind !== 'restarted') continue
+      if (visible.kind === 'restarted') restartedAtMs = fact.atMs
+      // The snapshot also includes what the node did at the moment of its restart.
+      if (fact.atMs !== restartedAtMs) continue
       past.splice(0, past.length - RECENT_FACTS_MAX)
       // The restart sent a new snapshot, so the page rendered all these facts with the node's state at that time.
       for (const entry of past) entry.atMs = fact.atMs
