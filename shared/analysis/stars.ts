@@ -34,6 +34,7 @@ interface ResultInputs {
 }
 
 const STARS_AT_SHORTFALL = {
+  'none-served': 0,
   'few-served': 0,
   'many-late': 0,
   absent: 0,
@@ -52,6 +53,7 @@ export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResu
     decision => isLate(decision) || (isWrongMove(decision) && protocol.actions[decision.choice]?.refuses === true),
   )
   const checks = [
+    ['none-served', availability.served === 0],
     ['few-served', availability.served < AVAILABILITY_MIN * availability.ended],
     ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= decisions.length],
     ['absent', inputs.isMostlyAbsent === true],

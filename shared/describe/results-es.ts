@@ -6,6 +6,7 @@ export const spanish: ResultText = {
   stars: stars => `${stars} de 3 estrellas`,
   starNames: ['Clientes atendidos', 'Sin violaciones', 'Sin jugadas incorrectas'],
   shortfall: {
+    'none-served': 'No se ha atendido ninguna petición.',
     'few-served': 'Se atendió menos de la cuarta parte de las peticiones.',
     'many-late': 'Al menos la mitad de las decisiones llegaron tarde o fueron rechazos sin motivo.',
     absent: 'Los bots sustituyeron a los estudiantes al menos la mitad del tiempo.',

@@ -11,6 +11,7 @@ export const english = {
   starNames: ['Served clients', 'No violation', 'No wrong move'],
   /** Why the next star was not earned, or `none` with three stars. */
   shortfall: {
+    'none-served': 'No request has been served.',
     'few-served': 'Fewer than a quarter of the requests were served.',
     'many-late': 'At least half of the decisions were late or refused for no reason.',
     absent: 'Bots stood in for the students for at least half of the time.',

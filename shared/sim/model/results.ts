@@ -18,7 +18,7 @@ export interface RoundResult {
   /** One for serving clients, a second for violating no invariant, a third for making no wrong move. */
   stars: 0 | 1 | 2 | 3
   /** Why the next star was not earned. Null with three stars. */
-  shortfall: 'few-served' | 'many-late' | 'absent' | 'violation' | 'wrong-move' | 'objective' | null
+  shortfall: 'none-served' | 'few-served' | 'many-late' | 'absent' | 'violation' | 'wrong-move' | 'objective' | null
   /** `ended` counts all requests that were served, refused, timed out or reached no node. */
   availability: { served: number; ended: number }
   /**

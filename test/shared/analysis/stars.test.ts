@@ -38,6 +38,7 @@ describe('the rule for stars', () => {
   test.each<[string, Partial<Inputs>, number]>([
     ['a quarter of the requests served without a mistake', {}, 3],
     ['one request fewer', { availability: { served: 24, ended: 100 } }, 0],
+    ['a round that ends before any request', { availability: { served: 0, ended: 0 }, decisions: [] }, 0],
     ['a late decision among three', { decisions: [RIGHT, RIGHT, LATE] }, 3],
     ['half of the decisions late or wrong refusals', { decisions: [RIGHT, RIGHT, LATE, WRONG_REFUSAL] }, 0],
     ['a harmless wrong move', { decisions: [RIGHT, WRONG] }, 2],

@@ -24,7 +24,9 @@ config({ jitless: true })
 const movesSchema = z.object({ right: z.int(), wrong: z.int(), late: z.int() })
 const resultSchema = z.object({
   stars: z.literal([0, 1, 2, 3]),
-  shortfall: z.enum(['few-served', 'many-late', 'absent', 'violation', 'wrong-move', 'objective']).nullable(),
+  shortfall: z
+    .enum(['none-served', 'few-served', 'many-late', 'absent', 'violation', 'wrong-move', 'objective'])
+    .nullable(),
   availability: z.object({ served: z.int(), ended: z.int() }),
   safety: z.object({ causes: z.int(), violations: z.int(), isExercised: z.boolean() }),
   moves: movesSchema,
