@@ -159,7 +159,8 @@ export class RootCauseFinder {
 
   /**
    * Returns the fault that did most to expose a decision: one that the witness cites, or else one that was active
-   * between the decision and its effect and hit a node that is involved.
+   * between the decision and its effect and hit a node that is involved. Later faults are closer to the effect, so they
+   * come first.
    */
   #findFault(blame: Blame, effect: Violation): FactOf<'fault-started'> | null {
     const witness = this.#witnessOf(effect)
@@ -172,10 +173,13 @@ export class RootCauseFinder {
     const involved = new Set([...witness.map(({ node }) => node), 'node' in blame ? blame.node : null])
     const isInvolved = ({ nodes, links }: FactOf<'fault-started'>): boolean =>
       [...nodes, ...links.flat()].some(node => involved.has(node))
-    const begun = this.#faults.filter(({ start }) => start.n < effect.n)
+    const move = 'move' in blame ? blame.move : undefined
+    const begun = this.#faults.filter(
+      ({ start }) => start.n < effect.n && (this.#mission.scoring.couldExpose?.(start, effect, move) ?? true),
+    )
     const active = begun.filter(({ start, endMs }) => endMs >= fromMs && isInvolved(start))
     // A plan may add a little latency or loss throughout. A crash, a pause or a partition explains more.
-    const severe = active.find(({ start }) => this.#isSevere(start))
+    const severe = active.findLast(({ start }) => this.#isSevere(start))
     return (begun.findLast(({ start }) => cited.has(start.n)) ?? severe ?? active.at(-1))?.start ?? null
   }
 

@@ -4,7 +4,7 @@ import { formatNodes, includesNode, standardDuration } from '../common.ts'
 /** A symmetric partition between one set of nodes and the rest. */
 export const partition = {
   title: 'Partition',
-  sentence: params => `No messages pass between ${formatNodes(params['side'])} and the rest.`,
+  sentence: params => `A partition separates ${formatNodes(params['side'])} from the rest.`,
   fields: { side: { type: 'nodes', label: 'One side', proper: true } },
   presets: [
     { title: 'In halves', params: { side: ['half'] } },

@@ -22,7 +22,7 @@ const messageUnits = { messages: 'mensajes' }
 export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]> } = {
   partition: {
     title: 'Partición',
-    sentence: p => `No pasan mensajes entre ${formatNodes(p['side'])} y el resto.`,
+    sentence: p => `Una partición separa a ${formatNodes(p['side'])} del resto.`,
     fields: { side: 'Un lado' },
     presets: ['En mitades', 'Aislar al líder', 'Aislar un nodo', 'Líder en la minoría', 'Líder en la mayoría'],
     compositionHelp:

@@ -127,12 +127,7 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
       // A fast clock would shorten the bank's service time.
       allowsClockFaults: false,
     },
-    scoring: {
-      invariants,
-      metrics,
-      // No misconception serves more clients than correct play, so any penalty makes correct play score best. With a
-      // penalty of 3, a guess must be right three times in four to break even.
-    },
+    scoring: { invariants, metrics },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: createDebrief(t.debrief),

@@ -85,7 +85,9 @@ const faultPlan: readonly MissionStep[] = [
     },
     durationMs: 285_000,
   },
-  ...(['crash', 'crash', 'pause', 'crash', 'crash', 'crash'] as const).flatMap(faultsOfTurn),
+  ...(['crash', 'crash', 'pause', 'crash', 'crash'] as const).flatMap(faultsOfTurn),
+  // The second half of the sixth turn would begin too close to the end of a five-minute round.
+  ...faultsOfTurn('crash', 5).slice(0, 2),
 ]
 
 /** More than the largest number of clients, so that job numbers are unique. */
@@ -125,6 +127,8 @@ export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
     scoring: {
       invariants,
       metrics,
+      // A reply without a result is wrong in any network.
+      couldExpose: (_fault, { invariant }) => invariant !== 'at-least-once',
     },
     buttons: createButtons(t.buttons),
     view: createView(t),

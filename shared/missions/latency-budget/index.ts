@@ -83,7 +83,14 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
       // A node with a faulty clock could not meet its deadlines.
       allowsClockFaults: false,
     },
-    scoring: { invariants, metrics, couldCause, objective: 'p99' },
+    scoring: {
+      invariants,
+      metrics,
+      couldCause,
+      // A queue grows because its node is slow, not because the network is.
+      couldExpose: ({ nodes }, { invariant }) => invariant !== 'short-line' || nodes.length > 0,
+      objective: 'p99',
+    },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: createDebrief(t.debrief),

@@ -81,6 +81,9 @@ export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes>
     scoring: {
       invariants,
       metrics,
+      // A wrong timestamp or answer is wrong in any network. Only the order of delivery depends on faults.
+      couldExpose: (_fault, { invariant }) =>
+        !['clock-condition', 'vector-exactness', 'right-answer'].includes(invariant),
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),

@@ -80,6 +80,8 @@ export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
     scoring: {
       invariants,
       metrics,
+      // A value that no client requested is invalid in any network.
+      couldExpose: (_fault, { invariant }) => invariant !== 'validity',
     },
     buttons: createButtons(t),
     view: createView(t),

@@ -91,6 +91,9 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
     scoring: {
       invariants,
       metrics,
+      // Clocks matter only to a version that was taken from a clock, and they explain that mistake best.
+      couldExpose: (fault, _violation, move) =>
+        fault.type.startsWith('clock-') === (move?.action.kind === 'store-with-timestamp'),
       replicationProgress: {
         unit: t.progressUnit,
         of: disk => Object.values(disk.registers).reduce((sum, { version: [counter] }) => sum + counter, 0),

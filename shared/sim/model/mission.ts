@@ -415,6 +415,11 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
    * that concern other data. The action has its `extraFactFields`. Default: every wrong move can.
    */
   couldCause?(move: FactOf<'acted', S>, violation: FactOf<'violated'>): boolean
+  /**
+   * Returns whether a fault can help to explain this violation. Use it to rule out faults that merely coincide with it.
+   * `move` is the wrong move that caused the violation, if there is one. Default: every fault can.
+   */
+  couldExpose?(fault: FactOf<'fault-started'>, violation: FactOf<'violated'>, move?: FactOf<'acted', S>): boolean
   /** The id of a metric whose objective the third star also requires at help level L3, where no move is manual. */
   objective?: string
   /**

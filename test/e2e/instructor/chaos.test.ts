@@ -75,7 +75,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     const marked = await screenshot()
     await page.getByRole('button', { name: 'Isolate the leader' }).hover()
     await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
-    await page.getByText(/^No messages pass between [A-E] and the rest\./).waitFor()
+    await page.getByText(/^A partition separates [A-E] from the rest\./).waitFor()
     await page.getByText('A partition applies first').waitFor()
     await expect
       .poll(async () => difference(await screenshot(), marked), { message: 'another preset is marked' })

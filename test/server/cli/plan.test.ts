@@ -58,7 +58,7 @@ describe('netsplit plan', () => {
       'Whoever leads (election), 3 steps, a new seed in each round',
       '',
       'at       step   lasts',
-      '00:01.0  cut    20 s          No messages pass between the leader and the rest. Waits: when there has been a leader for 5 s.',
+      '00:01.0  cut    20 s          A partition separates the leader from the rest. Waits: when there has been a leader for 5 s.',
       '00:02.0  plan2  until healed  Of the messages from all nodes to half of the others, 20% are lost. Waits: 2.5 s after the end of cut.',
       '03:00.0  plan0  -             All faults end.',
       '',

@@ -32,7 +32,8 @@ function createHistory() {
     wrong: (node: string, kind = 'reply-ok', request: string | null = null) =>
       decide(node, add(node, { kind: 'acted', action: { kind }, request }), kind),
     late: (node: string) => decide(node, add(node, { kind: 'timer', name: 'tick' }), 'nothing'),
-    fault: (fault: string, node: string) => add(null, { kind: 'fault-started', fault, nodes: [node], links: [] }),
+    fault: (fault: string, node: string, type = 'pause') =>
+      add(null, { kind: 'fault-started', fault, type, nodes: [node], links: [] }),
     heal: (fault: string) => add(null, { kind: 'fault-ended', fault }),
     violate: (because: FactNo[], fields: object = {}) =>
       add(null, { kind: 'violated', invariant: 'linearizable', severity: 'severe', values: {}, because, ...fields }),
@@ -132,5 +133,26 @@ describe('the list of causes', () => {
     const relevant = history.fault('relevant', 'A')
     history.violate([history.wrong('A')])
     expect(history.causes()[0]?.fault?.n).toBe(relevant)
+  })
+
+  test('names the fault that is closest to the effect', () => {
+    const history = createHistory()
+    const move = history.wrong('A')
+    history.fault('early', 'A')
+    history.heal('early')
+    const latest = history.fault('latest', 'A')
+    history.violate([history.reply('A', 'c0/1', move)])
+    expect(history.causes()[0]?.fault?.n).toBe(latest)
+  })
+
+  test.each([
+    ['reply-ok', 'pause'],
+    ['store-with-timestamp', 'clock-bump'],
+  ])('names only a fault that the mission considers relevant to %s', (kind, type) => {
+    const history = createHistory()
+    for (const other of ['pause', 'clock-bump', 'pause', 'clock-bump']) history.fault(other, 'A', other)
+    history.fault('last', 'A', type === 'pause' ? 'clock-bump' : 'pause')
+    history.violate([history.wrong('A', kind)])
+    expect(history.causes()[0]?.fault?.type).toBe(type)
   })
 })

@@ -23,13 +23,13 @@ export function formatValue(value: Json | undefined): string {
   return text.length > 2 * VALUE_CHARS_MAX ? `${text.slice(0, 2 * VALUE_CHARS_MAX)}…` : text
 }
 
-/** Formats the call time as ` (at 02:14)`, or returns an empty string if it is unknown. */
+/** Formats the call time as ` (at 2:14)`, or returns an empty string if it is unknown. */
 export const formatCallTime = ({ atMs }: Operation): string =>
-  atMs === undefined ? '' : ` (at ${formatClock(atMs[0], 'mm:ss')})`
+  atMs === undefined ? '' : ` (at ${formatClock(atMs[0], 'm:ss')})`
 
-/** Formats the return time as ` (at 02:14)`, or returns an empty string if it is unknown. */
+/** Formats the return time as ` (at 2:14)`, or returns an empty string if it is unknown. */
 export const formatReturnTime = ({ atMs }: Operation): string =>
-  atMs === undefined || atMs[1] === null ? '' : ` (at ${formatClock(atMs[1], 'mm:ss')})`
+  atMs === undefined || atMs[1] === null ? '' : ` (at ${formatClock(atMs[1], 'm:ss')})`
 
 /** Formats a count as `once`, `twice` or `3 times`. */
 export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)

@@ -487,7 +487,7 @@ describe('violation explanations', () => {
         { client: client => `client c${client}` },
       ).sentence,
     ).toBe(
-      "Client c3 read 1 from x (at 02:14), but client c2's write of 2 had completed by then (at 01:03), and 1 had last been written before it, by client c1.",
+      "Client c3 read 1 from x (at 2:14), but client c2's write of 2 had completed by then (at 1:03), and 1 had last been written before it, by client c1.",
     )
   })
 
