@@ -85,7 +85,7 @@ export function createHomework(loaded: LoadedExercise): Homework {
     pieces.value.find(candidate => itemKey(candidate.item) === itemKey(item))
   function decodeAttempt(text: unknown): Attempt | null {
     const result = typeof text === 'string' ? decodeSolution(text, [task]) : null
-    // A code may hold its creation time, or have the previous format. Encoding it again makes equal attempts equal.
+    // A code may hold its creation time. Encoding it again makes equal attempts equal.
     return result?.ok === true ? { code: encodeAttempt(task, result.solution), solution: result.solution } : null
   }
   const submittedCode = computed(() => piece(roundItemOf(exercise))?.content)

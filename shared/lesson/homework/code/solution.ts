@@ -17,9 +17,6 @@ import type { SimVersions } from '../../../recording/format.ts'
 
 /** Increment whenever the encoding changes. */
 const FORMAT = 2
-/** The previous format, which is still read. It also stated a score, which is skipped. */
-const FORMAT_WITH_SCORE = 1
-const SCORE_ORDER = 5
 const FINGERPRINT_BITS = 32
 /** Enough for minutes since 1970 until the year 2097. */
 const MINUTE_BITS = 26
@@ -91,8 +88,7 @@ export const encodeAttempt = (
 ): string => encodeSolution(task, { ...attempt, name: '', pass: null, createdAtMs, sheets: [] })
 
 function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): DecodedSolution {
-  const format = reader.natural()
-  if (format !== FORMAT && format !== FORMAT_WITH_SCORE) return { ok: false, refusal: { code: 'other-version' } }
+  if (reader.natural() !== FORMAT) return { ok: false, refusal: { code: 'other-version' } }
   const fingerprint = reader.fixed(FINGERPRINT_BITS)
   const task = tasks.find(({ exercise }) => exerciseFingerprint(exercise) === fingerprint)
   if (task === undefined) return { ok: false, refusal: { code: 'other-exercise' } }
@@ -104,7 +100,6 @@ function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): De
   const name = reader.text(NAME_UNITS_MAX)
   const pass = reader.flag() ? reader.fixed(PASS_BITS) : null
   const createdAtMs = reader.fixed(MINUTE_BITS) * MINUTE_MS
-  if (format === FORMAT_WITH_SCORE) reader.signed(SCORE_ORDER)
   const solution: Solution = {
     name,
     pass,

@@ -1,14 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { computeDecisionQuality, countMoves } from '#shared/analysis/decisions/decision-quality.ts'
 import { verifiedResultOf } from '#shared/lesson/homework/check.ts'
-import { BitReader, BitWriter } from '#shared/lesson/homework/code/bits.ts'
+import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
 import { BASE32_ALPHABET, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/lesson/homework/code/base32.ts'
 import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
-import { writeMoves } from '#shared/lesson/homework/code/moves.ts'
-import { nodeIds } from '#shared/sim/create-world.ts'
-import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
@@ -126,28 +123,11 @@ describe('homework code verification', () => {
     expect(rejectionOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
   })
 
-  test('reads a code of the previous format, which stated a score, unless the mission has changed since', () => {
-    const current = unwrapCode(code)
-    const reader = new BitReader(current.ok ? current.bits : [])
-    expect(reader.natural()).toBe(2)
+  test('rejects a code of an older format as made by another version', () => {
     const writer = new BitWriter()
     writer.natural(1)
-    writer.fixed(reader.fixed(32), 32)
-    writer.natural(SIM_VERSION)
-    writer.natural(task.mission.version)
     writer.text(solution.name)
-    writer.flag(true)
-    writer.fixed(solution.pass ?? 0, 32)
-    writer.fixed(solution.createdAtMs / 60_000, 26)
-    writer.signed(-47, 5)
-    writer.fixed(solution.fingerprint, 32)
-    writeMoves(writer, solution.moves, task.mission, nodeIds(task.exercise.nodes))
-    for (const sheet of solution.sheets) writer.text(sheet)
-    const previous = wrapCode(writer.bits)
-    expect(check(previous, task)).toMatchObject({ ok: true, solution })
-    expect(rejectionOf(previous, { ...task, mission: { ...task.mission, version: 99 } })).toEqual({
-      code: 'other-version',
-    })
+    expect(rejectionOf(wrapCode(writer.bits))).toEqual({ code: 'other-version' })
   })
 
   test("rejects a round played without the exercise's faults", () => {
