@@ -98,7 +98,8 @@ export function ShortcutButton({
 export interface SegmentedControlProps<T extends string | number> {
   label: string
   options: readonly { value: T; label: string }[]
-  value: T
+  /** Null if nothing is selected. */
+  value: T | null
   onChange: (value: T) => void
 }
 

@@ -1,3 +1,4 @@
+import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import {
   answerOutsideRound,
@@ -127,7 +128,7 @@ export class Questions {
   async answer(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    response: { question: number | null; option: number; confidence: number },
+    response: { question: number | null; option: number; confidence: number | null },
   ): Promise<ServerError | null> {
     const context = this.#context
     const before = context.log.priorAppend(requestId.author, requestId.seq)
@@ -194,7 +195,7 @@ export class Questions {
   async #recordCrashPrediction(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    response: { option: number; confidence: number },
+    response: { option: number; confidence: number | null },
   ): Promise<ServerError | null> {
     const { round, record } = this.#context
     const place = seatOf(record, id)
@@ -305,12 +306,6 @@ function votesOf(answers: Answers, options: readonly string[]): Votes {
   const responses = Object.values(answers)
   return options.map((_, option) => {
     const confidences = responses.filter(item => item.option === option).map(item => item.confidence)
-    return {
-      count: confidences.length,
-      confidence:
-        confidences.length === 0
-          ? null
-          : Math.round(confidences.reduce((sum, item) => sum + item, 0) / confidences.length),
-    }
+    return { count: confidences.length, confidence: meanConfidence(confidences) }
   })
 }

@@ -129,7 +129,7 @@ const input = z.discriminatedUnion('kind', [
     n: z.int().min(1),
     question: shortText,
     answer: shortText,
-    confidence: z.number().min(0).max(100),
+    confidence: z.number().min(0).max(100).nullable(),
   }),
   z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFieldSchemas }),
   z.strictObject({ kind: z.literal('speed'), atMs, speed: z.number().positive().max(100) }),

@@ -45,7 +45,7 @@ export function toCrashPredictionInput(
   { mission, sim }: { mission: Mission; sim: Simulation },
   seat: number,
   lastState: Self,
-  { option, confidence }: { option: number; confidence: number },
+  { option, confidence }: { option: number; confidence: number | null },
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.isUp) return null

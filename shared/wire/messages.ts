@@ -57,9 +57,9 @@ export interface MessagesToServer {
   act: { seq: number; action: { kind: string; [field: string]: Json } }
   /**
    * A student's answer to the open question or, if `question` is null, their prediction about their own crash. A later
-   * answer replaces an earlier one. `confidence` is in percent.
+   * answer replaces an earlier one. `confidence` is in percent, or null if the student chose none.
    */
-  answer: { seq: number; question: number | null; option: number; confidence: number }
+  answer: { seq: number; question: number | null; option: number; confidence: number | null }
   /** A student's answers to the pre- or post-course survey, one option each. Only the first submission counts. */
   survey: { seq: number; time: SurveyTime; choices: readonly number[] }
   /**

@@ -166,7 +166,7 @@ const messageSchemas = {
     seq,
     question: z.int().min(1).max(999).nullable(),
     option,
-    confidence: z.int().min(0).max(100),
+    confidence: z.int().min(0).max(100).nullable(),
   }),
   survey: z.strictObject({
     seq,

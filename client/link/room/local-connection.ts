@@ -238,7 +238,7 @@ export function createLocalConnection(
   }
 
   /** Answers the only question of a local round: the prediction about the node's own crash. */
-  const answer = (choice: { option: number; confidence: number }): RequestResult => {
+  const answer = (choice: { option: number; confidence: number | null }): RequestResult => {
     run()
     const input =
       view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, choice)

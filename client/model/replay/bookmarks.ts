@@ -1,3 +1,4 @@
+import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
 import { z } from 'zod'
 import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
 import { encodeLine, inputsOf } from '#shared/recording/format.ts'
@@ -15,7 +16,7 @@ export interface RecordedQuestion {
   n: number
   atMs: SimMs
   question: string
-  answers: readonly { answer: string; count: number; confidencePercent: number }[]
+  answers: readonly { answer: string; count: number; confidencePercent: number | null }[]
 }
 
 /** Most local bookmarks per round. */
@@ -34,27 +35,27 @@ export const recordedBookmarks = (recording: Pick<Recording, 'entries'>): Bookma
 export function recordedQuestions(recording: Recording): RecordedQuestion[] {
   const questions = new Map<
     number,
-    { atMs: SimMs; question: string; answersBySeat: Map<number, { answer: string; confidence: number }> }
+    { atMs: SimMs; question: string; answersBySeat: Map<number, { answer: string; confidence: number | null }> }
   >()
   for (const input of inputsOf(recording)) {
     if (input.kind !== 'prediction' || input.n >= FIRST_CRASH_QUESTION_NUMBER) continue
     const entry = questions.get(input.n) ?? {
       atMs: input.atMs,
       question: input.question,
-      answersBySeat: new Map<number, { answer: string; confidence: number }>(),
+      answersBySeat: new Map<number, { answer: string; confidence: number | null }>(),
     }
     entry.answersBySeat.set(input.seat, { answer: input.answer, confidence: input.confidence })
     questions.set(input.n, entry)
   }
   return [...questions]
     .map(([n, { atMs, question, answersBySeat }]) => {
-      const confidencesByAnswer = new Map<string, number[]>()
+      const confidencesByAnswer = new Map<string, (number | null)[]>()
       for (const { answer, confidence } of answersBySeat.values())
         confidencesByAnswer.set(answer, [...(confidencesByAnswer.get(answer) ?? []), confidence])
       const answers = [...confidencesByAnswer].map(([answer, confidences]) => ({
         answer,
         count: confidences.length,
-        confidencePercent: Math.round(confidences.reduce((sum, item) => sum + item, 0) / confidences.length),
+        confidencePercent: meanConfidence(confidences),
       }))
       return {
         n,

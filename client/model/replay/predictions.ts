@@ -16,7 +16,7 @@ export interface CrashPrediction {
   asks: CrashQuestion['target'] | null
   answer: string
   isCorrect: boolean | null
-  confidencePercent: number
+  confidencePercent: number | null
 }
 
 /**

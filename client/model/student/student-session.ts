@@ -49,7 +49,7 @@ export interface StudentSession {
    * Answers an open question, or the crash prediction if `question` is null. Resolves to null, or to the reason for a
    * refusal.
    */
-  answer(question: number | null, option: number, confidence: number): Promise<string | null>
+  answer(question: number | null, option: number, confidence: number | null): Promise<string | null>
   readonly theme: Signal<Theme>
   readonly name: ReadonlySignal<string>
   /** Returns the token with which the page joins, or null if it has none. */
@@ -148,7 +148,7 @@ export function createStudentSession({
       student.setSpeed(lobby === null || lobby.phase !== 'round' || lobby.paused ? 0 : lobby.speed)
     }),
   ]
-  const answer = (question: number | null, option: number, confidence: number): Promise<string | null> =>
+  const answer = (question: number | null, option: number, confidence: number | null): Promise<string | null> =>
     link
       .request('answer', { question, option, confidence })
       .then(result => (result.ok ? null : describeRequestFailure(result.reason)))

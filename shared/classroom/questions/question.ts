@@ -18,10 +18,10 @@ export interface Question {
   first?: Answers
 }
 
-/** `option` is an index into the options. `confidence` is in percent. */
+/** `option` is an index into the options. `confidence` is in percent, or null if the student chose none. */
 export interface Answer {
   option: number
-  confidence: number
+  confidence: number | null
 }
 
 /** Answers keyed by student id or, during a round, by `CLUSTER.SEAT`. */

@@ -45,7 +45,15 @@ export type Input =
   | { kind: 'plan'; atMs: SimMs; id: string; steps: readonly PlanStep[]; seed: Seed | null; instead?: true }
   | { kind: 'bookmark'; atMs: SimMs; text: string }
   /** An answer to question number `n`. A later answer replaces an earlier one. */
-  | { kind: 'prediction'; atMs: SimMs; seat: number; n: number; question: string; answer: string; confidence: number }
+  | {
+      kind: 'prediction'
+      atMs: SimMs
+      seat: number
+      n: number
+      question: string
+      answer: string
+      confidence: number | null
+    }
   | ({ kind: 'bet'; atMs: SimMs; seat: number } & PlacedBet)
   | { kind: 'speed'; atMs: SimMs; speed: number }
   | { kind: 'phase'; atMs: SimMs; phase: 'paused' | 'running' }

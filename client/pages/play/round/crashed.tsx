@@ -41,7 +41,7 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
 export function RestartPredictionForm({ game, seat }: { game: StudentSession; seat: SeatState }) {
   const [question] = useState(() => crashQuestionOf(seat.mission.view.student(seat.self).statePanel))
   const [guess, setGuess] = useState('')
-  const [confidence, setConfidence] = useState<Confidence>(75)
+  const [confidence, setConfidence] = useState<Confidence | null>(null)
   const last = useRef({ guess, confidence })
   last.current = { guess, confidence }
   useEffect(
@@ -49,11 +49,10 @@ export function RestartPredictionForm({ game, seat }: { game: StudentSession; se
       const { guess: guessed, confidence: lastConfidence } = last.current
       if (question === null || guessed === '') return
       const storageText = question.target === 'kept' ? texts.onDisk : texts.inMemory
-      const confidenceText = texts.youWereSure[lastConfidence]
+      const describe = guessed === question.answer ? texts.predictionRight : texts.predictionWrong
+      const feedback = describe(question.answer, storageText)
       game.student.notify(
-        guessed === question.answer
-          ? texts.predictionRight(question.answer, storageText, confidenceText)
-          : texts.predictionWrong(question.answer, storageText, confidenceText),
+        lastConfidence === null ? feedback : `${feedback} ${texts.youWereSure[lastConfidence]}`,
         'info',
       )
     },
@@ -62,7 +61,7 @@ export function RestartPredictionForm({ game, seat }: { game: StudentSession; se
   if (question === null) return null
   const questionText = question.target === 'kept' ? texts.predictDurable : texts.predictGone
   // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
-  const predict = (nextGuess: string, nextConfidence: Confidence): void => {
+  const predict = (nextGuess: string, nextConfidence: Confidence | null): void => {
     setGuess(nextGuess)
     setConfidence(nextConfidence)
     void game.answer(null, question.options.indexOf(nextGuess), nextConfidence)

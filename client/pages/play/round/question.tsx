@@ -10,7 +10,13 @@ import { digitOf } from '../../../model/read-key.ts'
 const confidences = [50, 75, 95] as const
 export type Confidence = (typeof confidences)[number]
 
-export function ConfidencePicker({ value, onChange }: { value: Confidence; onChange: (next: Confidence) => void }) {
+interface ConfidencePickerProps {
+  /** Null until the student chooses. */
+  value: Confidence | null
+  onChange: (next: Confidence) => void
+}
+
+export function ConfidencePicker({ value, onChange }: ConfidencePickerProps) {
   return (
     <div class="question-sure">
       <span>{texts.howSure}</span>
@@ -67,7 +73,7 @@ export const answerQuestionByDigit = (digit: number): void => answerHandler(digi
  */
 export function QuestionSheet({ game }: { game: StudentSession }) {
   const question = game.student.question.value
-  const [selectedConfidence, setSelectedConfidence] = useState<Confidence>(75)
+  const [selection, setSelection] = useState<{ questionNumber: number; confidence: Confidence } | null>(null)
   const [refusal, setRefusal] = useState<string | null>(null)
   // Load the results chart while the class is voting.
   const resultModule = useLoaded(
@@ -76,7 +82,9 @@ export function QuestionSheet({ game }: { game: StudentSession }) {
   )
   if (question === null) return null
   const { ownAnswer, open, firstVote } = question
-  const answer = (option: number, confidence: Confidence): void => {
+  // A confidence that was chosen for an earlier question does not carry over.
+  const selectedConfidence = selection?.questionNumber === question.n ? selection.confidence : null
+  const answer = (option: number, confidence: Confidence | null): void => {
     void game.answer(question.n, option, confidence).then(setRefusal)
   }
   answerHandler = digit => {
@@ -102,7 +110,7 @@ export function QuestionSheet({ game }: { game: StudentSession }) {
           <ConfidencePicker
             value={selectedConfidence}
             onChange={next => {
-              setSelectedConfidence(next)
+              setSelection({ questionNumber: question.n, confidence: next })
               if (ownAnswer !== null) answer(ownAnswer.option, next)
             }}
           />

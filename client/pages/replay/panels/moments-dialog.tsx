@@ -94,7 +94,7 @@ export function MomentsDialog({
               options={answers.map(({ answer, count, confidencePercent }) => ({
                 label: answer,
                 count,
-                note: texts.sure(confidencePercent),
+                note: confidencePercent === null ? null : texts.sure(confidencePercent),
                 own: false,
               }))}
             />
@@ -111,7 +111,8 @@ export function MomentsDialog({
                   <time class="mono">{formatClock(atMs)}</time>
                 </button>
                 <span>
-                  <b>{texts.foresaw[asks ?? 'said'](node, answer)}</b> <small>{texts.sure(confidencePercent)}</small>
+                  <b>{texts.foresaw[asks ?? 'said'](node, answer)}</b>{' '}
+                  {confidencePercent !== null && <small>{texts.sure(confidencePercent)}</small>}
                 </span>
                 {isCorrect !== null && (
                   <Icon name={isCorrect ? 'check' : 'cross'} label={isCorrect ? texts.right : texts.wrong} />

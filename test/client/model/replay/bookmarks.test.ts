@@ -21,7 +21,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 
-const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number): Input => ({
+const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number | null): Input => ({
   kind: 'prediction',
   atMs,
   seat,
@@ -53,6 +53,18 @@ function fakeStorage(refuses = false): BookmarkStorage & { items: Map<string, st
 }
 
 describe('bookmarks and questions', () => {
+  test('averages only the confidences that students chose', () => {
+    const recording = recordWith([
+      prediction(9_000, 0, 1, 'yes', 95),
+      prediction(9_000, 1, 1, 'yes', null),
+      prediction(9_000, 2, 1, 'no', null),
+    ])
+    expect(recordedQuestions(recording)[0]?.answers).toEqual([
+      { answer: 'yes', count: 2, confidencePercent: 95 },
+      { answer: 'no', count: 1, confidencePercent: null },
+    ])
+  })
+
   test("lists questions anonymously, with each student's last answer", () => {
     const recording = recordWith([
       prediction(9_000, 0, 1, 'D leads', 90),

@@ -19,7 +19,13 @@ import { httpRequest } from '../../harness/played-class.ts'
 beforeAll(startRecordingFrames)
 afterAll(stopRecordingFrames)
 
-const answer = async (page: TestPage, seq: number, question: number | null, option: number, confidence = 75) => {
+const answer = async (
+  page: TestPage,
+  seq: number,
+  question: number | null,
+  option: number,
+  confidence: number | null = 75,
+) => {
   page.room.send('answer', { seq, question, option, confidence })
   return page.answer(seq)
 }
@@ -32,6 +38,21 @@ describe('class questions', () => {
   })
   afterAll(async () => {
     await server.stop()
+  })
+
+  test('counts an answer without a confidence, and leaves it out of the mean', async () => {
+    const { instructor, students } = await createTestClass(server.url, 3)
+    const [ann, bob, cyd] = students as [TestPage, TestPage, TestPage]
+    await startRound(instructor, 3)
+    await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
+    await expectOk(answer(ann, 1, 1, 0, 95))
+    await expectOk(answer(bob, 1, 1, 0, null))
+    await expectOk(answer(cyd, 1, 1, 1, null))
+    await until('all answers in the tally', () => lastQuestion(instructor)?.answerCount === 3)
+    expect(lastQuestion(instructor)?.tally).toEqual([
+      { count: 2, confidence: 95 },
+      { count: 1, confidence: null },
+    ])
   })
 
   test('pauses the round, counts each answer once and hides the tally until the vote closes', async () => {
