@@ -77,7 +77,7 @@ export function parameterRange(mission: Mission, nodes: number, name: string): [
 function validateParameters(mission: Mission, nodes: number, parameters: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(parameters)) {
     const [min, max] = parameterRange(mission, nodes, name)
-    // Older recordings of any mission may carry this parameter, and must remain replayable.
+    // A class that was stored with this parameter still passes it to its next round, which must be able to start.
     if (max < min && name === WRONG_ANSWER_PENALTY_KEY) continue
     if (max < min) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < min || value > max)

@@ -49,7 +49,10 @@ const workload: Workload<ExactlyOnceTypes> = {
   sessionFrom: ({ purchaseNumber }) => purchaseNumber,
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
   // Clients never read their account, so there is no object whose history could be checked.
-  guarantee: { name: 'exactly-once processing', invariants: ['no-lost-payment', 'no-hidden-charge'] },
+  guarantee: {
+    name: 'exactly-once processing',
+    invariants: ['no-double-charge', 'no-lost-payment', 'no-hidden-charge'],
+  },
 }
 
 /** The faults produce, one after another, each reason for which a till can time out. */
@@ -127,12 +130,7 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
       // A fast clock would shorten the bank's service time.
       allowsClockFaults: false,
     },
-    scoring: {
-      invariants,
-      metrics,
-      // No misconception serves more clients than correct play, so any penalty makes correct play score best. With a
-      // penalty of 3, a guess must be right three times in four to break even.
-    },
+    scoring: { invariants, metrics },
     buttons: createButtons(t.buttons),
     view: createView(t),
     debrief: createDebrief(t.debrief),

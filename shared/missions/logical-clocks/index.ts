@@ -42,7 +42,7 @@ const workload: Workload<LogicalClocksTypes> = {
   },
   // A node replies to both kinds of request without waiting for a quorum.
   // A comparison is the only request that reads the order of operations.
-  guarantee: { name: 'causal consistency', invariants: ['right-answer'] },
+  guarantee: { name: 'causal consistency', invariants: ['causal-delivery', 'right-answer'] },
 }
 
 /** Messages are reordered for most of the round, and lost for part of it. A partition and a crash follow. */

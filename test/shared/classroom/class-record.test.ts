@@ -16,6 +16,7 @@ import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classro
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { missions } from '#shared/missions/index.ts'
+import { validateSettings } from '#shared/sim/create-world.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -277,6 +278,17 @@ describe('ClassRecord', () => {
     expect(playing === null ? [] : recordingHeadersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
       { readQuorum: 1, writeQuorum: 5 },
     ])
+  })
+
+  test('starts a round of a stored class that carries the former penalty parameter', () => {
+    const lobby = createClass(3)
+    const stored = { ...lobby, setup: { ...lobby.setup, chosen: { wrongCosts: 9 } } }
+    const briefing = unwrap(startBriefing(stored, ids(stored)))
+    const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
+    const headers = playing === null ? [] : recordingHeadersOf(playing)
+    expect(
+      headers.map(({ missionId, seed, settings }) => validateSettings(missions[missionId]!, seed, settings)),
+    ).toEqual([null])
   })
 
   test('sets the fault plan only between rounds, without affecting a started round', () => {

@@ -51,7 +51,14 @@ test.each(allMissions.filter(mission => !isLinearizable(mission)))(
   ({ workload: { guarantee }, scoring: { invariants }, protocol: { misconceptions } }) => {
     const ids = typeof guarantee === 'object' ? guarantee.invariants : []
     const violated = Object.values(misconceptions).flatMap(({ violates }) => violates)
-    expect(ids).not.toEqual([])
-    expect(ids.filter(id => invariants[id]?.folds.replied === undefined || !violated.includes(id))).toEqual([])
+    expect(ids.filter(id => invariants[id]?.folds.replied !== undefined)).not.toEqual([])
+    expect(ids.filter(id => invariants[id] === undefined || !violated.includes(id))).toEqual([])
   },
+)
+
+test.each([
+  ['exactly-once', 'no-double-charge'],
+  ['logical-clocks', 'causal-delivery'],
+])('the guarantee of %s includes %s', (id, invariant) =>
+  expect(missions[id]?.workload.guarantee).toMatchObject({ invariants: expect.arrayContaining([invariant]) }),
 )
