@@ -150,8 +150,13 @@ const CLASSES: {
   'exactly-once': { cards: ['idempotency', 'backpressure', 'kafka'], sheet: 'reflection', question: 4 },
   sharding: { cards: ['copy-or-split', 'crdt'], sheet: 'explain' },
   'latency-budget': { cards: ['tail', 'circuit-breaker'], sheet: 'time-budget', mission: { level: 'L3' } },
-  'replicated-log': { cards: ['ladder', 'idempotency'], sheet: 'reflection', question: 5, position: 'figure-8' },
-  paxos: { cards: ['quorum', 'compared'], sheet: 'reflection', question: 1 },
+  'replicated-log': {
+    cards: ['raft', 'ladder', 'idempotency'],
+    sheet: 'reflection',
+    question: 5,
+    position: 'figure-8',
+  },
+  paxos: { cards: ['paxos', 'quorum', 'compared'], sheet: 'reflection', question: 1 },
 }
 
 export const presetPlans = { lesson, game: gameSession('game', election) } as const

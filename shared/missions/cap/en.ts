@@ -32,7 +32,7 @@ const lesson: Lesson = {
       },
       {
         strong: 'If a peer is silent or time runs out,',
-        rest: 'say “so far” (possibly stale), unless refusing costs less.',
+        rest: 'say “so far” (eventual consistency: possibly stale), unless refusing costs less.',
       },
       {
         strong: 'Keep the chat available.',

@@ -29,7 +29,7 @@ const lesson: Lesson = {
       },
       {
         strong: 'Si un nodo calla o se acaba el tiempo,',
-        rest: 'di «por ahora» (quizá obsoleto), salvo que rechazar cueste menos.',
+        rest: 'di «por ahora» (consistencia eventual: quizá obsoleto), salvo que rechazar cueste menos.',
       },
       {
         strong: 'Mantén el chat disponible.',

@@ -109,7 +109,8 @@ const lesson: Lesson = {
       answers: ['At most once', 'At least once', 'Exactly once'],
     },
     {
-      question: 'A client times out and goes to another till. Which idempotency key prevents a double charge?',
+      question:
+        'A client times out and goes to another till. Which idempotency key gets every purchase charged exactly once?',
       facts: 'no-double-charge',
       answers: ['One for each attempt', 'One for each till', 'One for each purchase', 'Client and amount'],
     },

@@ -107,7 +107,8 @@ const lesson: Lesson = {
       answers: ['Como máximo una vez', 'Al menos una vez', 'Exactamente una vez'],
     },
     {
-      question: 'Un cliente se cansa de esperar y va a otra caja. ¿Qué clave de idempotencia evita un cobro doble?',
+      question:
+        'Un cliente se cansa de esperar y va a otra caja. ¿Con qué clave de idempotencia se cobra cada compra exactamente una vez?',
       facts: 'no-double-charge',
       answers: ['Una por intento', 'Una por caja', 'Una por compra', 'Cliente e importe'],
     },

@@ -324,7 +324,7 @@ export const english = {
     trust: 'When a heartbeat arrives from a suspect, trust it again: it was alive when it sent it.',
     'adapt-timeout': 'Set a peer’s timeout somewhat above its longest recent gap, unless the timeout was set manually.',
     suspect: (time: DurationFormatter) =>
-      `When a peer is silent for its whole timeout, suspect it. No timeout should be below ${time('normalGapMs')}.`,
+      `When a peer is silent for its whole timeout, suspect it. No timeout should be below ${time('normalGapMs')} or the peer’s longest recent gap.`,
     wait: 'When a heartbeat is overdue but the timeout has not expired, wait: the peer may only be slow.',
     dispatch: 'Send each client’s job to the next peer that you trust.',
     'return-results': 'When a job is finished, return its result to the node that sent it.',

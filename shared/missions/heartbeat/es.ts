@@ -327,7 +327,7 @@ export const spanish: HeartbeatText = {
     'adapt-timeout':
       'Fija el tiempo de espera de un nodo algo por encima de su mayor intervalo reciente, salvo que se haya fijado a mano.',
     suspect: time =>
-      `Cuando un nodo calla durante todo su tiempo de espera, sospecha de él. Ninguna espera debe bajar de ${time('normalGapMs')}.`,
+      `Cuando un nodo calla durante todo su tiempo de espera, sospecha de él. Ninguna espera debe bajar de ${time('normalGapMs')} ni de su mayor intervalo reciente.`,
     wait: 'Si un latido se retrasa pero el tiempo de espera no ha vencido, espera: quizá el nodo solo vaya lento.',
     dispatch: 'Envía la tarea de cada cliente al siguiente nodo en el que confías.',
     'return-results': 'Cuando termine una tarea, devuelve su resultado al nodo que la envió.',

@@ -45,7 +45,7 @@ const lesson: Lesson = {
           { strong: 'Write only while it is valid.', rest: 'If it has expired, request another.' },
           {
             strong: time => `Work takes ${time('workMs')}.`,
-            rest: time => `Begin with ${time('marginMs')} left, or request a new lease.`,
+            rest: time => `Begin with at least ${time('marginMs')} left, or request a new lease.`,
           },
           { strong: 'No client waiting?', rest: 'Release the lock for the others.' },
           { strong: 'A pause can make any write late.', rest: 'Its fencing token lets the file server reject it.' },
@@ -254,7 +254,7 @@ function describeAction(action: Action): string {
     case 'accept-grant':
       return `takes the lock, and measures its lease ${leaseStartPhrases[action.start]}`
     case 'set-margin':
-      return `will begin work only with ${formatSecondsWithUnit(action.marginMs)} of its lease left`
+      return `will begin work only with at least ${formatSecondsWithUnit(action.marginMs)} of its lease left`
     case 'set-lease':
       return `grants leases of ${formatSecondsWithUnit(action.leaseMs)} from now on`
     case 'set-fence-tolerance':
@@ -504,7 +504,7 @@ const debrief = {
     'accept-write': (token: number, fence: number): string =>
       `You had seen token ${fence}, and accepted token ${token}.`,
     reject: (token: number, fence: number): string => `You had seen token ${fence}, and rejected token ${token}.`,
-    margin: (time: string): string => `You chose to begin only with ${time} left.`,
+    margin: (time: string): string => `You chose to begin only with at least ${time} left.`,
     lease: (time: string): string => `You set leases to ${time}.`,
     fenceTolerance: (tokens: number): string => `You let tokens pass that were up to ${tokens} too low.`,
   },
@@ -624,9 +624,9 @@ export const english = {
     'decline-grant': 'Decline a grant that you do not need.',
     'record-read': 'Note the count. If your unacknowledged write was stored, reply to its clients.',
     'begin-first-batch': (time: DurationFormatter) =>
-      `After your read, begin if your lease has ${time('marginMs')} left.`,
+      `After your read, begin if your lease has at least ${time('marginMs')} left.`,
     'begin-batch': (time: DurationFormatter) =>
-      `If more clients are waiting and ${time('marginMs')} are left, begin again.`,
+      `If more clients are waiting and at least ${time('marginMs')} are left, begin again.`,
     'finish-batch': (time: DurationFormatter) => `After ${time('workMs')} your work is done.`,
     write: 'Write only while your lease is valid.',
     'send-write': (time: DurationFormatter) => `Send the write ${time('sendMs')} after you have decided on it.`,

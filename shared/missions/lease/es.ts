@@ -42,7 +42,7 @@ const lesson: Lesson = {
           { strong: 'Escribe solo mientras esté vigente.', rest: 'Si caducó, pide otra.' },
           {
             strong: time => `Trabajar lleva ${time('workMs')}.`,
-            rest: time => `Empieza si quedan ${time('marginMs')}, o pide otra.`,
+            rest: time => `Empieza si quedan al menos ${time('marginMs')}, o pide otra.`,
           },
           { strong: '¿No hay clientes?', rest: 'Libera el cerrojo para los demás.' },
           { strong: 'Una pausa puede retrasar cualquier escritura.', rest: 'Su fencing token permite rechazarla.' },
@@ -267,7 +267,7 @@ function describeAction(action: Action): string {
     case 'accept-grant':
       return `toma el cerrojo y mide su concesión ${leaseStartPhrases[action.start]}`
     case 'set-margin':
-      return `desde ahora empieza solo si quedan ${formatSecondsWithUnit(action.marginMs)}`
+      return `desde ahora empieza solo si quedan al menos ${formatSecondsWithUnit(action.marginMs)}`
     case 'set-lease':
       return `desde ahora da concesiones de ${formatSecondsWithUnit(action.leaseMs)}`
     case 'set-fence-tolerance':
@@ -517,7 +517,7 @@ const debrief: LeaseText['debrief'] = {
     enqueue: 'Pusiste a un operario en la cola.',
     'accept-write': (token, fence) => `Habías visto el token ${fence} y aceptaste el ${token}.`,
     reject: (token, fence) => `Habías visto el token ${fence} y rechazaste el ${token}.`,
-    margin: time => `Elegiste empezar solo si quedaban ${time}.`,
+    margin: time => `Elegiste empezar solo si quedaban al menos ${time}.`,
     lease: time => `Pusiste concesiones de ${time}.`,
     fenceTolerance: tokens => `Dejaste pasar tokens hasta ${tokens} por debajo.`,
   },
@@ -625,8 +625,8 @@ export const spanish: LeaseText = {
     'accept-grant': 'Cuenta tu concesión desde que enviaste la petición que fue concedida, y lee el archivo.',
     'decline-grant': 'Declina una concesión que no necesitas.',
     'record-read': 'Anota el valor. Si tu escritura sin confirmar se guardó, responde a sus clientes.',
-    'begin-first-batch': time => `Tras leer, empieza si quedan ${time('marginMs')} de concesión.`,
-    'begin-batch': time => `Si esperan más clientes y quedan ${time('marginMs')}, empieza otra vez.`,
+    'begin-first-batch': time => `Tras leer, empieza si quedan al menos ${time('marginMs')} de concesión.`,
+    'begin-batch': time => `Si esperan más clientes y quedan al menos ${time('marginMs')}, empieza otra vez.`,
     'finish-batch': time => `Tras ${time('workMs')} tu trabajo está listo.`,
     write: 'Escribe solo mientras tu concesión esté vigente.',
     'send-write': time => `Envía la escritura ${time('sendMs')} después de decidirla.`,

@@ -19,7 +19,7 @@ const lesson: Lesson = {
     title: 'Rules of Paxos',
     rules: [
       { strong: 'Reject a ballot below your promise.', rest: 'Otherwise promise or accept.' },
-      { strong: 'Get promises from a majority', rest: 'for your ballot, then propose. You count too.' },
+      { strong: 'Get promises from a majority (a quorum)', rest: 'for your ballot, then propose. You count too.' },
       {
         strong: 'Propose the reported gate with the highest ballot.',
         rest: 'If there is none, propose your client’s.',

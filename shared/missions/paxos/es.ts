@@ -17,7 +17,7 @@ const lesson: Lesson = {
     title: 'Reglas de Paxos',
     rules: [
       { strong: 'Rechaza un ballot menor que tu promesa.', rest: 'Si no, promete o acepta.' },
-      { strong: 'Reúne promesas de una mayoría', rest: 'para tu ballot, y luego propón. Tú cuentas.' },
+      { strong: 'Reúne promesas de una mayoría (un quórum)', rest: 'para tu ballot, y luego propón. Tú cuentas.' },
       { strong: 'Propón la puerta de las promesas con el ballot más alto.', rest: 'Si no hay, la de tu cliente.' },
       { strong: 'Una puerta queda elegida', rest: 'cuando una mayoría la acepta con el mismo ballot.' },
       {

@@ -90,9 +90,9 @@ const lesson: Lesson = {
       answers: ['A lower R and a higher W', 'A higher R and a lower W', 'Change neither'],
     },
     {
-      question: 'What does a node lose in a power failure?',
+      question: 'Which of its writes does a node lose in a power failure?',
       facts: 'no-lost-write',
-      answers: ['Only its memory', 'Its memory, and writes not yet persisted', 'Its whole disk', 'Nothing'],
+      answers: ['None', 'Only those not yet persisted', 'All, even those already persisted'],
     },
   ],
   glossary: {

@@ -304,9 +304,9 @@ export const spanish: QuorumStoreText = {
         answers: ['R más baja y W más alta', 'R más alta y W más baja', 'No cambiaría ninguna'],
       },
       {
-        question: '¿Qué pierde un nodo en un corte de energía?',
+        question: '¿Qué escrituras pierde un nodo en un corte de energía?',
         facts: 'no-lost-write',
-        answers: ['Solo la memoria', 'La memoria y las escrituras sin persistir', 'Todo el disco', 'Nada'],
+        answers: ['Ninguna', 'Solo las que aún no ha persistido', 'Todas, incluso las ya persistidas'],
       },
     ],
     glossary: {

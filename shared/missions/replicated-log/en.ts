@@ -43,7 +43,7 @@ const lesson: Lesson = {
       { strong: 'Accept entries', rest: 'if you have the previous entry, with the same term. Otherwise reject.' },
       { strong: 'Truncate at a conflict, and only then:', rest: 'same index, different term.' },
       { strong: 'Vote once per term,', rest: 'for a log with a higher last term, or the same term and no shorter.' },
-      { strong: 'Commit', rest: 'an entry of your current term once a majority has it.' },
+      { strong: 'Commit', rest: 'an entry of your current term once a majority (a quorum) has it.' },
     ],
   },
   runbook: [

@@ -37,7 +37,7 @@ const lesson: Lesson = {
       { strong: 'Acepta entradas', rest: 'si tienes la anterior, con el mismo mandato. Si no, rechaza.' },
       { strong: 'Trunca si hay conflicto, y solo entonces:', rest: 'mismo índice, distinto mandato.' },
       { strong: 'Un voto por mandato:', rest: 'a un último mandato mayor, o igual y sin menos entradas.' },
-      { strong: 'Confirma', rest: 'una entrada de tu mandato cuando esté en una mayoría.' },
+      { strong: 'Confirma', rest: 'una entrada de tu mandato cuando esté en una mayoría (un quórum).' },
     ],
   },
   runbook: [

@@ -16,6 +16,9 @@ import { spanish as spanishReading } from '#shared/lesson/reading/es.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
 import { sources } from '#shared/lesson/reading/sources.ts'
+import { coursePlans } from '#shared/lesson/sessions/presets.ts'
+import { surveyText as englishSurvey } from '#shared/lesson/survey/text/en.ts'
+import { surveyText as spanishSurvey } from '#shared/lesson/survey/text/es.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
@@ -33,6 +36,17 @@ async function glossaryIn(language: 'en' | 'es') {
   )
 }
 const glossaries = { en: await glossaryIn('en'), es: await glossaryIn('es') }
+const surveys = { en: englishSurvey, es: spanishSurvey }
+
+/** Returns whether an option is a bound, or another option repeats it and adds something. */
+function hasOverlap(options: readonly string[]): boolean {
+  const isBound = /^(At least|Al menos) \d|\d (at most|como mucho)$/
+  // A leading "only" and a reason after a colon are not part of the answer itself.
+  const answers = options.map(option => option.toLowerCase().replaceAll(/^(only|solo) |: .*|\.$/g, ''))
+  const isExtended = (answer: string): boolean =>
+    [', ', ' and ', ' y '].some(separator => answers.some(other => other.startsWith(answer + separator)))
+  return options.some(option => isBound.test(option)) || answers.some(isExtended)
+}
 
 describe.each([
   ['en', english, englishReading],
@@ -65,12 +79,28 @@ describe.each([
     }
   })
 
-  test('no option is contained in another, so that only one can be right', () => {
-    const isBound = /^(At least|Al menos) \d|\d (at most|como mucho)$/
-    for (const { options } of all.flatMap(({ vote }) => vote ?? []))
-      expect(
-        options.filter(option => isBound.test(option) || options.some(other => other.startsWith(`${option}, `))),
-      ).toEqual([])
+  test('no option of a card, a mission or the survey is contained in another, so that only one can be right', async () => {
+    const missions = await Promise.all(Object.values(missionRegistry).map(mission => mission[language]()))
+    const optionLists = [
+      ...all.map(({ vote }) => vote?.options ?? []),
+      ...missions.flatMap(({ lesson }) => [...lesson.runbook, ...lesson.questions]).map(({ answers }) => answers ?? []),
+      ...Object.values(surveys[language]).map(({ options }) => options),
+    ]
+    expect(optionLists.filter(hasOverlap)).toEqual([])
+  })
+
+  test('the Raft card commits by majority only the entries of the leader’s own term', () =>
+    expect(deck.raft.idea.join(' ')).toMatch({ en: 'of its own term', es: 'de su propio mandato' }[language]))
+
+  test('the card on measuring shows that one slow answer in 100 moves the average', () =>
+    expect(deck['measure-first'].commonResponses.map(({ reply }) => reply).join(' ')).toContain('110 ms'))
+
+  test('the card on clocks measures timeouts with a monotonic clock', () =>
+    expect(deck.clocks.speakerNotes).toContain({ en: 'monotonic clock', es: 'reloj monótono' }[language]))
+
+  test('the readings on Raft and Paxos include the sections that the missions play', () => {
+    expect(reading.readings.raft.where).toContain('5.4')
+    expect(reading.readings.paxos.where).toContain('2.2')
   })
 
   test('each label appears in its picture', () => {
@@ -115,6 +145,14 @@ test('cards refer only to existing missions, and each mission has its own cards'
 test('Raft and Paxos each have a card, which their missions link to', () => {
   expect(cardsOfMission('replicated-log')).toContain('raft')
   expect(cardsOfMission('paxos')).toContain('paxos')
+})
+
+test.each([
+  ['replicated-log', 'raft'],
+  ['paxos', 'paxos'],
+])('the session plan of %s shows the card %s first', (missionId, card) => {
+  const cues = coursePlans.find(({ mission }) => mission.missionId === missionId)?.steps.flatMap(step => step.cues)
+  expect(cues?.find(({ kind }) => kind === 'card')).toMatchObject({ card })
 })
 
 test('isCardId accepts only exact card ids', () =>

@@ -17,7 +17,7 @@ export const surveyText: SurveyText = {
       'Some availability, if it is a consistent one.',
       'Nothing: there is no partition.',
       'One of the three, as its designers chose.',
-      'Nothing, now or in a partition, if it is modern.',
+      'CAP does not apply to modern databases.',
     ],
   },
   copies: {
@@ -36,8 +36,8 @@ export const surveyText: SurveyText = {
   stamps: {
     question: 'Two nodes write one key. The store keeps the write with the later timestamp. What can happen?',
     options: [
-      'Nothing bad: later is newer.',
-      'Nothing bad, if the clocks are synchronised every hour.',
+      'Nothing bad, whatever the clocks do: later is newer.',
+      'Nothing bad, but only if clocks are synchronised hourly.',
       'The newer write is lost.',
       'The store reports the conflict.',
     ],

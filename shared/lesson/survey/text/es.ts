@@ -16,7 +16,7 @@ export const surveyText: SurveyText = {
       'A algo de disponibilidad, si es consistente.',
       'A nada: no hay partición.',
       'A una de las tres, la que eligieron sus autores.',
-      'A nada, ni ahora ni en una partición, si es moderna.',
+      'CAP no se aplica a las bases de datos modernas.',
     ],
   },
   copies: {
@@ -37,8 +37,8 @@ export const surveyText: SurveyText = {
     question:
       'Dos nodos escriben la misma clave. El almacén guarda la escritura con la marca de tiempo más tardía. ¿Qué puede pasar?',
     options: [
-      'Nada malo: más tarde es más nuevo.',
-      'Nada malo, si los relojes se sincronizan cada hora.',
+      'Nada malo, con cualquier reloj: más tarde es más nuevo.',
+      'Nada malo, pero solo si los relojes se ajustan cada hora.',
       'Se pierde la escritura más nueva.',
       'El almacén avisa del conflicto.',
     ],

@@ -36,8 +36,8 @@ export const spanish: typeof english = {
     vote: {
       options: [
         'Solo puede llegar tarde',
-        'Puede llegar tarde o obsoleto, pero llega',
-        'Puede llegar tarde, obsoleto, o nunca',
+        'Puede llegar tarde u obsoleto, pero llega',
+        'Puede llegar tarde u obsoleto, o no llegar',
         'Nada, si usamos TCP',
       ],
       correctOption: 2,

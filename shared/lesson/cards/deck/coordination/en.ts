@@ -126,7 +126,7 @@ export const english = {
     },
   },
   raft: {
-    idea: ['In Raft, one leader per term appends to a log.', 'An entry commits once a majority stores it.'],
+    idea: ['A Raft leader commits an entry of its own term', 'once a majority stores it.'],
     speakerNotes:
       'A leader counts replicas only for entries of its own term, and earlier entries commit with them. A node votes only for a candidate whose log is at least as up to date as its own. So every later leader has all committed entries.',
     question: 'A committed entry 3, then crashed. Can D become the leader?',

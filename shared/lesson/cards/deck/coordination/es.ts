@@ -137,7 +137,7 @@ export const spanish: typeof english = {
     },
   },
   raft: {
-    idea: ['En Raft, un líder por mandato añade al registro.', 'Una entrada se confirma al tenerla la mayoría.'],
+    idea: ['En Raft, el líder confirma una entrada', 'de su propio mandato al tenerla la mayoría.'],
     speakerNotes:
       'Un líder solo cuenta réplicas de las entradas de su propio mandato, y las anteriores se confirman con ellas. Un nodo solo vota a un candidato cuyo registro esté al menos tan al día como el suyo. Así, todo líder posterior tiene todas las entradas confirmadas.',
     question: 'A confirmó la entrada 3 y cayó. ¿Puede D llegar a ser el líder?',
