@@ -49,7 +49,10 @@ const workload: Workload<ExactlyOnceTypes> = {
   sessionFrom: ({ purchaseNumber }) => purchaseNumber,
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
   // Clients never read their account, so there is no object whose history could be checked.
-  guarantee: { name: 'exactly-once processing', invariants: ['no-lost-payment', 'no-hidden-charge'] },
+  guarantee: {
+    name: 'exactly-once processing',
+    invariants: ['no-double-charge', 'no-lost-payment', 'no-hidden-charge'],
+  },
 }
 
 /** The faults produce, one after another, each reason for which a till can time out. */
