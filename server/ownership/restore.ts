@@ -1,3 +1,4 @@
+import { dropUnknownParameters } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { ClassSession } from '../class/class-session.ts'
@@ -48,7 +49,7 @@ export async function restoreClass(
       return null
     }
     // The cast is safe because this program stored the body, which carries its own version.
-    const record = row.body as ClassRecord
+    const record = dropUnknownParameters(row.body as ClassRecord)
     const session = new ClassSession({
       store,
       classId,

@@ -49,6 +49,15 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
   return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setup: { ...setup } })
 }
 
+/** Removes from a stored class's setup the parameters that its mission no longer has. */
+export function dropUnknownParameters(record: ClassRecord): ClassRecord {
+  const { missionId, chosen } = record.setup
+  if (chosen === undefined) return record
+  const known = missions[missionId]?.setup.parameters ?? {}
+  const remaining = Object.entries(chosen).filter(([name]) => Object.hasOwn(known, name))
+  return { ...record, setup: { ...record.setup, chosen: Object.fromEntries(remaining) } }
+}
+
 /**
  * Sets the fault plan for the next rounds, between rounds. Null restores the mission's default. The plan is checked
  * against the mission only when a round starts with it.

@@ -5,13 +5,7 @@ import { drawBetween } from './engine/random.ts'
 import { createRng } from './engine/rng.ts'
 import type { Level, NodeId, RoundStart, Seed, Settings, Timings } from './model/types.ts'
 import { cloneJson } from './model/json.ts'
-import {
-  CLOCK_OFFSET_MS_MAX,
-  DURATION_MS_MIN,
-  NODES_MAX,
-  TIME_MS_MAX,
-  WRONG_ANSWER_PENALTY_KEY,
-} from './model/limits.ts'
+import { CLOCK_OFFSET_MS_MAX, DURATION_MS_MIN, NODES_MAX, TIME_MS_MAX } from './model/limits.ts'
 import { heapPush } from './engine/event-queue.ts'
 import type { Mission } from './model/mission.ts'
 import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
@@ -77,8 +71,6 @@ export function parameterRange(mission: Mission, nodes: number, name: string): [
 function validateParameters(mission: Mission, nodes: number, parameters: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(parameters)) {
     const [min, max] = parameterRange(mission, nodes, name)
-    // A class that was stored with this parameter still passes it to its next round, which must be able to start.
-    if (max < min && name === WRONG_ANSWER_PENALTY_KEY) continue
     if (max < min) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < min || value > max)
       return `${name} must be a whole number from ${min} to ${max}.`

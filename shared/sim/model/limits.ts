@@ -50,7 +50,5 @@ export const INTERCEPT_DELAY_MS = 20_000
 /** Minimum phase length of an intermittent fault, which therefore toggles at most five times a second. */
 export const PHASE_MS_MIN = 200
 
-/** A former parameter of every mission, which is now ignored. The setup of a stored class may still carry it. */
-export const WRONG_ANSWER_PENALTY_KEY = 'wrongCosts'
 /** Maximum duration of one pause of a node. */
 export const PAUSE_MS_MAX = 45_000

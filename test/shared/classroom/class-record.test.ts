@@ -5,6 +5,7 @@ import {
   startBriefing,
   setFaultPlan,
   closeClass,
+  dropUnknownParameters,
   startDebrief,
   configureRound,
   startRound,
@@ -16,7 +17,6 @@ import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classro
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { missions } from '#shared/missions/index.ts'
-import { validateSettings } from '#shared/sim/create-world.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -280,15 +280,10 @@ describe('ClassRecord', () => {
     ])
   })
 
-  test('starts a round of a stored class that carries the former penalty parameter', () => {
+  test('drops a stored parameter that the mission no longer has, and retains the others', () => {
     const lobby = createClass(3)
-    const stored = { ...lobby, setup: { ...lobby.setup, chosen: { wrongCosts: 9 } } }
-    const briefing = unwrap(startBriefing(stored, ids(stored)))
-    const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
-    const headers = playing === null ? [] : recordingHeadersOf(playing)
-    expect(
-      headers.map(({ missionId, seed, settings }) => validateSettings(missions[missionId]!, seed, settings)),
-    ).toEqual([null])
+    const setup = { ...lobby.setup, missionId: 'quorum-store', chosen: { wrongCosts: 9, readQuorum: 2 } }
+    expect(dropUnknownParameters({ ...lobby, setup }).setup.chosen).toEqual({ readQuorum: 2 })
   })
 
   test('sets the fault plan only between rounds, without affecting a started round', () => {
