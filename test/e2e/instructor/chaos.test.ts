@@ -86,7 +86,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
 
     await faultButton(page, 'partition').click()
     await page.getByRole('button', { name: 'In halves' }).hover()
-    const previewedNodes = /between (.) and (.) and the rest/
+    const previewedNodes = /separates (.) and (.) from the rest/
       .exec((await page.locator('.preview span').textContent()) ?? '')
       ?.slice(1)
       .join(' ')

@@ -15,14 +15,11 @@ const crashAt = (atMs: number): MissionStep => ({
   durationMs: 5_000,
 })
 
-/** The number of steps that start too late for a round of one lap, and so run only if another lap follows. */
-const LATE_STEP_COUNTS: { readonly [id: string]: number } = { heartbeat: 2 }
-
-describe.each(Object.entries(missions))('default fault plan of %s', (id, mission) => {
+describe.each(Object.entries(missions))('default fault plan of %s', (_, mission) => {
   const planOf = (seed: number, durationMs = LAP_MS) => missionSteps(mission, seed, durationMs)
 
-  test('fits a round of one lap, except for its known late steps', () => {
-    expect(planOf(1)).toHaveLength(mission.faults.plan.length - (LATE_STEP_COUNTS[id] ?? 0))
+  test('fits a round of one lap', () => {
+    expect(planOf(1)).toHaveLength(mission.faults.plan.length)
   })
 
   test('has times that are determined by the seed and vary between seeds', () => {
@@ -32,7 +29,7 @@ describe.each(Object.entries(missions))('default fault plan of %s', (id, mission
   })
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
-    const plans = seeds.map(seed => planOf(seed, 2 * LAP_MS))
+    const plans = seeds.map(seed => planOf(seed))
     for (const [index, { jitterMs = 0, ...step }] of mission.faults.plan.entries()) {
       const allowed = Array.from({ length: jitterMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
       expect(new Set(plans.map(plan => plan[index]?.atMs))).toEqual(new Set(allowed))
