@@ -74,6 +74,7 @@ const commands = {
   soak: (...args) => vitest('--mode=soak', ...args),
   attack: program('test/attack/run.ts'),
   shots: program('test/shots/shots.ts'),
+  'shots:boards': program('test/shots/boards.ts'),
   'docs:images': program('test/shots/docs.ts'),
   bench,
 }

@@ -64,7 +64,7 @@ export interface ViewDefinition<S extends MissionTypes> extends Omit<
 /** The parts of a mission. `Mission` documents the members. */
 export interface MissionDefinition<S extends MissionTypes> extends Pick<
   Mission<S>,
-  'id' | 'version' | 'workload' | 'faults' | 'debrief'
+  'id' | 'version' | 'workload' | 'faults' | 'play' | 'debrief'
 > {
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S>

@@ -7,6 +7,7 @@ import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
 import { LATENCY_BY_QUORUM_SIZES } from './metrics.ts'
+import { english as play } from './play/en.ts'
 import type { Operation, Progress, QuorumStoreTypes, Refusal, Reply, VersionedValue } from './state.ts'
 
 const lesson: Lesson = {
@@ -407,6 +408,7 @@ export const english = {
   facts,
   evidence,
   wrongMoves,
+  play,
   debrief,
   metrics: {
     'read-time': 'Read latency',

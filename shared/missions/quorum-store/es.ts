@@ -5,6 +5,7 @@ import { linearizableInSpanish } from '../kit/invariants-es.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import type { QuorumStoreText } from './en.ts'
 import { LATENCY_BY_QUORUM_SIZES } from './metrics.ts'
+import { spanish as play } from './play/es.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
 /** Describes a violated session guarantee, given the verbs for the session's earlier and later operation. */
@@ -437,6 +438,7 @@ export const spanish: QuorumStoreText = {
   facts,
   evidence,
   wrongMoves,
+  play,
   debrief,
   metrics: {
     'read-time': 'Latencia de lectura',

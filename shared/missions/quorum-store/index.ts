@@ -11,6 +11,7 @@ import { english } from './en.ts'
 import type { QuorumStoreText } from './en.ts'
 import { historySpec, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
+import { createPlay } from './play/index.ts'
 import { protocol } from './protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, timings } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
@@ -101,6 +102,7 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
     },
     buttons: createButtons(t.buttons),
     view: createView(t),
+    play: createPlay(t.play),
     debrief: createDebrief(t.debrief),
   })
 

@@ -17,6 +17,7 @@ import type {
 import type { MissionStep } from './plan.ts'
 import type { StartPosition } from './view/start-position.ts'
 import type { Canvas, Chart, Drawing } from './view/drawing.ts'
+import type { MissionPlay } from './view/play.ts'
 import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type { Fields } from './fields.ts'
@@ -493,5 +494,6 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   faults: MissionFaults
   scoring: Scoring<S>
   view: MissionView<S>
+  play?: MissionPlay<S>
   debrief: MissionDebrief<S>
 }

@@ -1,0 +1,115 @@
+// Lists the situations that await a student, which the page shows one at a time on the decision card. It uses only the
+// node's own state.
+
+import { resolveText } from '../../missions/resolve-text.ts'
+import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { triggerOf } from '../../sim/model/types.ts'
+import type { Level, MissionTypes, NodeEvent, Self } from '../../sim/model/types.ts'
+import type { PartialAction } from '../../sim/model/view/board.ts'
+import type { CardOption, Situation } from '../../sim/model/view/play.ts'
+import { dueTimers } from './backlog.ts'
+import { messageOfferKey } from './offers.ts'
+import { pendingRules } from './pending-rules.ts'
+
+type Action = MissionTypes['action']
+
+/** Returns the actions that the options offer, including those of nested options. */
+export const actionsOf = (options: readonly CardOption[]): PartialAction[] =>
+  options.flatMap(({ choice }) => (choice === 'wait' ? [] : 'kind' in choice ? [choice] : actionsOf(choice.options)))
+
+/** Returns whether a button's action is of the same kind as `action`, and about the same request, message and peer. */
+export const isSameMove = (offered: PartialAction, action: Action): boolean =>
+  offered.kind === action.kind &&
+  ['request', 'message', 'peer'].every(
+    name => offered[name] === undefined || offered[name] === (action as PartialAction)[name],
+  )
+
+/** Returns the action that the node performs for a button's, with the fields that are filled in automatically. */
+export function completeAction({ protocol }: Mission, self: Self, action: PartialAction): Action {
+  const spec = protocol.actions[action.kind]
+  const subject =
+    self.inbox.find(({ n }) => n === action.message) ?? self.requests.find(({ n }) => n === action.request)
+  const durable = spec !== undefined && 'durable' in spec.fields ? { durable: true } : {}
+  return { ...durable, ...spec?.autofill?.(self, subject ?? null), ...action }
+}
+
+/** Returns whether a correct node could choose this option, or one of the options that it leads to. */
+export function isOptionAllowed(mission: Mission, self: Self, { event }: Situation, option: CardOption): boolean {
+  if (option.choice === 'wait') return mission.protocol.allows(self, event, 'nothing')
+  return actionsOf([option]).some(action => mission.protocol.allows(self, event, completeAction(mission, self, action)))
+}
+
+/** Returns the events that a rule may still act on. Of a message's duplicates, only the latest is included. */
+function openEvents(mission: Mission, self: Self): NodeEvent[] {
+  const messages = new Map(self.inbox.map(message => [messageOfferKey(mission, message), message]))
+  return [
+    ...dueTimers(mission, self),
+    ...[...messages.values()].flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', message }])),
+    ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
+  ]
+}
+
+/** Returns the parts of a routine step's card that depend on its event. */
+function describeEvent(mission: Mission, self: Self, event: NodeEvent) {
+  const { view } = mission
+  if (event.on === 'message') {
+    const { message } = event
+    const facts = view.describeMessage(self, message).text
+    return { subject: messageOfferKey(mission, message), sinceMs: message.atMs, deadlineMs: null, facts }
+  }
+  if (event.on === 'request') {
+    const { n, atMs, deadlineAtMs } = event.request
+    const facts = view.describeRequest(self, event.request).command
+    return { subject: `request ${n}`, sinceMs: atMs, deadlineMs: deadlineAtMs, facts }
+  }
+  const sinceMs = event.on === 'timer' ? event.dueMs : self.clockMs
+  return { subject: triggerOf(event), sinceMs, deadlineMs: null, facts: '' }
+}
+
+/** Returns a card with one button for each step that has no alternative, but that the help level does not automate. */
+function routineSituations(mission: Mission, level: Level, self: Self, offered: readonly PartialAction[]): Situation[] {
+  const taken = [...offered]
+  return openEvents(mission, self).flatMap(event =>
+    pendingRules(mission, level, self, event).flatMap(([id, rule]): Situation[] => {
+      const [action] = rule.act(self, event, ALWAYS_MIN_RNG)
+      const spec = mission.protocol.actions[action?.kind ?? '']
+      if (rule.category === 'decision' || action === undefined || spec?.shortcut === undefined) return []
+      if (taken.some(other => isSameMove(other, action))) return []
+      const subjectOfAction =
+        self.inbox.find(({ n }) => n === action.message) ?? self.requests.find(({ n }) => n === action.request) ?? null
+      if (!spec.isOffered(self, subjectOfAction)) return []
+      // The student enters these fields at L0, and the node computes them otherwise.
+      const autofilled = spec.autofill?.(self, subjectOfAction) ?? {}
+      const fields = Object.entries(action).filter(([name]) => !Object.hasOwn(autofilled, name))
+      const choice: PartialAction = { ...Object.fromEntries(fields), kind: action.kind }
+      taken.push(choice)
+      const { subject, facts, ...times } = describeEvent(mission, self, event)
+      const label = spec.label(self)
+      return [
+        {
+          ...times,
+          key: `${id} ${subject}`,
+          revision: '',
+          event,
+          facts: facts === '' ? label : facts,
+          rule: resolveText(rule.sentence, mission, level),
+          options: [{ id: action.kind, label, choice }],
+        },
+      ]
+    }),
+  )
+}
+
+/** How long a situation without a deadline can wait, for the purpose of ordering. */
+const DEFAULT_PATIENCE_MS = 10_000
+
+const dueMsOf = ({ sinceMs, deadlineMs }: Situation): number => deadlineMs ?? sinceMs + DEFAULT_PATIENCE_MS
+
+/** Returns everything that awaits the student, with the earliest deadline first. At L3 nothing does. */
+export function situationsOf(mission: Mission, level: Level, self: Self): Situation[] {
+  if (level === 'L3') return []
+  const decisions = mission.play?.situations(self, level) ?? []
+  const offered = decisions.flatMap(({ options }) => actionsOf(options))
+  return [...decisions, ...routineSituations(mission, level, self, offered)].toSorted((a, b) => dueMsOf(a) - dueMsOf(b))
+}

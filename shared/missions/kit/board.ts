@@ -1,0 +1,224 @@
+// Constructors for the shapes and marks of a mission's board. Lengths are in px. Angles are in turns, clockwise from
+// the top.
+
+import type { NodeId } from '../../sim/model/types.ts'
+import { estimateTextWidth } from '../../sim/model/view/board.ts'
+import type { BoardColor, BoardMark, BoardSize, Font, Handle, Paint, Shape } from '../../sim/model/view/board.ts'
+import type { Point } from '../../sim/model/view/drawing.ts'
+import type { BoardContext } from '../../sim/model/view/play.ts'
+import type { GlobalState } from '../../sim/model/view/screen.ts'
+import { PACKET_OUTLINES } from '../../sim/model/view/packet-outlines.ts'
+import type { MessageSpec } from '../../sim/model/mission.ts'
+
+const ORIGIN: Point = [0, 0]
+
+export const mark = (key: string, at: Point, shapes: readonly Shape[], handle?: Handle): BoardMark => ({
+  key,
+  at,
+  shapes,
+  ...(handle && { handle }),
+})
+
+/** Returns a rectangle, given its top left corner. */
+export const rect = ([x, y]: Point, width: number, height: number, paint: Paint, radius = 3): Shape => ({
+  kind: 'rect',
+  x,
+  y,
+  width,
+  height,
+  radius: Math.min(radius, width / 2, height / 2),
+  ...paint,
+})
+
+export const centredRect = (width: number, height: number, paint: Paint, radius = 3): Shape =>
+  rect([-width / 2, -height / 2], width, height, paint, radius)
+
+export const ellipse = ([x, y]: Point, radiusX: number, radiusY: number, paint: Paint): Shape => ({
+  kind: 'ellipse',
+  x,
+  y,
+  radiusX,
+  radiusY,
+  ...paint,
+})
+
+export const circle = (at: Point, radius: number, paint: Paint): Shape => ellipse(at, radius, radius, paint)
+
+export const polyline = (points: readonly Point[], paint: Paint): Shape => ({
+  kind: 'path',
+  points,
+  isClosed: false,
+  ...paint,
+})
+
+export const polygon = (points: readonly Point[], paint: Paint): Shape => ({
+  kind: 'path',
+  points,
+  isClosed: true,
+  ...paint,
+})
+
+export const text = ([x, y]: Point, content: string, font: Font): Shape => ({
+  kind: 'text',
+  x,
+  y,
+  text: content,
+  ...font,
+})
+
+/** Returns the font for emphasised text. */
+export const strong = (sizePx: number, color: BoardColor = 'ink'): Font => ({ sizePx, color, isBold: true })
+
+/** Returns a point on an ellipse around the origin. */
+export function pointAt(turn: number, radiusX: number, radiusY = radiusX): Point {
+  // oxlint-disable-next-line no-restricted-properties -- No fact depends on a board, so the last bit may differ.
+  return [radiusX * Math.sin(2 * Math.PI * turn), -radiusY * Math.cos(2 * Math.PI * turn)]
+}
+
+/** Approximates a part of an ellipse by points. */
+export function arcPoints([x, y]: Point, from: number, to: number, radiusX: number, radiusY = radiusX): Point[] {
+  const steps = Math.max(2, Math.ceil(Math.abs(to - from) * 64))
+  return Array.from({ length: steps + 1 }, (_, step) => {
+    const [dx, dy] = pointAt(from + ((to - from) * step) / steps, radiusX, radiusY)
+    return [x + dx, y + dy]
+  })
+}
+
+/** Returns a part of a ring around the origin. */
+export const wedge = (from: number, to: number, innerRadius: number, outerRadius: number, paint: Paint): Shape =>
+  polygon([...arcPoints(ORIGIN, from, to, outerRadius), ...arcPoints(ORIGIN, to, from, innerRadius)], paint)
+
+export function arrow([x0, y0]: Point, [x1, y1]: Point, paint: Paint & { stroke: BoardColor }, headPx = 10): Shape[] {
+  // oxlint-disable-next-line no-restricted-properties -- No fact depends on a board, so the last bit may differ.
+  const scale = headPx / Math.max(1, Math.hypot(x1 - x0, y1 - y0))
+  const [dx, dy] = [(x1 - x0) * scale, (y1 - y0) * scale]
+  const [x, y] = [x1 - dx, y1 - dy]
+  const head: Point[] = [
+    [x1, y1],
+    [x - dy / 2, y + dx / 2],
+    [x + dy / 2, y - dx / 2],
+  ]
+  return [
+    polyline(
+      [
+        [x0, y0],
+        [x, y],
+      ],
+      paint,
+    ),
+    polygon(head, { fill: paint.stroke }),
+  ]
+}
+
+/** Returns centred text on a patch of the board's background, for a label that interrupts a line. */
+export const tag = (content: string, font: Font): Shape[] => [
+  centredRect(estimateTextWidth(content, font.sizePx) + 12, font.sizePx + 6, { fill: 'stage' }),
+  text(ORIGIN, content, font),
+]
+
+const scaleOutline = (family: keyof typeof PACKET_OUTLINES, sizePx: number): Point[] =>
+  PACKET_OUTLINES[family].map(([x, y]) => [x * sizePx, y * sizePx])
+
+/** Returns the icon of a message, with `content` on it. */
+export const packet = (
+  family: MessageSpec<never>['family'],
+  content: string,
+  sizePx: number,
+  fontPx: number,
+): Shape[] => [
+  polygon(scaleOutline(family, sizePx), { fill: family }),
+  text(ORIGIN, content, strong(fontPx, family === 'ask' ? 'on-ask' : 'on-packet')),
+]
+
+/** Returns the icon of a client: a ticket with a person on it. It is 1.44 times as wide as `sizePx`. */
+export const client = (sizePx: number, color: BoardColor = 'ink'): Shape[] => [
+  polygon(scaleOutline('client', sizePx), { fill: color }),
+  circle([0, -0.13 * sizePx], 0.14 * sizePx, { fill: 'stage' }),
+  polygon(arcPoints([0, 0.32 * sizePx], -0.25, 0.25, 0.25 * sizePx), { fill: 'stage' }),
+]
+
+/** Returns the sign for something that can be dragged sideways: a label between two knobs. It is 44 px high. */
+export function grip(
+  content: string,
+  fontPx: number,
+  outline: BoardColor = 'accent',
+): { shapes: Shape[]; width: number } {
+  const width = estimateTextWidth(content, fontPx) + 84
+  const knob = (side: number): Shape[] => {
+    const x = side * (width / 2 - 22)
+    const chevron: Point[] = [
+      [x - 2 * side, -6],
+      [x + 4 * side, 0],
+      [x - 2 * side, 6],
+    ]
+    return [circle([x, 0], 15, { fill: 'accent' }), polyline(chevron, { stroke: 'on-accent', strokeWidth: 2.5 })]
+  }
+  const body = centredRect(width, 44, { fill: 'ground', stroke: outline, strokeWidth: 2.5 }, 22)
+  return { width, shapes: [body, ...knob(-1), ...knob(1), text(ORIGIN, content, strong(fontPx))] }
+}
+
+export const nodeRadius = ({ isCompact }: BoardSize): number => (isCompact ? 14 : 22)
+
+/** The number of characters to which a player's name is shortened, so that seven fit side by side. */
+const nameLengthMax = ({ isCompact }: BoardSize): number => (isCompact ? 6 : 12)
+
+export interface NodeStyle {
+  /** `own` is the student's node, and `unknown` one that it has not heard from. `faulty` is for the debrief. */
+  state: 'own' | 'known' | 'unknown' | 'suspected' | 'faulty'
+  /** Where the player's name goes. It takes up to 122 px, or 44 px in the compact size. Default: below. */
+  nameSide?: 'below' | 'above' | 'left' | 'right'
+  /** Replaces the player's name. Use it to label the student's own node as "you". */
+  label?: string | undefined
+}
+
+const NODE_PAINT: { readonly [State in NodeStyle['state']]: Paint & { ink: BoardColor } } = {
+  own: { fill: 'accent', stroke: 'accent-ink', ink: 'on-accent' },
+  known: { fill: 'stage', stroke: 'ink', ink: 'ink' },
+  unknown: { fill: 'stage', stroke: 'ink-3', dash: 'dotted', strokeWidth: 2.5, ink: 'ink-3' },
+  suspected: { fill: 'stage', stroke: 'ink-2', dash: 'dashed', ink: 'ink-2' },
+  faulty: { fill: 'hatch', stroke: 'fault', ink: 'ink' },
+}
+
+/** Returns the mark of a node, with its player's name. Its key is `node A`. */
+export function nodeMark(
+  id: NodeId,
+  at: Point,
+  { size, names }: Pick<BoardContext, 'size' | 'names'>,
+  { state, nameSide = 'below', label }: NodeStyle,
+): BoardMark {
+  const radius = nodeRadius(size)
+  const { ink, ...paint } = NODE_PAINT[state]
+  const name =
+    label ??
+    Array.from(names[id]?.split(' ')[0] ?? '')
+      .slice(0, nameLengthMax(size))
+      .join('')
+  const font: Font = { sizePx: size.fontPxMin, color: state === 'own' ? 'accent-ink' : 'ink-2' }
+  const gap = radius + 4 + size.fontPxMin / 2
+  const nameText = {
+    below: text([0, gap], name, font),
+    above: text([0, -gap], name, font),
+    left: text([-radius - 6, 0], name, { ...font, anchor: 'end' }),
+    right: text([radius + 6, 0], name, { ...font, anchor: 'start' }),
+  }[nameSide]
+  const shapes = [circle(ORIGIN, radius, paint), text(ORIGIN, id, strong(size.isCompact ? 15 : 22, ink))]
+  return { key: `node ${id}`, at, node: id, shapes: name === '' ? shapes : [...shapes, nameText] }
+}
+
+/** Returns a vertical tear, the sign for a partition, centred on the origin. */
+export function tear(height: number): Shape[] {
+  const count = Math.round(height / 12)
+  const edge = (x: number): Point[] =>
+    Array.from({ length: count + 1 }, (_, n) => [x + (n % 2 === 0 ? -4 : 4), (n / count - 0.5) * height])
+  return [
+    polygon([...edge(-4), ...edge(4).toReversed()], { fill: 'ground' }),
+    ...[-4, 4].map(x => polyline(edge(x), { stroke: 'fault' })),
+  ]
+}
+
+/** Splits the nodes into those that can exchange messages with `id`, which comes first, and the others. */
+export function sidesOf({ nodes, link }: GlobalState, id: NodeId): { near: NodeId[]; far: NodeId[] } {
+  const peers = nodes.map(({ self }) => self.id).filter(other => other !== id)
+  const far = peers.filter(peer => link(id, peer) === 'cut' || link(peer, id) === 'cut')
+  return { near: [id, ...peers.filter(peer => !far.includes(peer))], far }
+}

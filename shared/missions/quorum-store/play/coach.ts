@@ -1,0 +1,98 @@
+// The coach of `quorum-store`: wait for a read quorum, write back, and wait for a write quorum.
+
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import type { QuorumStoreTypes, VersionedValue } from '../state.ts'
+import { drawQuorums } from './board.ts'
+import type { Quorum } from './board.ts'
+import type { PlayText } from './en.ts'
+
+type Step = ScriptStep<QuorumStoreTypes>
+type Lesson = CoachLesson<QuorumStoreTypes>
+
+const OLD: VersionedValue = { value: '103', version: [3, 'B1'] }
+const NEW: VersionedValue = { value: '205', version: [4, 'A1'] }
+const SIZES = { readQuorum: 3, writeQuorum: 3 }
+const PAUSE: Step = { afterMs: 1_000 }
+
+const holdOld: Step = { set: ({ disk }) => void (disk.registers['x'] = OLD) }
+const responds = (from: NodeId, versionedValue: VersionedValue): Step[] => [
+  PAUSE,
+  { from, message: { kind: 'query-response', operationId: 'A1', key: 'x', versionedValue } },
+]
+const acknowledges = (from: NodeId): Step[] => [
+  PAUSE,
+  { from, message: { kind: 'store-ack', operationId: 'A1', key: 'x', version: NEW.version } },
+]
+
+const readWithTwoResponses: Step[] = [holdOld, { request: { kind: 'read', key: 'x', ...SIZES } }, ...responds('B', OLD)]
+
+/** Returns a function that draws the five replicas as they might be, with the student's quorum and one that misses it. */
+const riskOf =
+  (
+    t: PlayText,
+    copies: readonly VersionedValue[],
+    own: Omit<Quorum, 'color'>,
+    other: Omit<Quorum, 'color'>,
+  ): Lesson['drawRisk'] =>
+  (self, context) => {
+    const replicas = [self.id, ...self.peers].map((id, seat) => ({ id, copy: copies[seat] ?? null }))
+    const quorums = [
+      { ...own, color: 'accent' },
+      { ...other, color: 'fault' },
+    ] as const
+    return drawQuorums({ ownId: self.id, replicas, quorums }, context, t)
+  }
+
+export const createLessons = (t: PlayText): Lesson[] => [
+  {
+    script: readWithTwoResponses,
+    rightOption: 'wait',
+    sequel: responds('C', NEW),
+    ...t.coach.readQuorum,
+    drawRisk: riskOf(
+      t,
+      [OLD, OLD, NEW, NEW, NEW],
+      { first: 0, count: 2, label: t.pictures.yourRead(OLD.value) },
+      { first: 2, count: 3, label: t.pictures.missedWrite(NEW.value) },
+    ),
+  },
+  {
+    script: [...readWithTwoResponses, ...responds('C', NEW)],
+    rightOption: 'write-back',
+    sequel: [...acknowledges('B'), ...acknowledges('C'), PAUSE, { act: { kind: 'reply-value', request: 1 } }],
+    ...t.coach.writeBack,
+    drawRisk: (self, context) =>
+      drawQuorums(
+        {
+          ownId: self.id,
+          replicas: ['C', 'A', 'B', 'D', 'E'].map(id => ({ id, copy: id === 'C' ? NEW : OLD })),
+          quorums: [
+            { first: 0, count: 3, color: 'accent', label: t.pictures.yourRead(NEW.value) },
+            { first: 2, count: 3, color: 'fault', label: t.pictures.nextRead(OLD.value) },
+          ],
+        },
+        context,
+        t,
+      ),
+  },
+  {
+    script: [
+      holdOld,
+      { request: { kind: 'write', key: 'x', value: '205', ...SIZES } },
+      ...responds('B', OLD),
+      ...responds('C', OLD),
+      { act: { kind: 'store', request: 1 } },
+      ...acknowledges('B'),
+    ],
+    rightOption: 'wait',
+    sequel: [...acknowledges('C'), PAUSE, { act: { kind: 'reply-ok', request: 1 } }],
+    ...t.coach.writeQuorum,
+    drawRisk: riskOf(
+      t,
+      [NEW, NEW, OLD, OLD, OLD],
+      { first: 0, count: 2, label: t.pictures.yourWrite(NEW.value) },
+      { first: 2, count: 3, label: t.pictures.nextRead(OLD.value) },
+    ),
+  },
+]

@@ -1,0 +1,167 @@
+import type { Translation } from '../../../i18n/catalogue.ts'
+import type { Action, QuorumSizes } from '../state.ts'
+
+type Value = string | null
+
+const show = (value: Value): string => value ?? 'nothing'
+
+const giveUpEarly = {
+  title: 'It is too early to give up.',
+  text: 'The client can wait for 40 s. Report a failure only if a quorum stays out of reach.',
+}
+
+export const english = {
+  goal: 'Never return a stale value.',
+  board: {
+    you: 'you',
+    stale: 'stale',
+    overlap: 'overlap',
+    version: (counter: number): string => (counter < 1_000 ? `v${counter}` : 'clock'),
+    readQuorum: (size: number): string => `Read quorum, R = ${size}`,
+    replied: (count: number, size: number): string => `${count} replied, R = ${size}`,
+    stored: (count: number, size: number): string => `${count} stored, W = ${size}`,
+    anyWrite: (size: number): string => `Any write quorum, W = ${size}`,
+    anyRead: (size: number): string => `Any read quorum, R = ${size}`,
+    setQuorums: 'Change R and W',
+    newestValue: 'The newest value',
+    writeBackTo: (node: string): string => `Write it back to ${node}`,
+    knownReplica: (node: string, value: Value, version: number): string =>
+      `${node} holds ${show(value)}, version ${version}.`,
+    unknownReplica: (node: string): string => `${node} has not replied.`,
+  },
+  pictures: {
+    yourRead: (value: Value): string => `Your read: ${show(value)}`,
+    yourWrite: (value: Value): string => `Your write: ${show(value)}`,
+    missedWrite: (value: Value): string => `Missed write: ${show(value)}`,
+    nextRead: (value: Value): string => `Next read: ${show(value)}`,
+    writeQuorum: (size: number): string => `Write quorum, W = ${size}`,
+  },
+  cards: {
+    reading: (key: string, count: number): string =>
+      `A client reads ${key}. ${count} ${count === 1 ? 'replica has' : 'replicas have'} replied.`,
+    writing: (key: string, value: string, count: number): string =>
+      `A client writes ${key} = ${value}. ${count} ${count === 1 ? 'replica has' : 'replicas have'} replied.`,
+    storing: (key: string, value: Value, count: number): string =>
+      `${count} ${count === 1 ? 'replica has' : 'replicas have'} stored ${key} = ${show(value)}.`,
+    readRule: (readQuorum: number, writeQuorum: number): string =>
+      `After ${readQuorum} replies, return the newest value **if ${writeQuorum} hold it**. Otherwise write it back.`,
+    writeRule: (readQuorum: number): string => `After **${readQuorum} replies**, store it with the next version.`,
+    replyRule: (writeQuorum: number): string => `Answer the client when **${writeQuorum} replicas** have stored it.`,
+    returnValue: (value: Value): string => `Return ${show(value)}`,
+    writeBack: (value: Value): string => `Write back ${show(value)}`,
+    storeNext: 'Store as next version',
+    storeByClock: 'Store with my clock',
+    confirm: 'Confirm the write',
+    fail: 'Report failure',
+    wait: 'Wait',
+  },
+  coach: {
+    readQuorum: {
+      success: { title: 'C had a newer value.', text: 'Any 3 of 5 replicas include one that has the latest write.' },
+      otherOptions: {
+        'reply-value': {
+          title: 'Two replies are not enough.',
+          text: 'The other three replicas may hold a newer write. Your client would get a **stale value**.',
+        },
+        'write-back': {
+          title: 'You do not know the newest value yet.',
+          text: 'The other three replicas may hold a newer write. You would go on to return a **stale value**.',
+        },
+        'reply-fail': giveUpEarly,
+      },
+    },
+    writeBack: {
+      success: {
+        title: 'Now 3 replicas hold 205.',
+        text: 'Every later read meets one of them, so it was safe to return 205.',
+      },
+      otherOptions: {
+        'reply-value': {
+          title: 'Only C is known to hold 205.',
+          text: 'The next read could miss C and return 103. The value would **go back in time**.',
+        },
+        'reply-fail': giveUpEarly,
+        wait: {
+          title: 'You already have 3 replies.',
+          text: 'The other two may never answer, and waiting does not spread the new value.',
+        },
+      },
+    },
+    writeQuorum: {
+      success: {
+        title: 'The third replica has stored it.',
+        text: 'Now every read quorum overlaps your write, so it was safe to confirm.',
+      },
+      otherOptions: {
+        'reply-ok': {
+          title: 'Two replicas are not enough.',
+          text: 'A read of the other three would **miss a write** that you have confirmed.',
+        },
+        'reply-fail': giveUpEarly,
+      },
+    },
+  },
+  debrief: {
+    decision: (kind: Action['kind'] | 'nothing', value: Value, { readQuorum, writeQuorum }: QuorumSizes): string =>
+      ({
+        'reply-value': `You returned ${show(value)}.`,
+        'reply-ok': `You confirmed the write of ${show(value)}.`,
+        'reply-fail': 'You reported a failure.',
+        'write-back': `You wrote back ${show(value)}.`,
+        store: 'You chose the version of a write.',
+        'store-with-timestamp': 'You used your clock as the version.',
+        'set-quorum-sizes': `You set R = ${readQuorum} and W = ${writeQuorum}.`,
+        nothing: 'You waited.',
+      })[kind as string] ?? 'You answered a message.',
+    violated: (invariant: string): string =>
+      invariant === 'quorum-before-ack'
+        ? 'Too few replicas had stored it.'
+        : invariant === 'no-lost-write'
+          ? 'A confirmed write was lost.'
+          : 'A client then saw a stale value.',
+    sound: 'That kept every read up to date.',
+    delayedClient: 'The client was not served in time.',
+    nobodyRead: 'It did no harm only because no client read the stale replicas.',
+    replicasAgreed: 'It did no harm only because enough replicas happened to be up to date.',
+    saw: (responses: number, upToDate: number, value: Value): string =>
+      `${responses} had replied, and you knew of **${upToDate} with ${show(value)}**.`,
+    sizes: ({ readQuorum, writeQuorum }: QuorumSizes, total: number): string =>
+      `R + W was **${readQuorum + writeQuorum}**, with ${total} replicas.`,
+    truth: (count: number, total: number, value: Value, isPartitioned: boolean): string =>
+      `**${count} of ${total}** replicas held the newest value, ${show(value)}.${isPartitioned ? ' The network was partitioned.' : ''}`,
+    advice: {
+      'await-responses': ({ readQuorum }: QuorumSizes): string =>
+        `**Wait for ${readQuorum} replies.** Only then do you know the newest version.`,
+      'await-acks': ({ writeQuorum }: QuorumSizes): string =>
+        `**Wait until ${writeQuorum} replicas have stored it.** Then no read can miss it.`,
+      store: (_sizes: QuorumSizes): string =>
+        '**Store it as the next version.** A clock can make a later write look older.',
+      'write-back': ({ writeQuorum }: QuorumSizes): string =>
+        `**Write back**, and wait until ${writeQuorum} replicas hold the value.`,
+      'reply-value': ({ writeQuorum }: QuorumSizes): string =>
+        `**Return the value** as soon as ${writeQuorum} replicas hold it.`,
+      'reply-ok': ({ writeQuorum }: QuorumSizes): string =>
+        `**Confirm the write** as soon as ${writeQuorum} replicas have stored it.`,
+      overlap: (_sizes: QuorumSizes): string => '**Keep R + W above N**, so that every read overlaps every write.',
+    },
+  },
+  closing: {
+    algorithm: 'Quorum replication (ABD)',
+    origin: 'Gifford described quorums in 1979. Cassandra and Riak let you choose R and W.',
+    terms: [
+      { term: 'Replica', definition: 'One node’s copy of the data. There are N.' },
+      { term: 'Quorum', definition: 'The replicas that must reply: R for a read, W for a write.' },
+      { term: 'Quorum intersection', definition: 'If R + W > N, every read meets the latest write.' },
+      { term: 'Write-back (read repair)', definition: 'A read copies the newest value to stale replicas.' },
+      { term: 'Linearizability', definition: 'The replicas behave like one copy: no read goes back in time.' },
+    ],
+    exam: {
+      question:
+        'A store has N = 7 replicas and W = 3. What is the smallest R with which every read meets the latest write?',
+      answers: ['3', '4', '5', '7'],
+      reason: 'R + W must exceed N. 5 + 3 = 8 does, but 4 + 3 = 7 does not.',
+    },
+  },
+}
+
+export type PlayText = Translation<typeof english>

@@ -1,0 +1,150 @@
+// What a mission supplies to a student's screens: the board, the decision cards, the coach, the debrief and the closing
+// card. In every sentence here, `**` marks bold text.
+
+import type { FactOf } from '../facts.ts'
+import type { ClockMs, Json, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
+import type { Board, BoardSize, PartialAction } from './board.ts'
+import type { GlobalState } from './screen.ts'
+
+/** A button on a decision card. */
+export interface CardOption<S extends MissionTypes = MissionTypes> {
+  /** Unique on its card, and the same in every language. */
+  id: string
+  label: string
+  /** A few words below the label. Either all options of a card have one, or none. */
+  note?: string
+  /**
+   * The action, a decision to wait, or further options that replace the card's, such as one per peer. If an action
+   * lacks a field that is not filled in automatically, the page asks for it.
+   */
+  choice: PartialAction<S> | 'wait' | { options: readonly CardOption<S>[] }
+}
+
+/**
+ * Something that awaits the student, shown as one decision card. Its existence, its rule and its options must depend
+ * only on the kind of decision, never on which option is right.
+ */
+export interface Situation<S extends MissionTypes = MissionTypes> {
+  /** Identifies the subject, such as `request 3`, for as long as it is pending. */
+  key: string
+  /**
+   * Changes whenever the node learns something that could change the decision, such as another vote. A student who has
+   * chosen to wait is asked again only then, and a wait is evaluated once for each value.
+   */
+  revision: string
+  /** The event against which `Protocol.allows` evaluates the options. */
+  event: NodeEvent<S>
+  /** When the situation arose, on the node's clock. */
+  sinceMs: ClockMs
+  /** When it is too late to act, on the node's clock. Null if there is no such time. */
+  deadlineMs: ClockMs | null
+  /** What the node knows, in one or two short sentences. */
+  facts: string
+  /** The one rule that applies. */
+  rule: string
+  /** Two to four, or one for a routine step. Waiting comes last. */
+  options: readonly CardOption<S>[]
+}
+
+/** What a board depends on, apart from the node's state. */
+export interface BoardContext<S extends MissionTypes = MissionTypes> {
+  size: BoardSize
+  /** The situation on the decision card, if any. */
+  situation: Situation<S> | null
+  /** The values that the student has set by touching the board. They are reset when the card changes. */
+  explored: { readonly [name: string]: number }
+  /** The names of the students who play the nodes. Bots have none. */
+  names: { readonly [node: NodeId]: string }
+  /** The data of the mission's chart, which is visible only at help level L3. */
+  chart?: Json | undefined
+}
+
+/** One step of a coach's script. The other nodes are not simulated: the script says what they send. */
+export type ScriptStep<S extends MissionTypes = MissionTypes> =
+  | { request: S['operation'] }
+  | { from: NodeId; message: S['message'] }
+  /** Advances the node's clock, and fires the timers that become due. */
+  | { afterMs: number }
+  /** Performs an action as if the student had chosen it. Messages and requests are numbered from 1. */
+  | { act: PartialAction<S> }
+  /** Sets state directly, where a script that leads to it would be long. */
+  | { set(self: Self<S>): void }
+
+/** A headline, and an explanation of at most two sentences. */
+export interface Explanation {
+  title: string
+  text: string
+}
+
+/** A scripted situation at node A of a cluster of five, at help level L2. */
+export interface CoachLesson<S extends MissionTypes = MissionTypes> {
+  /** Leads from the node's initial state to the situation, which must then be the first in the queue. */
+  script: readonly ScriptStep<S>[]
+  /** The id of the right option. */
+  rightOption: string
+  /** What happens after the right option, until its effect shows. */
+  sequel: readonly ScriptStep<S>[]
+  success: Explanation
+  /** An explanation for every other option, by id. `isDetour` marks one that is allowed but does not help. */
+  otherOptions: { readonly [id: string]: Explanation & { isDetour?: true } }
+  /** Draws what could happen after a wrong option. `self` is the state before it. */
+  drawRisk(self: Self<S>, context: BoardContext<S>, option: string): Board
+}
+
+/** The decision that a debrief is about. All states are those just before it. */
+export interface ReviewedDecision<S extends MissionTypes = MissionTypes> {
+  self: Self<S>
+  /** The situation that the student faced, or null for an action that nothing prompted. */
+  situation: Situation<S> | null
+  /** What the student did. `nothing` means that they waited or did not answer in time. */
+  action: S['action'] | 'nothing'
+  /** Whether a correct node could have done the same. If so, the debrief shows it as a good decision. */
+  isSound: boolean
+  /** The first violation that the decision caused, if any. */
+  violation: FactOf<'violated'> | null
+  truth: GlobalState<S>
+}
+
+/** One of the three pictures of a debrief, in the compact size, with one or two short sentences below it. */
+export interface DebriefPanel {
+  board: Board
+  caption: string
+}
+
+export interface DecisionExplanation {
+  /** What the student did, as a sentence that begins with "You". */
+  decision: string
+  /** What followed. If no harm did, it says why not. */
+  consequence: string
+  saw: DebriefPanel
+  truth: DebriefPanel
+  advice: DebriefPanel
+}
+
+/** The last screen of a mission, which connects it to the textbook. */
+export interface ClosingCard {
+  /** The algorithm's name in the literature. */
+  algorithm: string
+  /** One sentence on where it comes from and where it is used. */
+  origin: string
+  /** Five terms. */
+  terms: readonly { term: string; definition: string }[]
+  /** An exam question with two to four exclusive answers. `reason` is shown after any answer. */
+  exam: { question: string; answers: readonly string[]; rightIndex: number; reason: string }
+}
+
+export interface MissionPlay<S extends MissionTypes = MissionTypes> {
+  /** The student's goal, in at most six words. */
+  goal: string
+  board(self: Self<S>, context: BoardContext<S>): Board
+  /**
+   * Returns the decisions that await the student. Routine steps that the help level leaves to the student get a card
+   * automatically, unless a situation here offers their action. See `shared/analysis/decisions/situations.ts`.
+   */
+  situations(self: Self<S>, level: Level): Situation<S>[]
+  /** Three lessons. In a mission with roles, three for each role. */
+  coach(role: string | undefined): readonly CoachLesson<S>[]
+  /** Explains any decision that a student can make, right or wrong. `names` is as in `BoardContext`. */
+  explain(decision: ReviewedDecision<S>, names: BoardContext['names']): DecisionExplanation
+  closing: ClosingCard
+}

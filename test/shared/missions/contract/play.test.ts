@@ -1,0 +1,205 @@
+// What every mission must provide to the student's screens.
+
+import { describe, expect, test } from 'vitest'
+import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
+import { actionsOf, isOptionAllowed, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { missions } from '#shared/missions/index.ts'
+import { mark, rect, text } from '#shared/missions/kit/board.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Level } from '#shared/sim/model/types.ts'
+import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { MissionPlay, Situation } from '#shared/sim/model/view/play.ts'
+import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
+import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
+import { spanishMissions } from '../spanish-missions.ts'
+
+const SIZES = [WIDE_BOARD, COMPACT_BOARD]
+const SCREEN_WORDS_MAX = 60
+/** The words that the page adds to every mission's: its name, the time, the drawers, the queue and the tally. */
+const PAGE_WORDS = 11
+/** What fits on the card at 1024x600 and on a phone, in characters. */
+const LENGTH_MAX = { facts: 66, rule: 100, label: 24, note: 26 }
+
+const unique = (errors: readonly string[]): string[] => [...new Set(errors)].slice(0, 10)
+
+const cardTexts = ({ facts, rule, options }: Situation): string[] => [
+  facts,
+  rule,
+  ...options.flatMap(({ label, note = '' }) => [label, note]),
+]
+
+function findCardErrors({ facts, rule, options }: Situation): string[] {
+  const parts = [
+    ['facts', facts],
+    ['rule', rule.replaceAll('**', '')],
+    ...options.flatMap(({ label, note = '' }) => [['label', label] as const, ['note', note] as const]),
+  ] as const
+  const ids = options.map(({ id }) => id)
+  return [
+    ...parts
+      .filter(([name, value]) => value.length > LENGTH_MAX[name])
+      .map(([name, value]) => `${name} too long: ${value}`),
+    ...parts.filter(([, value]) => /undefined|null\b|NaN/.test(value)).map(([, value]) => `broken text: ${value}`),
+    ...(options.length >= 1 && options.length <= 4 && new Set(ids).size === ids.length
+      ? []
+      : [`bad options: ${ids.join()}`]),
+    ...(options.slice(0, -1).some(({ choice }) => choice === 'wait') ? [`waiting is not last: ${ids.join()}`] : []),
+    ...(new Set(options.map(({ note }) => note === undefined)).size > 1
+      ? [`only some have a note: ${ids.join()}`]
+      : []),
+  ]
+}
+
+const cases = Object.keys(missions).flatMap(id =>
+  Object.entries({ English: missions[id]!, Spanish: spanishMissions[id]! }).flatMap(([language, mission]) =>
+    mission.play === undefined ? [] : [[id, language, mission, mission.play] as [string, string, Mission, MissionPlay]],
+  ),
+)
+
+describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
+  const { min, defaultCount, max } = mission.setup.nodes
+  const setups: [number, Level][] = [
+    [defaultCount, 'L2'],
+    [max, 'L2'],
+    [min, 'L1'],
+    [defaultCount, 'L0'],
+  ]
+  const sample = () =>
+    seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed =>
+      setups.flatMap(([nodes, level]) => samplePlay(mission, seed, nodes, level).map(one => ({ ...one, level }))),
+    )
+  let cached: ReturnType<typeof sample> | undefined
+  const samples = () => (cached ??= sample())
+  const boardOf = ({ self, situations }: ReturnType<typeof sample>[number], size = WIDE_BOARD) =>
+    play.board(self, { size, situation: situations[0] ?? null, explored: {}, names: PLAYER_NAMES })
+
+  test('the board fits both sizes without overlapping text', () => {
+    expect(unique(samples().flatMap(one => SIZES.flatMap(size => findBoardErrors(boardOf(one, size), size))))).toEqual(
+      [],
+    )
+  })
+
+  test('the screen has at most 60 words', () => {
+    const screens = samples().map(one => [
+      play.goal,
+      ...textsOf(boardOf(one)),
+      ...one.situations.slice(0, 1).flatMap(cardTexts),
+    ])
+    const crowded = screens.filter(texts => countWords(texts) + PAGE_WORDS > SCREEN_WORDS_MAX)
+    expect(unique(crowded.map(texts => `${countWords(texts) + PAGE_WORDS} words: ${texts.join(' | ')}`))).toEqual([])
+  })
+
+  test('every card fits, and has a unique key', () => {
+    expect(unique(samples().flatMap(({ situations }) => situations.flatMap(findCardErrors)))).toEqual([])
+    expect(
+      samples().filter(({ situations }) => new Set(situations.map(({ key }) => key)).size < situations.length),
+    ).toEqual([])
+  })
+
+  test('every card has a right option', () => {
+    const hopeless = samples().flatMap(({ self, situations }) =>
+      situations.filter(
+        situation => !situation.options.some(option => isOptionAllowed(mission, self, situation, option)),
+      ),
+    )
+    expect(unique(hopeless.map(({ facts }) => facts))).toEqual([])
+  })
+
+  test('a card offers everything that a correct node would do', () => {
+    const missing = samples().flatMap(({ self, situations, level }) => {
+      const offered = situations.flatMap(({ options }) => actionsOf(options))
+      return pendingTasks(mission, level, self).flatMap(({ action }) =>
+        action === null || offered.some(other => isSameMove(other, action)) ? [] : [`${action.kind} at ${level}`],
+      )
+    })
+    expect(unique(missing)).toEqual([])
+  })
+
+  test('the position of an option does not tell whether it is right', () => {
+    const rightPositions = samples().flatMap(({ self, situations }) =>
+      situations
+        .filter(({ options }) => options.length > 1)
+        .map(situation => situation.options.findIndex(option => isOptionAllowed(mission, self, situation, option))),
+    )
+    expect(rightPositions.filter(position => position === 0).length).toBeLessThan(0.9 * rightPositions.length)
+  })
+
+  test('the debrief of every option has three pictures that fit', () => {
+    const explanations = samples().flatMap(one => one.explanations.map(({ explanation }) => explanation))
+    const errors = explanations.flatMap(({ decision, consequence, saw, truth, advice }) => [
+      ...[saw, truth, advice].flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD)),
+      ...[decision, consequence, saw.caption, truth.caption, advice.caption]
+        .filter(
+          sentence => sentence.length > 130 || !/[.?](\*\*)?$/.test(sentence) || /undefined|null\b|NaN/.test(sentence),
+        )
+        .map(sentence => `not one or two short sentences: ${sentence}`),
+    ])
+    expect(explanations).not.toEqual([])
+    expect(unique(errors)).toEqual([])
+  })
+
+  test('the closing card has five terms and an exam question', () => {
+    const { terms, exam } = play.closing
+    expect(terms).toHaveLength(5)
+    expect(exam.answers[exam.rightIndex]).toBeDefined()
+  })
+
+  describe.each(mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles))(
+    'the coach (%s)',
+    role => {
+      const lessons = play.coach(role).map(lesson => {
+        const node = runScript(mission, createScriptedNode(mission, role), lesson.script)
+        return { lesson, node, situation: situationsOf(mission, COACH_LEVEL, node.self)[0]! }
+      })
+
+      test('has three lessons, whose right options and detours are the allowed ones', () => {
+        expect(lessons).toHaveLength(3)
+        for (const { lesson, node, situation } of lessons) {
+          const allowed = situation.options.filter(option => isOptionAllowed(mission, node.self, situation, option))
+          const detours = Object.keys(lesson.otherOptions).filter(id => lesson.otherOptions[id]?.isDetour)
+          expect(allowed.map(({ id }) => id).toSorted()).toEqual([lesson.rightOption, ...detours].toSorted())
+          expect(allowed.length).toBeLessThan(situation.options.length)
+          expect([lesson.rightOption, ...Object.keys(lesson.otherOptions)].toSorted()).toEqual(
+            situation.options.map(({ id }) => id).toSorted(),
+          )
+        }
+      })
+
+      test('draws each risk, and shows an effect of the right option', () => {
+        for (const { lesson, node, situation } of lessons) {
+          const contextOf = (size = WIDE_BOARD) => ({ size, situation, explored: {}, names: {} })
+          const wrongIds = Object.keys(lesson.otherOptions).filter(id => !lesson.otherOptions[id]?.isDetour)
+          expect(
+            wrongIds.flatMap(id =>
+              SIZES.flatMap(size => findBoardErrors(lesson.drawRisk(node.self, contextOf(size), id), size)),
+            ),
+          ).toEqual([])
+          const acts = actionsOf(situation.options.filter(({ id }) => id === lesson.rightOption)).slice(0, 1)
+          const after = runScript(mission, node, [...acts.map(act => ({ act })), ...lesson.sequel])
+          expect(play.board(after.self, { ...contextOf(), situation: null })).not.toEqual(
+            play.board(node.self, contextOf()),
+          )
+        }
+      })
+    },
+  )
+})
+
+test('finds a shape outside the board, small text and overlapping text', () => {
+  const shapes = [
+    rect([380, 0], 20, 10, {}),
+    text([50, 20], 'one thing', { sizePx: 13 }),
+    text([70, 25], 'another', { sizePx: 12 }),
+  ]
+  expect(findBoardErrors({ summary: 'A test.', marks: [mark('m', [0, 0], shapes)] }, COMPACT_BOARD)).toEqual([
+    expect.stringMatching(/outside/),
+    expect.stringMatching(/too small/),
+    expect.stringMatching(/overlaps/),
+  ])
+})
+
+test('counts words, but not numbers or node names', () => {
+  expect(countWords(['B holds **v3**: x = 205 for 12 s.', 'Wait a moment'])).toBe(5)
+})
