@@ -23,7 +23,8 @@ export interface MetricsWatcher {
   valuesAt(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
 }
 
-const subtractSums = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
+/** Returns by how much each of a metric's totals has grown since `before`. */
+export const subtractSums = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
   Object.fromEntries(Object.entries(sums).map(([name, sum]) => [name, sum - (before[name] ?? 0)]))
 
 /**

@@ -3,6 +3,7 @@ import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { blocksLink, linkEffectOf } from '../faults/effects.ts'
+import { cloneJson } from '../sim/model/json.ts'
 
 /**
  * Returns the true current state of all nodes and links. It refers to the simulation's mutable state, so read it before
@@ -24,6 +25,13 @@ export function groundTruthOf(sim: Simulation): GlobalState {
       return blocking.length === 0 ? 'open' : blocking.every(effect => effect?.hold === true) ? 'held' : 'cut'
     },
   }
+}
+
+/** Returns a copy of the true state that stays valid when the simulation advances. */
+export function snapshotGroundTruth(sim: Simulation): GlobalState {
+  const { nodes, link } = groundTruthOf(sim)
+  const links = new Map(sim.ids.flatMap(from => sim.ids.map(to => [`${from} ${to}`, link(from, to)] as const)))
+  return { nodes: cloneJson(nodes), link: (from, to) => links.get(`${from} ${to}`) ?? 'open' }
 }
 
 /** A snapshot of a cluster for drawing. */

@@ -1,0 +1,210 @@
+// Selects the decisions that a student's debrief is about, and rebuilds the state just before each. The order is that
+// of `RANKS`, and the earliest decision wins within a rank. A good decision is shown only if there was no mistake.
+
+import { stateBefore } from '../analysis/decisions/evaluate-decision.ts'
+import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
+import { nodeEventOf } from '../analysis/decisions/offers.ts'
+import { pendingActions } from '../analysis/decisions/pending-rules.ts'
+import { actionsOf, isSameMove, situationsOf } from '../analysis/decisions/situations.ts'
+import { isUnsafe } from '../analysis/root-cause.ts'
+import { isServed } from '../analysis/served.ts'
+import type { Recording } from '../recording/format.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
+import { cloneJson } from '../sim/model/json.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { RootCause } from '../sim/model/results.ts'
+import type { FactNo, Level, MissionTypes, NodeId, RequestId, Self, SimMs } from '../sim/model/types.ts'
+import type { ReviewedDecision, Situation } from '../sim/model/view/play.ts'
+import type { Simulation } from '../sim/simulation.ts'
+import { replayWithObservers } from './observed-replay.ts'
+import type { ReplayObserver } from './observed-replay.ts'
+import { snapshotGroundTruth } from './truth.ts'
+
+/** Why a decision is reviewed, from the strongest reason to the weakest. Restraint is a sound refusal or wait. */
+const RANKS = [
+  'safety-violation',
+  'liveness-violation',
+  'lost-client',
+  'unsound',
+  'restraint-during-fault',
+  'restraint',
+  'move-during-fault',
+  'move',
+] as const
+
+/** The number of mistakes that a debrief offers. */
+const REVIEWS_MAX = 3
+
+/** A decision that the debrief shows. */
+export interface Review {
+  /** The time of the state in `decision`. */
+  atMs: SimMs
+  rank: (typeof RANKS)[number]
+  decision: ReviewedDecision
+}
+
+/** What the selection needs to know about a round, apart from the evaluated decisions. */
+interface SeatHistory {
+  /** The requests that timed out or were refused. */
+  readonly lostRequests: ReadonlySet<RequestId>
+  /** The student's choices to wait, whether they count as decisions or not. */
+  readonly waits: readonly FactOf<'acted'>[]
+  /** Returns whether the seat's last student is to blame, rather than a bot or an earlier student. */
+  isOwnCause(this: void, cause: RootCause): boolean
+}
+
+const isStudentAction = (fact: Fact, node: NodeId | undefined): fact is FactOf<'acted'> =>
+  fact.kind === 'acted' && fact.node === node && fact.rule === null
+
+/** Collects a seat's history during a replay. */
+export function watchSeatHistory(mission: Mission, node: NodeId): ReplayObserver & SeatHistory {
+  const lostRequests = new Set<RequestId>()
+  const waits: FactOf<'acted'>[] = []
+  let seatedAtMs = 0
+  return {
+    lostRequests,
+    waits,
+    onFact(fact) {
+      if (fact.kind === 'expired' || (fact.kind === 'replied' && !isServed(mission, fact))) lostRequests.add(fact.request)
+      if (isStudentAction(fact, node) && fact.action.kind === 'wait') waits.push(fact)
+      if (fact.kind !== 'seat-changed' || fact.node !== node || fact.reason !== 'latecomer') return
+      seatedAtMs = fact.atMs
+      waits.length = 0
+    },
+    isOwnCause: ({ decision }) =>
+      'node' in decision &&
+      decision.node === node &&
+      decision.atMs >= seatedAtMs &&
+      (decision.kind === 'late' || decision.move.rule === null),
+  }
+}
+
+/** The part of a reviewed decision that depends only on the student's node. */
+export type Choice = Pick<ReviewedDecision, 'self' | 'situation' | 'action'>
+
+const offers = ({ options }: Situation, action: MissionTypes['action']): boolean =>
+  actionsOf(options).some(offered => isSameMove(offered, action))
+
+/** Returns the card and the option behind a student's action. Call it when the action's fact is emitted. */
+export function choiceOf(mission: Mission, level: Level, selfAtFact: Self, { action }: FactOf<'acted'>): Choice {
+  const self = stateBefore(selfAtFact, action)
+  const situations = situationsOf(mission, level, self)
+  if (action.kind !== 'wait')
+    return { self, action, situation: situations.find(situation => offers(situation, action)) ?? null }
+  const isSubject = ({ event }: Situation): boolean =>
+    (event.on === 'request' && event.request.n === action.request) ||
+    (event.on === 'message' && event.message.n === action.message)
+  return { self, action: 'nothing', situation: situations.find(isSubject) ?? null }
+}
+
+/** Returns the card that a student left unanswered. `trigger` is the fact that called for an action. */
+function omissionOf(mission: Mission, level: Level, self: Self, trigger: Fact): Choice {
+  const event = nodeEventOf(self, trigger)
+  const expected = event === null ? [] : pendingActions(mission, level, self, event)
+  const situations = situationsOf(mission, level, self)
+  const situation =
+    situations.find(candidate => expected.some(action => offers(candidate, action))) ??
+    situations.find(candidate => !mission.protocol.allows(self, candidate.event, 'nothing'))
+  return { self, action: 'nothing', situation: situation ?? null }
+}
+
+/** A decision that may be reviewed. `fact` is its action or, if the student did not answer, its trigger. */
+interface Candidate extends Pick<Decision, 'atMs' | 'fact' | 'isSound'> {
+  cause?: RootCause
+}
+
+interface SeatEvaluation {
+  seat: number
+  level: Level
+  decisions: readonly Decision[]
+  ownCauses: readonly RootCause[]
+  history: SeatHistory
+}
+
+function listCandidates({ level, decisions, ownCauses, history }: SeatEvaluation): Candidate[] {
+  const causes = ownCauses.flatMap((cause): Candidate[] => {
+    const { decision } = cause
+    if (!('node' in decision)) return []
+    const { n } = decision.kind === 'late' ? decision.trigger : decision.move
+    return [{ atMs: decision.atMs, fact: n, isSound: false, cause }]
+  })
+  const mistakes = decisions.filter(({ isSound, fact }) => !isSound && !causes.some(cause => cause.fact === fact))
+  if (causes.length + mistakes.length > 0) return [...causes, ...mistakes]
+  // At L3 the metrics say whether a setting was good.
+  if (level === 'L3') return []
+  return [...decisions, ...history.waits.map(({ n, atMs }) => ({ atMs, fact: n, isSound: true }))]
+}
+
+/** Returns the local number of the request that a choice was about, if any. */
+function requestOf({ action, situation }: Choice): number | undefined {
+  if (action !== 'nothing' && action.request !== undefined) return action.request
+  if (situation?.event.on === 'request') return situation.event.request.n
+  return actionsOf(situation?.options ?? []).find(({ request }) => request !== undefined)?.request
+}
+
+/** Mistakes with the same key teach the same lesson. */
+const lessonKeyOf = ({ action, situation }: Choice): string =>
+  action === 'nothing' ? `nothing ${situation?.options.map(({ id }) => id).join()}` : action.kind
+
+/** Replays the round up to the last decision that may be reviewed, and returns the reviews in order of rank. */
+export function* selectReviewsInSteps(
+  mission: Mission,
+  recording: Recording,
+  evaluation: SeatEvaluation,
+): Generator<void, Review[], void> {
+  const { seat, history } = evaluation
+  const { protocol } = mission
+  const pending = new Set(listCandidates(evaluation))
+  const triggers = new Map<FactNo, Fact>()
+  const best = new Map<string, Review>()
+
+  /** Returns null for a decision that is no good example, such as one that only the grace period made sound. */
+  function rankOf({ isSound, cause }: Candidate, choice: Choice, { world }: Simulation): Review['rank'] | null {
+    if (cause !== undefined) return isUnsafe(cause.effect) ? 'safety-violation' : 'liveness-violation'
+    if (!isSound) {
+      const request = world.nodes[seat]?.requestIds[requestOf(choice) ?? -1]
+      return request !== undefined && history.lostRequests.has(request) ? 'lost-client' : 'unsound'
+    }
+    const { self, situation, action } = choice
+    if (situation === null || !protocol.allows(self, situation.event, action)) return null
+    const kind = action === 'nothing' || protocol.actions[action.kind]?.refuses === true ? 'restraint' : 'move'
+    return world.faults.length > 0 && situation.options.length > 1 ? `${kind}-during-fault` : kind
+  }
+
+  function consider(candidate: Candidate, choice: Choice, sim: Simulation): void {
+    pending.delete(candidate)
+    const { isSound, cause } = candidate
+    const rank = rankOf(candidate, choice, sim)
+    const key = isSound ? 'sound' : lessonKeyOf(choice)
+    const rival = best.get(key)
+    if (rank === null || (rival !== undefined && RANKS.indexOf(rival.rank) <= RANKS.indexOf(rank))) return
+    const decision = { ...cloneJson(choice), isSound, violation: cause?.effect ?? null, truth: snapshotGroundTruth(sim) }
+    best.set(key, { atMs: sim.world.nowMs, rank, decision })
+  }
+
+  const levelOf = ({ world }: Simulation): Level => world.nodes[seat]?.level ?? evaluation.level
+  const candidateFacts = new Set([...pending].map(({ fact }) => fact))
+  // An unanswered card is examined just before it became late, because an input in that millisecond may answer it.
+  const sampleTimeOf = ({ atMs }: Candidate): SimMs => atMs - 1
+  const observer: ReplayObserver = {
+    extraSampleTimesMs: [...pending].map(sampleTimeOf),
+    onFact(fact, sim) {
+      if (!candidateFacts.has(fact.n)) return
+      if (!isStudentAction(fact, sim.ids[seat])) return void triggers.set(fact.n, fact)
+      const choice = choiceOf(mission, levelOf(sim), sim.self(seat), fact)
+      for (const candidate of pending) if (candidate.fact === fact.n) consider(candidate, choice, sim)
+    },
+    onSample(sim) {
+      for (const candidate of pending) {
+        const trigger = triggers.get(candidate.fact)
+        if (trigger !== undefined && sampleTimeOf(candidate) <= sim.world.nowMs)
+          consider(candidate, omissionOf(mission, levelOf(sim), sim.self(seat), trigger), sim)
+      }
+    },
+  }
+  const replay = replayWithObservers(mission, recording, [observer])
+  while (pending.size > 0 && replay.next().done !== true) yield
+  return [...best.values()]
+    .toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank) || a.atMs - b.atMs)
+    .slice(0, REVIEWS_MAX)
+}
