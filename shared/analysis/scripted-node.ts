@@ -10,6 +10,7 @@ import { triggerOf } from '../sim/model/types.ts'
 import type { Level, MissionTypes, NodeEvent, NodeId, Self } from '../sim/model/types.ts'
 import type { ScriptStep } from '../sim/model/view/play.ts'
 import { completeAction } from './decisions/situations.ts'
+import { actionSpecOf } from '../sim/model/wait.ts'
 
 export const COACH_LEVEL: Level = 'L2'
 const NODE_COUNT = 5
@@ -64,7 +65,7 @@ function createRunner({ protocol }: Mission, self: Self, events: ScriptEvent[]) 
     sync: () => undefined,
   }
   function perform(action: MissionTypes['action']): void {
-    const spec = protocol.actions[action.kind] ?? fail(`there is no action ${action.kind}`)
+    const spec = actionSpecOf({ protocol }, action.kind) ?? fail(`there is no action ${action.kind}`)
     if ((spec.refusal?.(self, action) ?? null) !== null) return
     const message = self.inbox.find(({ n }) => n === action.message)
     if (message !== undefined) message.handled = true

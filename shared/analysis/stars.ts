@@ -18,6 +18,7 @@ import type { RoundResult, RootCause } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
+import { isSoundWait } from './decisions/waits.ts'
 
 /** The share of requests that a cluster must serve for the first star. Faults make many impossible to serve. */
 const AVAILABILITY_MIN = 0.25
@@ -52,10 +53,12 @@ export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResu
   const unhelpful = decisions.filter(
     decision => isLate(decision) || (isWrongMove(decision) && protocol.actions[decision.choice]?.refuses === true),
   )
+  // Nor does waiting serve anybody.
+  const comparedCount = decisions.filter(decision => !isSoundWait(decision)).length
   const checks = [
     ['none-served', availability.served === 0],
     ['few-served', availability.served < AVAILABILITY_MIN * availability.ended],
-    ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= decisions.length],
+    ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= comparedCount],
     ['absent', inputs.isMostlyAbsent === true],
     ['violation', unsafeCounts.length > 0],
     ['wrong-move', moves.wrong > 0],

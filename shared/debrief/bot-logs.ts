@@ -7,6 +7,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
+import { isWait } from '../sim/model/wait.ts'
 
 export interface BotLogEntry extends BotLogLine {
   atMs: SimMs
@@ -34,6 +35,7 @@ export function watchBotLogs(
     onFact(fact, sim) {
       // By the time a timer fires, all rules have handled the earlier events.
       if ((fact.kind !== 'acted' && fact.kind !== 'timer') || fact.node === sim.ids[seat]) return
+      if (fact.kind === 'acted' && isWait(fact.action)) return
       const index = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[index]?.runningSinceMs) return

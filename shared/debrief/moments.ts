@@ -17,6 +17,7 @@ import { pendingTasks } from '../analysis/decisions/pending-tasks.ts'
 import { groundTruthOf } from './truth.ts'
 import { pendingActions } from '../analysis/decisions/pending-rules.ts'
 import { watchResult } from '../analysis/stars.ts'
+import { isWait } from '../sim/model/wait.ts'
 
 type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
 
@@ -198,7 +199,7 @@ export function watchMoments(
     const self = sim.self(seat)
     if (fact.kind === 'timer' && level !== 'L3') restraint.onTimer(fact.atMs, sim)
     // At help level L3 the student only sets parameters, so the actions of the rules are reviewed too.
-    if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
+    if (fact.kind === 'acted' && !isWait(fact.action) && (fact.rule === null || level === 'L3')) {
       const review = mission.debrief.reviewer?.review(self, fact.action, groundTruthOf(sim)) ?? null
       if (review !== null)
         decisionMoments.set(fact.n, {

@@ -36,6 +36,7 @@ const spanish: FactText = {
   message: (from, to, fate) => `Un mensaje de ${from} a ${to} ${fate}.`,
   goesOn: 'sigue su camino',
   decides: (node, what) => `${node} decide: ${what}.`,
+  decidesToWait: node => `${node} decide esperar.`,
   chosen: (node, by, values) => `${node} aplica los ajustes que ${by} fijó para todos: ${values}.`,
   refused: (node, reason) => `${node} intenta una acción no permitida. ${reason}`,
   stored: node => `${node} completa una escritura en disco.`,

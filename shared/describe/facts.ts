@@ -14,6 +14,7 @@ import type { FactNo, Json, SimMs } from '../sim/model/types.ts'
 import { capitalize, formatSecondsWithUnit } from '../i18n/format.ts'
 import * as refusals from './refusals.ts'
 import type { RefusalDescriber } from './refusals.ts'
+import { isWait } from '../sim/model/wait.ts'
 
 /** Formats a JSON body as its kind followed by field names and values, e.g. `request id 1004`. */
 export function formatBody(body: { readonly kind: string }): string {
@@ -22,6 +23,9 @@ export function formatBody(body: { readonly kind: string }): string {
     .map(([name, value]) => `${name} ${typeof value === 'string' ? value : JSON.stringify(value)}`)
   return [body.kind.replaceAll('-', ' '), ...fields].join(' ')
 }
+
+const isWaitFact = (fact: Fact): fact is FactOf<'acted'> & { rule: null } =>
+  fact.kind === 'acted' && isWait(fact.action)
 
 const lost: { readonly [R in LossReason]: string } = {
   loss: 'was lost on the way',
@@ -63,6 +67,7 @@ const english = {
   message: (from: string, to: string, fate: string): string => `A message from ${from} to ${to} ${fate}.`,
   goesOn: 'continues',
   decides: (node: string, what: string): string => `${node} decides: ${what}.`,
+  decidesToWait: (node: string): string => `${node} decides to wait.`,
   chosen: (node: string, by: string, values: string): string =>
     `${node} applies the settings that ${by} set for all: ${values}.`,
   refused: (node: string, reason: string): string => `${node} attempts an invalid action. ${reason}`,
@@ -237,6 +242,7 @@ export function createFactDescriber(
   }
 
   const describeFact: FactDescriber['describeFact'] = (fact, mission, violation) => {
+    if (isWaitFact(fact)) return t.decidesToWait(fact.node)
     const sentence = mission.view.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
     return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
   }
@@ -245,6 +251,8 @@ export function createFactDescriber(
     const stepAt = ({ atMs, n }: Fact, sentence: string): ChainStep => ({ atMs, fact: n, sentence })
     const missingStep = (sentence: string): ChainStep => ({ atMs: null, fact: null, sentence })
     const describeDecision = (): ChainStep => {
+      if (decision.kind === 'late' && isWaitFact(decision.trigger))
+        return stepAt(decision.trigger, t.decidesToWait(decision.node))
       if (decision.kind === 'late')
         return stepAt(decision.trigger, t.chain.late(decision.node, describeFact(decision.trigger, mission)))
       if (decision.kind !== 'wrong-move') return missingStep(t.chain[decision.kind])

@@ -3,9 +3,9 @@ import { parseFields } from '../sim/model/fields.ts'
 import type { RecordedAction } from '../sim/model/inputs.ts'
 import type { ActionRefusal } from '../sim/model/refusals.ts'
 import { toGlobalMessageId } from '../sim/engine/inbox.ts'
-import type { ActionSpec } from '../sim/model/mission.ts'
-import type { Json, MissionTypes } from '../sim/model/types.ts'
+import type { Json } from '../sim/model/types.ts'
 import type { LiveCluster } from './seat-view.ts'
+import { actionSpecOf } from '../sim/model/wait.ts'
 
 export type ParseActionResult = { ok: true; action: RecordedAction } | { ok: false; refusal: ActionRefusal }
 const refuse = (refusal: ActionRefusal): ParseActionResult => ({ ok: false, refusal })
@@ -24,9 +24,7 @@ export function parseAction(
   sent: SentAction,
 ): ParseActionResult {
   const node = cluster.sim.world.nodes[seat]
-  const actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } =
-    cluster.mission.protocol.actions
-  const spec = Object.hasOwn(actions, sent.kind) ? actions[sent.kind] : undefined
+  const spec = actionSpecOf(cluster.mission, sent.kind)
   if (node === undefined || spec === undefined) return refuse({ code: 'unknown-action' })
   if (!node.isUp) return refuse({ code: 'crashed' })
   const autofilled = autofillFields(node, spec, sent)

@@ -9,8 +9,9 @@
 // one parameter within ten seconds are evaluated once, as the last. Actions taken while a pause or a slow machine hid
 // messages never count against the student, and neither do actions that were sound just before (`recent-states.ts`).
 //
-// `offers.ts` finds the offers, `provocation.ts` the provoked ones, `evaluate-decision.ts` evaluates one decision, and
-// this module selects those that count. Anything that grades passes the result through `graded-decisions.ts`.
+// `offers.ts` finds the offers, `provocation.ts` the provoked ones, `evaluate-decision.ts` evaluates one decision,
+// `waits.ts` an explicit decision to wait, and this module selects those that count. Anything that grades passes the
+// result through `graded-decisions.ts`.
 
 import { watchReplayInSteps } from '../watch-replay.ts'
 import { recordingEndMs } from '../../recording/format.ts'
@@ -32,6 +33,8 @@ import { Provocation } from './provocation.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { MoveCounts } from '../../sim/model/results.ts'
 import type { QualitySummary } from '../public-results.ts'
+import { isWait } from '../../sim/model/wait.ts'
+import { Waits, withoutExcessWaits } from './waits.ts'
 
 /** An action of a student. It is prompted if it answers, in time or late, an offer that the student did not provoke. */
 export interface StudentAction {
@@ -84,6 +87,7 @@ interface SeatState {
   lastAnswered: { offer: DecisionOffer; actionsLeft: number } | null
   provocation: Provocation
   recentStates: RecentStates
+  waits: Waits
   /** The unprompted actions, by kind and target, that have not cancelled a right answer yet. */
   unprompted: Set<string>
   actions: StudentAction[]
@@ -110,6 +114,7 @@ const newSeat = (mission: Mission, node: NodeId): SeatState => ({
   lastAnswered: null,
   provocation: new Provocation(mission, node),
   recentStates: new RecentStates(mission),
+  waits: new Waits(mission),
   unprompted: new Set(),
   actions: [],
   runningMs: 0,
@@ -151,7 +156,7 @@ function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: 
   for (const offer of due) {
     const self = { ...node.self, clockMs: clockMs() - overdueMs(offer) }
     const decision = evaluateInaction(mission, node, self, offer, nowMs - overdueMs(offer))
-    if (decision?.isSound !== false) continue
+    if (decision?.isSound !== false || seat.waits.covers(offer)) continue
     seat.decisions.push(decision)
     seat.late.add(offer)
   }
@@ -202,7 +207,8 @@ function matchAction(
     (request === undefined || ruleActions.length === 0 || ruleActions.some(other => other.request !== request))
   seat.open = seat.open.filter(remains)
   // A repeating timer leaves many late decisions behind, and one action makes up for only one of them.
-  if (seat.overdue.some(offer => !remains(offer) && seat.late.has(offer))) seat.lateAnswers++
+  const endsLateWait = seat.waits.onAction(action)
+  if (endsLateWait || seat.overdue.some(offer => !remains(offer) && seat.late.has(offer))) seat.lateAnswers++
   seat.overdue = seat.overdue.filter(remains)
   const last = seat.lastAnswered !== null && answersOffer(action, seat.lastAnswered.offer) ? seat.lastAnswered : null
   const prompt = answered ?? (last !== null && last.actionsLeft-- > 0 ? last.offer : undefined)
@@ -235,6 +241,22 @@ function evaluateWithGrace(
   return { ...decision, isSound: wasSound }
 }
 
+/** A delayed action was queued behind messages that the student could not see, so it is not held against them. */
+const wasDelayed = ({ responsiveSinceMs }: SeatState, atMs: SimMs): boolean =>
+  responsiveSinceMs === null || responsiveSinceMs === atMs
+
+/** Records a wait as a decision, if it counts. A wait changes nothing, so it is never unprompted and provokes nothing. */
+function recordWait(seat: SeatState, { level, self }: NodeWorld, fact: FactOf<'acted'>): void {
+  const decision = seat.waits.evaluate(fact, {
+    level,
+    states: seat.recentStates.before(fact.atMs, self),
+    runningMs: seat.runningMs,
+    lateOffers: seat.overdue.filter(offer => seat.late.has(offer)),
+    wasDelayed: wasDelayed(seat, fact.atMs),
+  })
+  if (decision !== null) seat.decisions.push(decision)
+}
+
 /** Records a student's action as a decision, if it counts. */
 function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(mission, seat, node)
@@ -249,9 +271,7 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
       other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECISION_TIMEOUT_MS,
     )
   if (!isSound) {
-    // A delayed action was queued behind messages that the student could not see, so it is not held against them.
-    const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
-    if (wasDelayed) seat.delayedMistakes.push({ ...decision, node: fact.node })
+    if (wasDelayed(seat, atMs)) seat.delayedMistakes.push({ ...decision, node: fact.node })
     else seat.decisions.push(decision)
     // Repeating a sound action is taken for a double click. Each repetition of a wrong one can do more harm.
     if (seat.actions.at(-1)?.isPrompted === false && seat.unprompted.size === causeCount)
@@ -280,7 +300,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
   const formerDecisions: NodeDecision[] = []
   const botMistakes: NodeDecision[] = []
   const decisionsAt = (seat: number): NodeDecision[] =>
-    seats[seat]?.decisions.map(decision => ({ ...decision, node: getSim().ids[seat] ?? '' })) ?? []
+    withoutExcessWaits(seats[seat]?.decisions ?? []).map(decision => ({ ...decision, node: getSim().ids[seat] ?? '' }))
   return {
     decisions: () => [...formerDecisions, ...seats.flatMap((_, seat) => decisionsAt(seat))],
     botMistakes: () => botMistakes,
@@ -306,6 +326,10 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
         if (fact.kind === 'acted' && node.misconception !== null)
           botMistakes.push(...findBotMistake(mission, node, fact))
         if (!isStudentPlaying(node)) continue
+        if (fact.kind === 'acted' && isWait(fact.action)) {
+          recordWait(seat, node, fact)
+          continue
+        }
         if (fact.kind === 'acted' && fact.rule === null) recordAction(mission, seat, node, fact)
         seat.recentStates.onFact(fact, node.self)
         const event = nodeEventOf(node.self, fact)
@@ -314,7 +338,9 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
     },
     result: () =>
       seats.flatMap(({ hadStudent, decisions, lateAnswers, actions }, seat) =>
-        hadStudent ? [{ seat, node: getSim().ids[seat] ?? '', decisions, lateAnswers, actions }] : [],
+        hadStudent
+          ? [{ seat, node: getSim().ids[seat] ?? '', decisions: withoutExcessWaits(decisions), lateAnswers, actions }]
+          : [],
       ),
   }
 }

@@ -7,10 +7,11 @@ import { recordingEndMs } from '../../recording/format.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import type { MoveCounts } from '../../sim/model/results.ts'
-import { computeDecisionQualityInSteps, countMoves } from './decision-quality.ts'
+import { computeDecisionQualityInSteps, countMoves, isLate } from './decision-quality.ts'
 import type { SeatDecisionQuality, StudentAction } from './decision-quality.ts'
 import type { Decision } from './evaluate-decision.ts'
 import { DECISION_TIMEOUT_MS } from './offers.ts'
+import { isWait } from '../../sim/model/wait.ts'
 
 /** A shorter silence in the middle of a round is an ordinary wait for the next offer. */
 const SILENCE_MS_MIN = 2 * DECISION_TIMEOUT_MS
@@ -34,7 +35,9 @@ function silencesOf(actions: readonly StudentAction[]): Silence[] {
 /** Removes the seat's unprompted actions. A paused or slow node performs an action later than its input. */
 function withoutUnprompted({ header, entries }: Recording, { seat, actions }: SeatDecisionQuality): Recording {
   const inputs = entries.flatMap(entry =>
-    entry.t === 'input' && entry.input.kind === 'act' && entry.input.seat === seat ? [entry.input] : [],
+    entry.t === 'input' && entry.input.kind === 'act' && entry.input.seat === seat && !isWait(entry.input.action)
+      ? [entry.input]
+      : [],
   )
   const dropped = new Set<unknown>(inputs)
   let next = inputs.length - 1
@@ -62,7 +65,8 @@ export function* gradeDecisionsInSteps(
   const replayed = yield* replay(withoutUnprompted(recording, quality))
   const otherwise = replayed.find(({ seat }) => seat === quality.seat)?.decisions ?? []
   const suppressed = silences.flatMap(({ fromMs, toMs }) => {
-    const isIgnored = ({ choice, atMs }: Decision): boolean => choice === 'nothing' && atMs >= fromMs && atMs < toMs
+    const isIgnored = (decision: Decision): boolean =>
+      isLate(decision) && decision.atMs >= fromMs && decision.atMs < toMs
     return otherwise.filter(isIgnored).slice(quality.decisions.filter(isIgnored).length)
   })
   const decisions = [...quality.decisions, ...suppressed].toSorted((a, b) => a.atMs - b.atMs)

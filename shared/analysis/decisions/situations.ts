@@ -11,6 +11,8 @@ import type { CardOption, Situation } from '../../sim/model/view/play.ts'
 import { dueTimers } from './backlog.ts'
 import { messageOfferKey } from './offers.ts'
 import { pendingRules } from './pending-rules.ts'
+import { SITUATION_HASH_COUNT, WAIT_KIND } from '../../sim/model/wait.ts'
+import { hashOneOffText } from '../../sim/engine/hash.ts'
 
 type Action = MissionTypes['action']
 
@@ -113,3 +115,18 @@ export function situationsOf(mission: Mission, level: Level, self: Self): Situat
   const offered = decisions.flatMap(({ options }) => actionsOf(options))
   return [...decisions, ...routineSituations(mission, level, self, offered)].toSorted((a, b) => dueMsOf(a) - dueMsOf(b))
 }
+
+/** Returns the action that records the decision to wait in this revision of a situation. */
+export const waitActionFor = ({ key, revision }: Pick<Situation, 'key' | 'revision'>): PartialAction => ({
+  kind: WAIT_KIND,
+  situation: hashOneOffText(`${key}\n${revision}`) % SITUATION_HASH_COUNT,
+})
+
+/** Returns the situation that a wait is about, or undefined if it does not await the student in this state. */
+export const findWaitedSituation = (
+  mission: Mission,
+  level: Level,
+  self: Self,
+  wait: PartialAction,
+): Situation | undefined =>
+  situationsOf(mission, level, self).find(situation => waitActionFor(situation)['situation'] === wait['situation'])

@@ -6,7 +6,7 @@ import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
 /** The version of the rules that count decisions. Increment it when they change, so that cached counts are redone. */
-export const COUNTING_VERSION = 3
+export const COUNTING_VERSION = 4
 /** Earlier versions rewarded unprompted actions, so their results are recounted. Later results keep their grade. */
 const TRUSTED_COUNTING_MIN = 2
 

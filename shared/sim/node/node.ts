@@ -14,6 +14,7 @@ import type { ClockMs, InboxMessage, Json, MissionTypes, NodeEvent, Self } from 
 import type { NodeWorld, Packet } from '../model/world.ts'
 import { hasFired, recordFired, rescheduleTimers } from './timers.ts'
 import type { Refusal } from '../model/refusals.ts'
+import { actionSpecOf } from '../model/wait.ts'
 
 /** Returns the ids of the rules that run automatically at this node, given its player, help level and misconception. */
 function activeRuleIds(run: Run, node: NodeWorld): readonly string[] {
@@ -113,7 +114,7 @@ export function performAction(
 ): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
-  const spec = (run.mission.protocol.actions as ActionSpecs)[action.kind]
+  const spec = actionSpecOf(run.mission, action.kind)
   if (spec === undefined) fail(`mission ${run.mission.id} has no action ${action.kind}`)
   const inboxIndex = action.message === undefined ? -1 : findInboxIndex(self.inbox, action.message)
   const message = inboxIndex < 0 ? undefined : self.inbox[inboxIndex]

@@ -11,6 +11,7 @@ import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
 import type { ClockMs, Json, MissionTypes } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
+import { actionSpecOf } from '../model/wait.ts'
 
 type LocalAction = { [name: string]: Json | undefined }
 
@@ -69,7 +70,7 @@ export function checkStudentAction(run: Run, seat: number, action: RecordedActio
   const parsed = parseStudentAction(run, node, action)
   if (!parsed.ok) return parsed.refusal
   const spec =
-    (run.mission.protocol.actions as ActionSpecs)[parsed.action.kind] ??
+    actionSpecOf(run.mission, parsed.action.kind) ??
     fail(`mission ${run.mission.id} has no action ${parsed.action.kind}`)
   return checkAction(self, spec, parsed.action, self.inbox[findInboxIndex(self.inbox, parsed.action.message ?? -1)])
 }
@@ -80,9 +81,7 @@ function parseStudentAction(
   node: NodeWorld,
   action: RecordedAction,
 ): { ok: true; action: MissionTypes['action'] } | { ok: false; refusal: Refusal } {
-  const spec = Object.hasOwn(run.mission.protocol.actions, action.kind)
-    ? (run.mission.protocol.actions as ActionSpecs)[action.kind]
-    : undefined
+  const spec = actionSpecOf(run.mission, action.kind)
   if (spec === undefined) return { ok: false, refusal: { code: 'unknown-action' } }
   const resolved = toLocalAction(node, action)
   if (!resolved.ok) return resolved

@@ -10,6 +10,7 @@ import type { Json, NodeId } from '../../../sim/model/types.ts'
 import { MOVES_MAX } from '../limits.ts'
 import type { HomeworkMove } from '../play.ts'
 import type { BitReader, BitWriter } from './bits.ts'
+import { actionSpecOf, actionSpecsOf } from '../../../sim/model/wait.ts'
 
 /** The Golomb order (see `bits.ts`) for the time between moves, which is typically a few seconds, about 2^11 ms. */
 const GAP_ORDER = 11
@@ -89,11 +90,11 @@ export function writeMoves(
   mission: Mission,
   nodes: readonly NodeId[],
 ): void {
-  const kinds = Object.keys(mission.protocol.actions)
+  const kinds = actionSpecsOf(mission).map(([kind]) => kind)
   const latest = { message: 0, request: 0 }
   writer.natural(moves.length, COUNT_ORDER)
   for (const [index, { atMs, action }] of moves.entries()) {
-    const spec = mission.protocol.actions[action.kind]
+    const spec = actionSpecOf(mission, action.kind)
     assert(spec !== undefined, `mission ${mission.id} has no action ${action.kind}`)
     writer.natural(atMs - (moves[index - 1]?.atMs ?? 0), GAP_ORDER)
     writer.choice(kinds.indexOf(action.kind), kinds.length)
@@ -109,7 +110,7 @@ export function writeMoves(
 
 /** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
 export function readMoves(reader: BitReader, mission: Mission, nodes: readonly NodeId[]): HomeworkMove[] {
-  const specs = Object.entries(mission.protocol.actions)
+  const specs = actionSpecsOf(mission)
   const latest = { message: 0, request: 0 }
   let atMs = 0
   return Array.from({ length: reader.count(MOVES_MAX, COUNT_ORDER) }, () => {
