@@ -53,6 +53,7 @@ const paths = {
   save: 'M10 3v9.5M6 9l4 4 4-4M3.5 13v4h13v-4',
   plus: 'M10 4v12M4 10h12',
   dots: 'M3.5 10h1M9.5 10h1M15.5 10h1',
+  mail: 'M2.5 4.5h15v11h-15zM2.5 5l7.5 6 7.5-6',
 } as const
 
 export type IconName = keyof typeof paths

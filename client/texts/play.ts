@@ -99,6 +99,7 @@ export const english = {
   ],
   // Round
   left: 'left',
+  decision: 'Your decision',
   dock: 'What you can do',
   round: (n: number) => `round ${n}`,
   cluster: (name: string) => `Cluster ${name}`,

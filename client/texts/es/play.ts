@@ -97,6 +97,7 @@ export const texts: Translation<typeof english> = {
   ],
   // Round
   left: 'quedan',
+  decision: 'Tu decisión',
   dock: 'Lo que puedes hacer',
   round: n => `ronda ${n}`,
   cluster: name => `Clúster ${name}`,

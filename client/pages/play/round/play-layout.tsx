@@ -1,0 +1,53 @@
+import type { ComponentChildren } from 'preact'
+import { Wordmark } from '../../../components/stage/brand.tsx'
+
+export interface PlayLayoutProps {
+  /** The mission's title. Only the part before a colon is shown. */
+  title: string
+  goal?: string | undefined
+  /** The middle of the bar, such as the time. */
+  centre?: ComponentChildren
+  /** The buttons at the end of the bar. Give them the class `play-tool`. */
+  tools?: ComponentChildren
+  /** Fills the middle band. */
+  board: ComponentChildren
+  /** Positioned absolutely over the board. It never covers the bar or the dock. */
+  overlay?: ComponentChildren
+  /** Beside the card, or in a strip above it on an upright screen. */
+  left?: ComponentChildren
+  card: ComponentChildren
+  right?: ComponentChildren
+  /** Greys out the board and the dock. */
+  isFrozen?: boolean
+  /** Lets the card take the whole width of the dock, without `left` and `right`. */
+  isCardWide?: boolean
+}
+
+/** Lays out a play screen in three bands: the bar, the board and the dock. Only the board changes its height. */
+export function PlayLayout(props: PlayLayoutProps) {
+  const { title, goal, isFrozen = false, isCardWide = false } = props
+  return (
+    <div class={isFrozen ? 'play-screen is-frozen' : 'play-screen'}>
+      <header class="play-bar">
+        <div class="play-bar-start">
+          <Wordmark />
+          <h1>{title.split(':')[0]}</h1>
+          {goal !== undefined && <p class="play-goal">{goal}</p>}
+        </div>
+        <div class="play-bar-centre">{props.centre}</div>
+        <div class="play-bar-tools">{props.tools}</div>
+      </header>
+      <main class="play-main">
+        <div class="play-board">
+          <div class="play-board-content">{props.board}</div>
+          {props.overlay}
+        </div>
+        <div class={isCardWide ? 'play-dock is-wide' : 'play-dock'}>
+          {!isCardWide && <div class="play-dock-left">{props.left}</div>}
+          <div class="play-dock-card">{props.card}</div>
+          {!isCardWide && <div class="play-dock-right">{props.right}</div>}
+        </div>
+      </main>
+    </div>
+  )
+}
