@@ -9,10 +9,9 @@ import type { Recording } from '#shared/recording/format.ts'
 import { setUpSoloRound } from '#shared/recording/solo-round.ts'
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
-import type { RootCause, RoundResult } from '#shared/sim/model/results.ts'
+import type { RoundResult } from '#shared/sim/model/results.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Settings } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { texts } from '../texts/solo.ts'
 import { createLocalGame } from './local-game.ts'
@@ -20,7 +19,6 @@ import type { LocalGame } from './local-game.ts'
 import type { RoundProgress } from '../link/room/local-connection.ts'
 import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
 import type { HiddenMisconception, PracticeRound } from './hidden-misconception.ts'
-import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { chooseHiddenMisconception } from './hidden-misconception.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
@@ -35,8 +33,6 @@ export interface SoloChoice extends SoloRoundOptions {
   hidden: boolean
   /** The stars of the previous attempt with the same seed. */
   previousStars?: number | undefined
-  /** Repeats a class round: the student's seat, and the round's settings and faults. */
-  again?: { seat: number; settings: Settings; steps: readonly PlanStep[] }
 }
 export interface SoloGame extends Readonly<LocalGame> {
   readonly choice: SoloChoice
@@ -46,7 +42,6 @@ export interface SoloGame extends Readonly<LocalGame> {
   readonly seat: number
   readonly isOver: ReadonlySignal<boolean>
   result(): RoundResult
-  causes(): readonly RootCause[]
   /** Returns the student's decision quality. */
   quality(): QualitySummary | null
   /**
@@ -58,28 +53,17 @@ export interface SoloGame extends Readonly<LocalGame> {
 }
 
 /** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
-function chooseSeat({ mission, hidden, again, position, nodes }: SoloChoice): number {
+function chooseSeat({ mission, hidden, position, nodes }: SoloChoice): number {
   const preferredNode = findStartPosition(mission, position)?.seats[0]
-  return (
-    again?.seat ??
-    (hidden
-      ? 0
-      : preferredNode === undefined
-        ? (mission.setup.practiceSeat ?? 0)
-        : nodeIds(nodes).indexOf(preferredNode))
-  )
+  if (hidden) return 0
+  return preferredNode === undefined ? (mission.setup.practiceSeat ?? 0) : nodeIds(nodes).indexOf(preferredNode)
 }
 
 /** Builds the round for a choice, with bots at all other seats. */
 export function createPracticeRound(choice: SoloChoice): PracticeRound {
-  const { mission, seed, chaos, again } = choice
+  const { mission, seed, chaos } = choice
   const { settings, steps } = setUpSoloRound(mission, choice, chooseSeat(choice))
-  return {
-    mission: mission,
-    seed,
-    settings: again === undefined ? settings : { ...again.settings, playedBy: settings.playedBy },
-    steps: again?.steps ?? (chaos ? steps : []),
-  }
+  return { mission, seed, settings, steps: chaos ? steps : [] }
 }
 
 /** The maximum number of seeds to try when looking for a round in which a misconception produces clues. */
@@ -135,7 +119,6 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
     seat,
     isOver,
     result: () => results.result(),
-    causes: () => results.causes(),
     quality: () => qualitySummaryForSeat(results.quality, seat),
     partialRecording: () => ({
       header: createHeader(mission, seed, settings, 'Practice', 1),

@@ -237,12 +237,6 @@ export const english = {
   soundOn: 'Sound on',
   soundOff: 'Sound off',
   // Debrief
-  debriefTitle: 'The round is over.',
-  youWere: (node: string, cluster: string) => `You were ${node} of ${cluster}.`,
-  debriefLead: 'You saw one node. Now look at all of them, at the same time.',
-  watch: 'Watch your cluster from above',
-  report: 'Your report',
-  notYet: 'The recording is being closed.',
   decisions: 'Your decisions',
   noDecisions: 'Nothing was left for you to decide.',
   lookAgain: 'Worth another look',
@@ -250,9 +244,6 @@ export const english = {
   wouldHave: 'A rule that fits:',
   decidedOn: { request: 'a client asked', timer: 'a timer ran out', start: 'your numbers' },
   decidedAt: (time: string) => `At ${time}`,
-  questions: 'Talk about it',
-  seatReserved: 'Your seat is kept.',
-  nextRound: 'Your instructor starts the next round.',
   earlierRounds: 'Your earlier rounds',
   ended: 'The class is over. Thank you for playing.',
 }

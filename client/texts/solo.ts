@@ -37,7 +37,6 @@ export const english = {
   knowIt: 'I know who',
   stopped: 'The round is paused. Nothing is lost.',
   // After the round
-  over: 'The round is over.',
   botLogs: {
     title: 'Bot logs of your peers',
     empty: 'Nothing yet. One peer will break a rule.',
@@ -53,8 +52,8 @@ export const english = {
   right: (node: string) => `Yes. ${node} believed it:`,
   rightPeer: (node: string) => `Yes, it was ${node}. But it had a different misconception:`,
   wrong: (node: string) => `No. It was ${node}, who believed:`,
-  untried: 'No invariant was exercised: nothing in this round could have violated one.',
-  byWhom: 'The rule that would have prevented it:',
+  playAgain: 'Play again',
+  nextMission: (name: string) => `Next mission: ${name}`,
   other: 'Another seed',
   choices: 'Another mission',
   save: 'Save the recording',
@@ -72,7 +71,9 @@ export const english = {
     steps: {
       send: ['You are A. Say hello to somebody.', 'Press 1, or click the button below.'],
       wait: ['Your message is in flight.', 'You cannot see it land. Wait for the answer.'],
-      other: ['The answer came: so your message did land.', 'Now say hello to the other one.'],
+      playAgain: 'Play again',
+  nextMission: (name: string) => `Next mission: ${name}`,
+  other: ['The answer came: so your message did land.', 'Now say hello to the other one.'],
       silence: ['No answer yet. Dead, slow or partitioned?', 'Nobody can tell you. The ring shows how long you wait.'],
       doubt: ['Your timeout has expired. Decide.', 'Suspect the silent node. You may be wrong.'],
       late: ['You suspect it now.', 'Keep looking at your inbox.'],

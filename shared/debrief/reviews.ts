@@ -5,7 +5,7 @@ import { stateBefore } from '../analysis/decisions/evaluate-decision.ts'
 import type { Decision } from '../analysis/decisions/evaluate-decision.ts'
 import { nodeEventOf } from '../analysis/decisions/offers.ts'
 import { pendingActions } from '../analysis/decisions/pending-rules.ts'
-import { actionsOf, isSameMove, situationsOf } from '../analysis/decisions/situations.ts'
+import { actionsOf, findWaitedSituation, isSameMove, situationsOf } from '../analysis/decisions/situations.ts'
 import { isUnsafe } from '../analysis/root-cause.ts'
 import { isServed } from '../analysis/served.ts'
 import type { Recording } from '../recording/format.ts'
@@ -15,6 +15,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { RootCause } from '../sim/model/results.ts'
 import type { FactNo, Level, MissionTypes, NodeId, RequestId, Self, SimMs } from '../sim/model/types.ts'
 import type { ReviewedDecision, Situation } from '../sim/model/view/play.ts'
+import { isWait } from '../sim/model/wait.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { replayWithObservers } from './observed-replay.ts'
 import type { ReplayObserver } from './observed-replay.ts'
@@ -66,7 +67,7 @@ export function watchSeatHistory(mission: Mission, node: NodeId): ReplayObserver
     waits,
     onFact(fact) {
       if (fact.kind === 'expired' || (fact.kind === 'replied' && !isServed(mission, fact))) lostRequests.add(fact.request)
-      if (isStudentAction(fact, node) && fact.action.kind === 'wait') waits.push(fact)
+      if (isStudentAction(fact, node) && isWait(fact.action)) waits.push(fact)
       if (fact.kind !== 'seat-changed' || fact.node !== node || fact.reason !== 'latecomer') return
       seatedAtMs = fact.atMs
       waits.length = 0
@@ -88,13 +89,10 @@ const offers = ({ options }: Situation, action: MissionTypes['action']): boolean
 /** Returns the card and the option behind a student's action. Call it when the action's fact is emitted. */
 export function choiceOf(mission: Mission, level: Level, selfAtFact: Self, { action }: FactOf<'acted'>): Choice {
   const self = stateBefore(selfAtFact, action)
-  const situations = situationsOf(mission, level, self)
-  if (action.kind !== 'wait')
-    return { self, action, situation: situations.find(situation => offers(situation, action)) ?? null }
-  const isSubject = ({ event }: Situation): boolean =>
-    (event.on === 'request' && event.request.n === action.request) ||
-    (event.on === 'message' && event.message.n === action.message)
-  return { self, action: 'nothing', situation: situations.find(isSubject) ?? null }
+  if (isWait(action))
+    return { self, action: 'nothing', situation: findWaitedSituation(mission, level, self, action) ?? null }
+  const situation = situationsOf(mission, level, self).find(candidate => offers(candidate, action))
+  return { self, action, situation: situation ?? null }
 }
 
 /** Returns the card that a student left unanswered. `trigger` is the fact that called for an action. */

@@ -49,6 +49,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
     setPlayed(true)
     setSolo(null)
   }
+  const leaveLabel = exercise.sheets.length === 0 ? texts.goOn.handIn : texts.goOn.sheets
   return (
     <SoloRound
       solo={solo}
@@ -56,9 +57,14 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
       requiresFullRound
       offersSheets={false}
       onAgain={nextChoice => setSolo(startSolo(nextChoice))}
-      navButtons={
+      nextButton={
         <Button kind="primary" iconAfter="right" onClick={leaveRound}>
-          {exercise.sheets.length === 0 ? texts.goOn.handIn : texts.goOn.sheets}
+          {leaveLabel}
+        </Button>
+      }
+      navButtons={
+        <Button iconAfter="right" onClick={leaveRound}>
+          {leaveLabel}
         </Button>
       }
     />

@@ -7,7 +7,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import { Briefing } from './briefing.tsx'
-import { Debrief } from './debrief.tsx'
+import { ClassDebrief } from './debrief/class-debrief.tsx'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { Lobby } from './lobby.tsx'
 import { ClassEnded } from './own-rounds.tsx'
@@ -139,7 +139,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
         <Waiting game={game} text={texts.connecting} />
       )
     case 'debrief':
-      return <Debrief game={game} lobby={lobby} />
+      return <ClassDebrief game={game} lobby={lobby} />
     case 'closed':
       return <ClassEnded game={game} />
   }

@@ -1,5 +1,4 @@
-/** Lazily loaded bundle with everything that a round and its debrief need, including all missions. */
+/** Lazily loaded bundle with everything that a round and its debrief need, apart from the mission. */
 
-export { allMissions } from '../../localized/all-missions.ts'
 export { deleteSavedRound, resumeRound } from '../../solo/saved-round.ts'
 export { SoloRound } from './solo-round.tsx'

@@ -6,6 +6,7 @@ import { findPlayableChoice, startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Tutorial } from '../play/tutorial.tsx'
+import { NextMissionLink } from './next-mission-link.tsx'
 import { SoloSetup } from './setup.tsx'
 import { roundModule } from './load.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
@@ -18,16 +19,17 @@ type Screen =
   | { kind: 'practice' }
   | { kind: 'solo'; solo: SoloGame }
 
-function initialScreen(): Screen {
+/** `mission` is the one that the URL names, if it names any. */
+function initialScreen(mission: Mission): Screen {
   if (location.hash === '#tutorial') return { kind: 'practice' }
-  const solo = roundModule.value?.resumeRound(location.search, roundModule.value.allMissions) ?? null
+  const solo = roundModule.value?.resumeRound(location.search, { [mission.id]: mission }) ?? null
   return solo === null ? { kind: 'choose' } : { kind: 'solo', solo }
 }
 
 /** `/solo`: setup, round and debrief, all in one page. */
 export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
   const module = roundModule.value
-  const [screen, setScreen] = useState(initialScreen)
+  const [screen, setScreen] = useState(() => initialScreen(defaultMission))
   const [choice, setChoice] = useState<SoloChoice | null>(null)
   const finished = screen.kind === 'solo' && screen.solo.isOver.value ? screen.solo : null
   useEffect(() => {
@@ -78,6 +80,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
         <module.SoloRound
           solo={screen.solo}
           onAgain={play}
+          nextButton={<NextMissionLink missionId={screen.solo.choice.mission.id} />}
           navButtons={
             <>
               <Button onClick={() => playAnother(screen.solo.choice)}>{texts.other}</Button>

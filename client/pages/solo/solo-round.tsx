@@ -26,8 +26,7 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
   useEffect(() => {
     const pauseAndSave = (): void => {
       if (!link.lobby.peek().paused && !solo.isOver.peek()) link.pause(true)
-      // A retry within a class page is not saved, since a reload returns to the class.
-      if (solo.choice.again === undefined) onSave(solo)
+      onSave(solo)
     }
     const controller = new AbortController()
     document.addEventListener('visibilitychange', () => document.hidden && pauseAndSave(), controller)

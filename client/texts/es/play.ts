@@ -228,12 +228,6 @@ export const texts: Translation<typeof english> = {
   soundOn: 'Poner sonido',
   soundOff: 'Quitar sonido',
   // Debrief
-  debriefTitle: 'La ronda ha terminado.',
-  youWere: (node, cluster) => `Eras ${node} de ${cluster}.`,
-  debriefLead: 'Has visto un nodo. Ahora míralos todos, a la vez.',
-  watch: 'Ver tu clúster desde arriba',
-  report: 'Tu informe',
-  notYet: 'Se está cerrando la grabación.',
   decisions: 'Tus decisiones',
   noDecisions: 'No te quedó nada por decidir.',
   lookAgain: 'Merece otra mirada',
@@ -241,9 +235,6 @@ export const texts: Translation<typeof english> = {
   wouldHave: 'Una regla que encaja:',
   decidedOn: { request: 'un cliente preguntó', timer: 'se agotó un temporizador', start: 'tus números' },
   decidedAt: time => `A los ${time}`,
-  questions: 'Habladlo',
-  seatReserved: 'Tu puesto se guarda.',
-  nextRound: 'El docente empieza la ronda siguiente.',
   earlierRounds: 'Tus rondas anteriores',
   ended: 'La clase ha terminado. Gracias por jugar.',
 }

@@ -35,7 +35,6 @@ export const texts: Translation<typeof english> = {
   skipNote: 'La ronda corre de golpe hasta su final, sin que hagas nada.',
   knowIt: 'Ya sé quién',
   stopped: 'La ronda está en pausa. No se pierde nada.',
-  over: 'La ronda ha terminado.',
   botLogs: {
     title: 'Registros de los bots',
     empty: 'Aún nada. Un compañero romperá una regla.',
@@ -51,8 +50,8 @@ export const texts: Translation<typeof english> = {
   right: node => `Sí. ${node} lo creía:`,
   rightPeer: node => `El compañero es ese. Pero lo que creía ${node} era otra cosa:`,
   wrong: node => `No. Era ${node}, que creía:`,
-  untried: 'Nada puso a prueba ningún invariante. En esta ronda no se podía violar ninguno.',
-  byWhom: 'La regla que lo habría evitado:',
+  playAgain: 'Jugar otra vez',
+  nextMission: name => `Siguiente misión: ${name}`,
   other: 'Otra semilla',
   choices: 'Otra misión',
   save: 'Guardar la grabación',

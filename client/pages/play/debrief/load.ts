@@ -1,6 +1,4 @@
-// A stylesheet that fails to load is never requested again, so it is bundled with the page.
-import '../../../components/stage/cluster-map.css'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { signal } from '@preact/signals'
 import type * as InClass from './in-class.tsx'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -13,11 +11,13 @@ async function load(): Promise<void> {
   debriefModule.value = await import('./in-class.tsx')
 }
 
-/** Returns the debrief module, or null while it loads. A component that calls this re-renders when it arrives. */
-export function getDebriefModule(): typeof InClass | null {
-  // On failure, the page already reports the lost connection, and the debrief renders without its summary.
-  if (debriefModule.value === null) load().catch(() => undefined)
-  return debriefModule.value
+/** Loads the debrief module. Returns null until it arrives. */
+export function useDebriefModule(): typeof InClass | 'failed' | null {
+  const [hasFailed, setFailed] = useState(false)
+  useEffect(() => {
+    load().catch(() => setFailed(true))
+  }, [])
+  return debriefModule.value ?? (hasFailed ? 'failed' : null)
 }
 
 /**

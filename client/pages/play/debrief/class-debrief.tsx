@@ -1,0 +1,119 @@
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { useCardLinks } from '../../../components/cards/use-card-links.ts'
+import { ClassSheetLinks } from '../../../components/sheets/class-sheet-links.tsx'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { OWN_SEAT_HASH } from '../../../link/api/recording-info.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
+import { describeLoadState } from '../../../texts/common.ts'
+import { texts as playTexts } from '../../../texts/play.ts'
+import { texts } from '../../../texts/student-debrief.ts'
+import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from '../own-rounds.tsx'
+import { StandaloneQuestion } from '../round/question.tsx'
+import { DisconnectedBanner, PlayTopBar } from '../round/top-bar.tsx'
+import { DebriefPlaceholder } from './debrief-frame.tsx'
+import { useDebriefModule } from './load.ts'
+
+const QUESTIONS_MAX = 3
+
+const DiscussionQuestions = ({ mission }: { mission: Mission }) => (
+  <section>
+    <h3>{texts.inClass.questions}</h3>
+    <ol class="debrief-questions">
+      {mission.lesson.questions.slice(0, QUESTIONS_MAX).map(({ question }) => (
+        <li key={question}>{question}</li>
+      ))}
+    </ol>
+  </section>
+)
+
+/** The class page after a round. A question from the instructor takes the place of the debrief while it is shown. */
+export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+  const seat = game.student.seat.value
+  const recording = game.student.recording.value
+  const result = game.student.result.value
+  const place = game.seating.value
+  const hasPlayed = seat?.round === lobby.round
+  // `lobby` names the next mission as soon as the instructor selects one.
+  const missionId = hasPlayed ? seat.mission.id : (recording?.mission ?? lobby.missionId)
+  const mission = getMissionIfLoaded(missionId)
+  // A page loaded after the round has no seat view, so it takes its node from the class state.
+  const node = hasPlayed ? seat.self.id : place?.node
+  const work = useOwnWork(game)
+  const cards = useCardLinks()
+  const module = useDebriefModule()
+  const topBar = (
+    <PlayTopBar game={game} buttons={recording !== null && <OwnWorkButtons work={work} mission={missionId} />}>
+      <h1>{mission?.title}</h1>
+      <span>{playTexts.round(lobby.round)}</span>
+      {place !== null && <span class="wide-only">{texts.inClass.youWere(place.node, place.cluster)}</span>}
+    </PlayTopBar>
+  )
+  const extras = (
+    <>
+      {mission !== null && <DiscussionQuestions mission={mission} />}
+      {recording !== null && (
+        <>
+          <p>
+            <a href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)} target="_blank" rel="noopener">
+              {texts.inClass.report}
+            </a>
+          </p>
+          <ClassSheetLinks code={game.code} mission={missionId} />
+        </>
+      )}
+      {cards && <cards.MissionCardLinks mission={missionId} />}
+      <OwnHomework work={work} />
+      {lobby.round > 1 && <OwnRounds game={game} beforeRound={lobby.round} />}
+    </>
+  )
+  const nextSteps = <p class="debrief-next-round">{texts.inClass.nextRound}</p>
+  const placeholder = (failure: string | null) => (
+    <DebriefPlaceholder topBar={topBar} failure={failure}>
+      {result !== null && (
+        <p>
+          <Stars stars={result.stars} /> {describeShortfall(result)}
+        </p>
+      )}
+      {extras}
+      {nextSteps}
+    </DebriefPlaceholder>
+  )
+  function renderScreen() {
+    if (game.student.question.value !== null)
+      return (
+        <div class="play">
+          {topBar}
+          <main class="question-page">
+            <StandaloneQuestion game={game} />
+          </main>
+        </div>
+      )
+    if (result === null && lobby.loadState !== '')
+      return placeholder(describeLoadState(lobby.loadState, lobby.simVersions))
+    if (node === undefined || (recording === null && !hasPlayed)) return placeholder(texts.over)
+    if (module === 'failed') return placeholder(texts.unavailable)
+    if (module === null || recording === null || mission === null) return placeholder(null)
+    const students = place?.seats.filter(({ student }) => student !== '') ?? []
+    return (
+      <module.RecordedDebrief
+        id={recording.id}
+        mission={mission}
+        node={node}
+        names={Object.fromEntries(students.map(student => [student.node, student.name]))}
+        topBar={topBar}
+        nextSteps={nextSteps}
+        extras={extras}
+        placeholder={placeholder}
+      />
+    )
+  }
+  return (
+    <>
+      {renderScreen()}
+      <DisconnectedBanner game={game} />
+    </>
+  )
+}

@@ -1,0 +1,31 @@
+import type { ComponentChildren } from 'preact'
+import { texts } from '../../../texts/student-debrief.ts'
+
+interface FrameProps {
+  topBar: ComponentChildren
+  children: ComponentChildren
+}
+
+/** Fills the window with the top bar and one screen of the debrief. */
+export const DebriefFrame = ({ topBar, children }: FrameProps) => (
+  <div class="play debrief">
+    {topBar}
+    <main>{children}</main>
+  </div>
+)
+
+/** Stands in for the debrief while it is computed. If there will be none, it shows `failure` and its children. */
+export const DebriefPlaceholder = ({ topBar, failure, children }: FrameProps & { failure: string | null }) => (
+  <DebriefFrame topBar={topBar}>
+    {failure === null ? (
+      <h2 class="debrief-waiting" role="status">
+        {texts.waiting}
+      </h2>
+    ) : (
+      <div class="debrief-details debrief-failed">
+        <h2 role="status">{failure}</h2>
+        {children}
+      </div>
+    )}
+  </DebriefFrame>
+)

@@ -1,0 +1,126 @@
+import { useMemo } from 'preact/hooks'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import type { Debrief } from '#shared/debrief/debrief.ts'
+import type { Review } from '#shared/debrief/reviews.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { RootCause } from '#shared/sim/model/results.ts'
+import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
+import type { BoardContext, MissionPlay } from '#shared/sim/model/view/play.ts'
+import { Emphasis } from '../../../components/emphasis.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import { BoardPicture } from '../../../components/stage/board-picture.tsx'
+import { texts } from '../../../texts/student-debrief.ts'
+import { MissionMetrics } from '../round/policy.tsx'
+
+type Names = BoardContext['names']
+
+export const PANELS = ['saw', 'truth', 'advice'] as const
+
+/** Says who caused the cluster's violation, when it was not the student. */
+export function CauseByOthers({ cause: { decision, atMs }, names }: { cause: RootCause; names: Names }) {
+  const t = texts.causeByOthers
+  const time = formatClock(atMs, 'm:ss')
+  if (!('node' in decision)) return <p class="debrief-note">{t.unknown(time)}</p>
+  const { node } = decision
+  const isBot = decision.kind === 'wrong-move' && decision.move.rule !== null
+  const who = isBot ? t.bot(node) : t.student(node, names[node])
+  return <p class="debrief-note">{t[decision.kind](who, time)}</p>
+}
+
+/** Says whether the choice in a retry was right. */
+export const RetryVerdict = ({ isSound }: { isSound: boolean }) => (
+  <p class="debrief-note debrief-verdict" role="status" data-sound={isSound}>
+    <Icon name={isSound ? 'check' : 'cross'} /> {texts.retry[isSound ? 'right' : 'wrong']}
+  </p>
+)
+
+interface DecisionReviewProps {
+  play: MissionPlay
+  review: Review
+  names: Names
+  /** The index of the panel that a narrow screen shows. A wide one shows all. */
+  panelIndex: number
+  onSelectPanel: (index: number) => void
+}
+
+/** Explains one decision with a headline and three pictures: what the student saw, what was true and what to do. */
+export function DecisionReview({ play, review, names, panelIndex, onSelectPanel }: DecisionReviewProps) {
+  const explanation = useMemo(() => play.explain(review.decision, names), [play, review, JSON.stringify(names)])
+  return (
+    <>
+      <h2 class="debrief-headline" data-rank={review.rank}>
+        <Emphasis text={texts.decisionAt(formatClock(review.atMs, 'm:ss'), explanation.decision)} />{' '}
+        <em>
+          <Emphasis text={explanation.consequence} />
+        </em>
+      </h2>
+      <div class="debrief-tabs">
+        {PANELS.map((panel, index) => (
+          <button type="button" key={panel} aria-pressed={index === panelIndex} onClick={() => onSelectPanel(index)}>
+            {texts.panels[panel]}
+          </button>
+        ))}
+      </div>
+      <div class="debrief-panels">
+        {PANELS.map((panel, index) => (
+          <section
+            key={panel}
+            class={index === panelIndex ? 'debrief-panel is-current' : 'debrief-panel'}
+            data-panel={panel}
+            style={{ '--index': index }}
+          >
+            <h3>
+              <i aria-hidden="true">{index + 1}</i> {texts.panels[panel]}
+            </h3>
+            <div class="debrief-picture">
+              <BoardPicture board={explanation[panel].board} size={COMPACT_BOARD} />
+              {panel === 'truth' && <i class="debrief-fog" />}
+            </div>
+            <p>
+              <Emphasis text={explanation[panel].caption} />
+            </p>
+          </section>
+        ))}
+      </div>
+    </>
+  )
+}
+
+/** Shows the mission's metrics, with the time that they cover. */
+export function FinalMetricsTable({ mission, debrief: { metrics } }: { mission: Mission; debrief: Debrief }) {
+  const { sinceMs, values } = metrics
+  return (
+    <section>
+      <h3>{sinceMs === null ? texts.metrics.wholeRound : texts.metrics.since(formatClock(sinceMs, 'm:ss'))}</h3>
+      <MissionMetrics mission={mission} values={values} isFinal />
+    </section>
+  )
+}
+
+/** Takes the place of a decision's review if there is none: the final board beside the metrics. */
+export function MetricsReview({ mission, debrief, names }: { mission: Mission; debrief: Debrief; names: Names }) {
+  const { finalSelf, metrics, level } = debrief
+  const context = { size: COMPACT_BOARD, situation: null, explored: {}, names, chart: metrics.chart }
+  const board = mission.play?.board(finalSelf, context)
+  const t = texts.metrics
+  const missed = Object.entries(mission.scoring.metrics)
+    .filter(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null) === false)
+    .map(([, { title }]) => title)
+  const settings = metrics.sinceMs === null ? t.unchanged : t.changed(formatClock(metrics.sinceMs, 'm:ss'))
+  return (
+    <>
+      <h2 class="debrief-headline">
+        {level === 'L3' ? settings : t.noDecision} <em>{missed.length === 0 ? t.noneMissed : t.missed(missed)}</em>
+      </h2>
+      <div class="debrief-measured">
+        {board !== undefined && (
+          <div class="debrief-picture">
+            <BoardPicture board={board} size={COMPACT_BOARD} />
+          </div>
+        )}
+        <FinalMetricsTable mission={mission} debrief={debrief} />
+      </div>
+    </>
+  )
+}

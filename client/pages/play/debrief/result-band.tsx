@@ -1,0 +1,69 @@
+import type { Debrief } from '#shared/debrief/debrief.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { MoveCounts } from '#shared/sim/model/results.ts'
+import { describeShortfall, STAR_PATH } from '../../../components/stars.tsx'
+import { resultText } from '../../../localized/result-text.ts'
+import { texts } from '../../../texts/student-debrief.ts'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
+
+/** Returns the large figure and the words below it. */
+function describeMoves({ right, wrong, late }: MoveCounts): [figure: string, words: string] {
+  const t = texts.result
+  return right + wrong === 0 ? ['0', t.noMoves(late)] : [t.fraction(right, right + wrong), t.moves(right + wrong, late)]
+}
+
+/** At help level L3 a student makes no moves, so the result is the number of objectives met. */
+function describeOwnResult(mission: Mission, { level, moves, metrics }: Debrief): [figure: string, words: string] {
+  const verdicts = Object.entries(mission.scoring.metrics)
+    .filter(([, { objective }]) => objective !== null)
+    .map(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null))
+    .filter(isMet => isMet !== null)
+  if (level !== 'L3' || moves.wrong > 0 || verdicts.length === 0) return describeMoves(moves)
+  return [texts.result.fraction(verdicts.filter(Boolean).length, verdicts.length), texts.result.objectivesMet]
+}
+
+interface ResultBandProps {
+  mission: Mission
+  debrief: Debrief
+  /** The stars of the previous attempt with the same seed and faults. */
+  previousStars: number | undefined
+}
+
+/** Shows the student's own result, the three stars, and the cluster's availability and safety. */
+export function ResultBand({ mission, debrief, previousStars }: ResultBandProps) {
+  const { result, level } = debrief
+  const { served, ended } = result.availability
+  const [figure, words] = describeOwnResult(mission, debrief)
+  const hasObjectiveStar = level === 'L3' && mission.scoring.objective !== undefined
+  const starNames = hasObjectiveStar ? resultText.starNames.with(2, texts.result.objectiveStar) : resultText.starNames
+  return (
+    <section class="debrief-band" aria-label={texts.result.title}>
+      <p class="debrief-own">
+        <b>{figure}</b> {words}
+      </p>
+      <ul class="debrief-stars" aria-label={resultText.stars(result.stars)} data-stars={result.stars}>
+        {starNames.map((name, index) => (
+          <li key={name} class={index < result.stars ? 'is-earned' : undefined}>
+            <svg viewBox="0 0 20 20" role="img" aria-label={texts.result[index < result.stars ? 'earned' : 'missed']}>
+              <path d={STAR_PATH} />
+            </svg>
+            {name}
+          </li>
+        ))}
+      </ul>
+      <div class="debrief-cluster">
+        <p>
+          {resultText.availabilityLabel} <b>{resultText.availability(result.availability)}</b>
+        </p>
+        <i class="debrief-meter" style={{ '--share': served / Math.max(1, ended) }} />
+        <p>
+          {resultText.safetyLabel} <b>{resultText.safety(result.safety)}</b>
+        </p>
+        <small>
+          {result.shortfall !== null && describeShortfall(result)}{' '}
+          {previousStars !== undefined && texts.result.before(resultText.stars(previousStars))}
+        </small>
+      </div>
+    </section>
+  )
+}

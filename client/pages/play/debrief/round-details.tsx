@@ -1,0 +1,90 @@
+import { summarizeCause } from '#shared/analysis/root-cause.ts'
+import type { Debrief } from '#shared/debrief/debrief.ts'
+import type { SettledBet } from '#shared/debrief/settled-bets.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { RootCause } from '#shared/sim/model/results.ts'
+import { CauseChain, Consequences } from '../../../components/cause.tsx'
+import { Counterfactual } from '../../../components/class/counterfactual.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import { describeChain, describeViolation } from '../../../localized/fact-text.ts'
+import { resultText } from '../../../localized/result-text.ts'
+import { texts } from '../../../texts/student-debrief.ts'
+import { FinalMetricsTable } from './decision-review.tsx'
+
+/** Lists root causes, each with its chain, the rule that would have prevented it, and its folded violations. */
+function CauseList({ causes, mission }: { causes: readonly RootCause[]; mission: Mission }) {
+  return (
+    <ol class="cause-list">
+      {causes.map(summarizeCause).map(cause => (
+        <li key={cause.effect.n}>
+          <b>{resultText.blame(cause.decision)}</b>
+          <CauseChain chain={describeChain(cause, mission)} />
+          <p class="quiet">{mission.scoring.invariants[cause.effect.invariant]?.prevention}</p>
+          <Consequences count={cause.violationCount}>
+            {cause.violations.map(violation => (
+              <p key={violation.n}>
+                <time class="mono">{formatClock(violation.atMs, 'm:ss')}</time> {describeViolation(violation, mission)}
+              </p>
+            ))}
+            {cause.violationCount > cause.violations.length && (
+              <p>{texts.details.more(cause.violationCount - cause.violations.length)}</p>
+            )}
+          </Consequences>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+function describeOutcome({ answer, outcome }: SettledBet): string {
+  if (outcome === null) return texts.bets.open
+  const verdict = outcome.isWon ? texts.bets.right(answer) : texts.bets.wrong(answer, outcome.correctAnswer)
+  return `${verdict} ${outcome.explanation}`
+}
+
+function BetList({ bets }: Pick<Debrief, 'bets'>) {
+  return (
+    <ul class="settled-bets">
+      {bets.map((bet, index) => (
+        <li key={index}>
+          {bet.outcome === null ? <Icon name="help" /> : <Icon name={bet.outcome.isWon ? 'check' : 'cross'} />}
+          <span>
+            <time class="mono">{formatClock(bet.promptedAtMs, 'm:ss')}</time> {bet.question}{' '}
+            <b>{describeOutcome(bet)}</b>
+          </span>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+interface RoundDetailsProps {
+  mission: Mission
+  recordings: readonly Recording[]
+  debrief: Debrief
+}
+
+/** Lists what the debrief's screens leave out: the bets, all root causes, the metrics and the what-if question. */
+export function RoundDetails({ mission, recordings, debrief }: RoundDetailsProps) {
+  const { bets, causes } = debrief
+  return (
+    <>
+      {bets.length > 0 && (
+        <section>
+          <h3>{texts.bets.title}</h3>
+          <BetList bets={bets} />
+        </section>
+      )}
+      {causes.length > 0 && (
+        <section>
+          <h3>{texts.details.violations}</h3>
+          <CauseList causes={causes} mission={mission} />
+        </section>
+      )}
+      <FinalMetricsTable mission={mission} debrief={debrief} />
+      <Counterfactual mission={mission} recordings={recordings} />
+    </>
+  )
+}

@@ -1,0 +1,197 @@
+// The screens after a round, in a class, in solo practice and in homework. The first reviews one of the student's
+// decisions. The question of a start position follows, if the round had one, and then the closing card. There are no
+// keyboard shortcuts, because a student may still be pressing the keys of the round.
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import type { Debrief } from '#shared/debrief/debrief.ts'
+import { createRetryScript } from '#shared/debrief/retry.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { BoardContext } from '#shared/sim/model/view/play.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { Button } from '../../../components/controls.tsx'
+import { Dialog } from '../../../components/dialog.tsx'
+import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
+import { OwnPositionSummary } from '../../../components/position/closing.tsx'
+import { texts as common } from '../../../texts/common.ts'
+import { texts } from '../../../texts/student-debrief.ts'
+import { ClosingCard } from './closing-card.tsx'
+import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
+import { CauseByOthers, DecisionReview, MetricsReview, PANELS, RetryVerdict } from './decision-review.tsx'
+import { ResultBand } from './result-band.tsx'
+import { Retry } from './retry.tsx'
+import { RoundDetails } from './round-details.tsx'
+
+/** How long before a decision the replay starts. */
+const REPLAY_LEAD_IN_MS = 3_000
+/** Time slices can be long because the page is not interactive until the debrief is computed. */
+const DEBRIEF_SLICE_MS = 250
+/** Matches the screens on which `debrief.css` shows one panel at a time. */
+const ONE_PANEL_QUERY = '(max-width: 760px), (max-width: 900px) and (orientation: portrait)'
+
+export interface StudentDebriefProps {
+  mission: Mission
+  recording: Recording
+  seat: number
+  names: BoardContext['names']
+  /** The stars of the previous attempt with the same seed and faults. */
+  previousStars?: number | undefined
+  topBar: ComponentChildren
+  /** Stands at the bottom of the last screen. */
+  nextSteps: ComponentChildren
+  /** Further links and lists, for the dialog with the details. */
+  extras: ComponentChildren
+  /** Opens the replay at the URL fragment `hash`. */
+  onReplay: (hash: string) => void
+}
+
+type Step = 'review' | 'position' | 'closing'
+
+/** Returns the label of the link to the details, which announces the result of the bets. */
+function describeDetailsLink({ bets }: Debrief): string {
+  const outcomes = bets.flatMap(({ outcome }) => outcome ?? [])
+  if (outcomes.length === 0) return texts.details.link
+  return texts.details.linkWithBets(outcomes.filter(({ isWon }) => isWon).length, outcomes.length)
+}
+
+function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
+  const { mission, recording, seat, names } = props
+  const { play } = mission
+  const [stepIndex, setStepIndex] = useState(0)
+  const [reviewIndex, setReviewIndex] = useState(0)
+  const [panelIndex, setPanelIndex] = useState(0)
+  const [overlay, setOverlay] = useState<'retry' | 'details' | null>(null)
+  const [isRetrySound, setRetrySound] = useState<boolean | null>(null)
+  const [seenReviewIndex, setSeenReviewIndex] = useState<number | null>(null)
+  const recordings = useMemo(() => [recording], [recording])
+  const position = findStartPosition(mission, recording.header.settings.position)
+  const steps: Step[] = position === undefined ? ['review', 'closing'] : ['review', 'position', 'closing']
+  const step = steps[stepIndex]
+  const reviews = play === undefined ? [] : debrief.reviews
+  const review = reviews[reviewIndex]
+  const script = useMemo(() => (review === undefined ? null : createRetryScript(recording, seat, review)), [review])
+  const nextReviewIndex = (reviewIndex + 1) % reviews.length
+  const otherReview = reviews.length > 1 ? reviews[nextReviewIndex] : undefined
+  // The focus starts on no button, so that a key that was meant for the round presses none.
+  const screenRef = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    scrollTo(0, 0)
+    if (overlay === null) screenRef.current?.focus()
+  }, [step, overlay === 'retry'])
+
+  if (overlay === 'retry' && review !== undefined && script !== null) {
+    const leave = (isSound: boolean | null): void => {
+      setRetrySound(isSound)
+      setSeenReviewIndex(reviewIndex)
+      setOverlay(null)
+    }
+    return <Retry mission={mission} recording={recording} seat={seat} review={review} script={script} onLeave={leave} />
+  }
+
+  function advance(): void {
+    const hasHiddenPanel = review !== undefined && panelIndex < PANELS.length - 1 && matchMedia(ONE_PANEL_QUERY).matches
+    if (step === 'review' && hasHiddenPanel) return setPanelIndex(panelIndex + 1)
+    setSeenReviewIndex(reviewIndex)
+    setStepIndex(stepIndex + 1)
+  }
+  function showOtherReview(): void {
+    setReviewIndex(nextReviewIndex)
+    setPanelIndex(0)
+    setRetrySound(null)
+  }
+  const canRetry = step === 'review' && script !== null
+  const suggestsRetry = canRetry && review?.decision.isSound === false && isRetrySound !== true
+  const replayHash = review === undefined ? '#above' : `#t=${Math.max(0, review.atMs - REPLAY_LEAD_IN_MS)}`
+  return (
+    <DebriefFrame topBar={props.topBar}>
+      <div class="debrief-screen" key={step} data-step={step} ref={screenRef} tabIndex={-1}>
+        {step === 'review' && (
+          <>
+            <ResultBand mission={mission} debrief={debrief} previousStars={props.previousStars} />
+            <section key={reviewIndex} class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}>
+              {play === undefined || review === undefined ? (
+                <MetricsReview mission={mission} debrief={debrief} names={names} />
+              ) : (
+                <DecisionReview
+                  play={play}
+                  review={review}
+                  names={names}
+                  panelIndex={panelIndex}
+                  onSelectPanel={setPanelIndex}
+                />
+              )}
+              {debrief.causeByOthers !== null && <CauseByOthers cause={debrief.causeByOthers} names={names} />}
+              {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
+            </section>
+          </>
+        )}
+        {step === 'position' && position !== undefined && (
+          <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
+        )}
+        {step === 'closing' && play !== undefined && <ClosingCard closing={play.closing} />}
+        <footer class="debrief-footer">
+          <div class="debrief-buttons">
+            {canRetry && (
+              <Button kind={suggestsRetry ? 'primary' : 'plain'} icon="again" onClick={() => setOverlay('retry')}>
+                {texts.retry.start}
+              </Button>
+            )}
+            {step === 'closing' ? (
+              props.nextSteps
+            ) : (
+              <Button kind={suggestsRetry ? 'plain' : 'primary'} iconAfter="right" onClick={advance}>
+                {texts.continue}
+              </Button>
+            )}
+          </div>
+          <div class="debrief-links">
+            {step !== 'review' && (
+              <button type="button" onClick={() => setStepIndex(stepIndex - 1)}>
+                {texts.back}
+              </button>
+            )}
+            {step === 'review' && otherReview !== undefined && (
+              <button type="button" class="debrief-other" onClick={showOtherReview}>
+                {texts.otherMistake(formatClock(otherReview.atMs, 'm:ss'))}
+              </button>
+            )}
+            <button type="button" onClick={() => props.onReplay(replayHash)}>
+              {texts.replay}
+            </button>
+            <button type="button" class="debrief-more" onClick={() => setOverlay('details')}>
+              {describeDetailsLink(debrief)}
+            </button>
+          </div>
+        </footer>
+      </div>
+      {overlay === 'details' && (
+        <Dialog title={texts.details.title} closeLabel={common.close} onClose={() => setOverlay(null)}>
+          <div class="debrief-details">
+            <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />
+            {props.extras}
+          </div>
+        </Dialog>
+      )}
+    </DebriefFrame>
+  )
+}
+
+/** Computes a seat's debrief from the recording, and shows it. */
+export function StudentDebrief(props: StudentDebriefProps) {
+  const { mission, recording, seat, topBar } = props
+  const [hasFailed, setFailed] = useState(false)
+  const debrief = useTimeSliced(() => buildDebriefInSteps(mission, recording, seat), [mission, recording, seat], {
+    sliceMs: DEBRIEF_SLICE_MS,
+    onFailed: () => setFailed(true),
+  })
+  if (debrief !== null) return <DebriefScreens {...props} debrief={debrief} />
+  return (
+    <DebriefPlaceholder topBar={topBar} failure={hasFailed ? texts.unavailable : null}>
+      {props.extras}
+      <div class="debrief-buttons">{props.nextSteps}</div>
+    </DebriefPlaceholder>
+  )
+}
