@@ -1,88 +1,78 @@
-import { parseMissionArgs } from './sim/mission-args.ts'
-import { clusterInfoOf } from '#shared/sim/create-world.ts'
-import type { ScreenEvent } from '../shared/debrief/students.ts'
+// Measures whether every seat has enough to decide. Five scripted students play at the mission's default level, under
+// its fault plan, and answer each card correctly in 2 to 5 s.
+//
+// A decision is a card with two or more options that the student gets to see. While a situation is pending, cards with
+// its key and the same options are one decision, however many revisions they go through. Bets do not count.
+//
+// A gap is the time between two such cards in which the seat has none to answer, and is neither crashed nor paused. A
+// card on which the student has chosen to wait needs no answer until its next revision.
+//
+// Each seat or role must have 3 to 6 decisions a minute on average, and no gap over 40 s in any round.
+
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { measurePace, PACE_ROUND_MS } from '../shared/missions/pace.ts'
 import { median, printReport } from './measure.ts'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { idleGapsOf, playWithStudents } from '../shared/debrief/students.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
 
-/**
- * Measures how long a student waits between decisions or bets. Five simulated students play correctly, taking 2 to 5 s
- * each time, under each mission's fault plan. Bets are counted with the page's own `watchBets`. Routine steps with only
- * one correct button are not counted.
- */
+const DECISIONS_PER_MINUTE = { min: 3, max: 6 }
+const GAP_MS_MAX = 40_000
 
-const { json, missions, rounds: ROUNDS } = parseMissionArgs(200)
-const ROUND_MS = 300_000
-const SEATS = [0, 1, 2, 3, 4]
-const LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }
+const { json, missions, rounds } = parseMissionArgs(200)
 
-function paceOf(rounds: readonly ScreenEvent[][]) {
-  const gaps = rounds.map(prompts => idleGapsOf(prompts, ROUND_MS))
-  const perMinute = (kind: ScreenEvent['what']): number =>
-    (rounds.flat().filter(({ what }) => what === kind).length * 60_000) / ROUND_MS / rounds.length
-  const busiest = (prompts: readonly ScreenEvent[]): number =>
-    Math.max(
-      ...prompts.map(from => prompts.filter(({ atMs }) => atMs >= from.atMs && atMs < from.atMs + 60_000).length),
-    )
-  return {
-    firstMs: Math.max(...gaps.map(([first = 0]) => first)),
-    medianMs: median(gaps.flat()),
-    longestMs: Math.max(...gaps.flat()),
-    decisions: perMinute('decision'),
-    bets: perMinute('bet'),
-    busiest: median(
-      rounds.map(prompts => busiest(prompts.filter(({ what }) => what === 'decision' || what === 'bet'))),
-    ),
-  }
-}
-
-const results = missions.flatMap(mission =>
-  (['L1', 'L2'] as const).flatMap(level => {
-    // In a mission with roles, a seat's role changes between rounds, so group the rows by role.
-    const played = Array.from({ length: ROUNDS }, (_, n) => {
-      const { recording, events } = playWithStudents(mission, { seed: n + 1, level, seats: SEATS })
-      const { nodes, roles } = clusterInfoOf(mission, recording.header)
-      return nodes.map((node, index) => ({ seat: roles?.[node] ?? node, prompts: events[index] ?? [] }))
-    }).flat()
-    return [...new Set(played.map(({ seat }) => seat))].toSorted().map(seat => ({
+/** Returns one result per seat. In a mission with roles, a seat's role changes between rounds, so one per role. */
+function measureMission(mission: Mission) {
+  const level = mission.setup.defaultLevel ?? 'L2'
+  const speed = mission.setup.speed(level)
+  const seeds = Array.from({ length: rounds }, (_, n) => n + 1)
+  const played = seeds.flatMap(seed => measurePace(mission, seed).map(pace => ({ ...pace, seed })))
+  return [...new Set(played.map(({ seat }) => seat))].toSorted().map(seat => {
+    const own = played.filter(other => other.seat === seat)
+    const worst = own.reduce((a, b) => (b.longestGapMs > a.longestGapMs ? b : a))
+    const minutes = (own.length * PACE_ROUND_MS) / speed / 60_000
+    const decisionsPerMinute = own.reduce((sum, { decisions }) => sum + decisions, 0) / minutes
+    const longestGapMs = worst.longestGapMs / speed
+    return {
       mission: mission.id,
       level,
       seat,
-      ...paceOf(played.flatMap(entry => (entry.seat === seat ? [entry.prompts] : []))),
-    }))
-  }),
-)
-const ok = results.every(
-  ({ firstMs, medianMs, longestMs }) =>
-    firstMs <= LIMITS_MS.first && medianMs <= LIMITS_MS.median && longestMs <= LIMITS_MS.longest,
-)
+      decisionsPerMinute,
+      typicalGapMs: median(own.map(pace => pace.longestGapMs)) / speed,
+      longestGapMs,
+      longestGapWithDowntimeMs: Math.max(...own.map(pace => pace.longestGapWithDowntimeMs)) / speed,
+      worst: { seed: worst.seed, endMs: worst.longestGapEndMs },
+      ok:
+        decisionsPerMinute >= DECISIONS_PER_MINUTE.min &&
+        decisionsPerMinute <= DECISIONS_PER_MINUTE.max &&
+        longestGapMs <= GAP_MS_MAX,
+    }
+  })
+}
+
+const withoutCards = missions.filter(({ setup }) => setup.defaultLevel === 'L3').map(({ id }) => id)
+const results = missions.filter(({ id }) => !withoutCards.includes(id)).flatMap(measureMission)
+const ok = results.every(result => result.ok)
+const limits = `${DECISIONS_PER_MINUTE.min} to ${DECISIONS_PER_MINUTE.max} decisions a minute, and no gap over ${GAP_MS_MAX / 1_000} s`
 printReport(
   json,
-  { bench: 'pace', rounds: ROUNDS, results, ok },
-  [
-    'mission',
-    'level',
-    'seat',
-    'first, at worst',
-    'median gap',
-    'longest gap',
-    'decisions a minute',
-    'bets',
-    'busiest minute',
-  ],
-  results.map(({ mission, level, seat, firstMs, medianMs, longestMs, decisions, bets, busiest }) => [
-    mission,
-    level,
-    seat,
-    ...[firstMs, medianMs, longestMs].map(ms => formatSecondsWithUnit(ms, 'whole')),
-    decisions.toFixed(1),
-    bets.toFixed(1),
-    String(busiest),
+  { bench: 'pace', rounds, results, withoutCards, ok },
+  ['mission', 'level', 'seat', 'decisions a minute', 'typical gap', 'longest gap', 'with downtime', 'longest ends', ''],
+  results.map(result => [
+    result.mission,
+    result.level,
+    result.seat,
+    result.decisionsPerMinute.toFixed(1),
+    ...[result.typicalGapMs, result.longestGapMs, result.longestGapWithDowntimeMs].map(ms =>
+      formatSecondsWithUnit(ms, 'tenths'),
+    ),
+    `seed ${result.worst.seed}, ${formatClock(result.worst.endMs)}`,
+    result.ok ? 'ok' : 'MISSED',
   ]),
   [
     '',
-    `${ROUNDS} rounds of five minutes a row. The longest gap is that of all rounds; the busiest minute is a median.`,
-    ok ? 'No minute is empty.' : 'A limit is missed: first by 20 s, median 20 s, longest 40 s.',
+    ...withoutCards.map(id => `${id} has no cards: its default level is L3.`),
+    `${rounds} rounds of five minutes. The typical gap is the median of each round's longest.`,
+    ok ? `Every seat has ${limits}.` : `A seat misses the target: ${limits}.`,
   ],
 )
 process.exitCode = ok ? 0 : 1

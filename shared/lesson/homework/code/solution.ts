@@ -16,7 +16,7 @@ import { readMoves, writeMoves } from './moves.ts'
 import type { SimVersions } from '../../../recording/format.ts'
 
 /** Increment whenever the encoding changes. */
-const FORMAT = 2
+const FORMAT = 3
 const FINGERPRINT_BITS = 32
 /** Enough for minutes since 1970 until the year 2097. */
 const MINUTE_BITS = 26

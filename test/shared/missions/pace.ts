@@ -1,0 +1,75 @@
+// Measures the pace of a round: how often a student decides, and how long they have nothing to decide.
+// `test/bench/pace.bench.ts` gives the definitions.
+
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
+import { LOOK_INTERVAL_MS, playCards } from './card-students.ts'
+import type { Look } from './card-students.ts'
+
+export const PACE_ROUND_MS = 300_000
+
+/** One seat's pace in one round. Times are simulated. */
+export interface SeatPace {
+  /** The role in a mission with roles, and otherwise the node. */
+  seat: string
+  decisions: number
+  longestGapMs: number
+  /** When the longest gap ended. */
+  longestGapEndMs: number
+  /** The longest gap if time spent crashed or paused counts too. */
+  longestGapWithDowntimeMs: number
+}
+
+const isDecision = ({ options }: Situation): boolean => options.length >= 2
+
+/** Follows the looks of one student. */
+class PaceMeter {
+  readonly pace: SeatPace
+  /** The sets of options that have been shown for each pending situation, by key. */
+  readonly #shown = new Map<string, Set<string>>()
+  #gapMs = 0
+  #gapWithDowntimeMs = 0
+
+  constructor(seat: string) {
+    this.pace = { seat, decisions: 0, longestGapMs: 0, longestGapEndMs: 0, longestGapWithDowntimeMs: 0 }
+  }
+
+  onLook(look: Look): void {
+    if (look.self !== null) this.#countDecision(look)
+    if (look.queue.some(isDecision)) {
+      this.#gapMs = 0
+      this.#gapWithDowntimeMs = 0
+      return
+    }
+    const { pace } = this
+    if (look.self !== null) this.#gapMs += LOOK_INTERVAL_MS
+    this.#gapWithDowntimeMs += LOOK_INTERVAL_MS
+    if (this.#gapMs > pace.longestGapMs) pace.longestGapEndMs = look.atMs
+    pace.longestGapMs = Math.max(pace.longestGapMs, this.#gapMs)
+    pace.longestGapWithDowntimeMs = Math.max(pace.longestGapWithDowntimeMs, this.#gapWithDowntimeMs)
+  }
+
+  #countDecision({ situations, queue: [card] }: Look): void {
+    for (const key of this.#shown.keys()) if (!situations.some(other => other.key === key)) this.#shown.delete(key)
+    if (card === undefined || !isDecision(card)) return
+    const shown = this.#shown.get(card.key) ?? new Set()
+    const options = card.options.map(({ id }) => id).join()
+    if (!shown.has(options)) this.pace.decisions++
+    this.#shown.set(card.key, shown.add(options))
+  }
+}
+
+/** Plays a round at the mission's default level with five students who answer correctly. Returns each one's pace. */
+export function measurePace(mission: Mission, seed: number): SeatPace[] {
+  const meters: PaceMeter[] = []
+  playCards(mission, {
+    seed,
+    durationMs: PACE_ROUND_MS,
+    onLook(look) {
+      const { id, role } = look.sim.self(look.seat)
+      const meter = (meters[look.seat] ??= new PaceMeter(role ?? id))
+      meter.onLook(look)
+    },
+  })
+  return meters.map(({ pace }) => pace)
+}
