@@ -1,10 +1,15 @@
 // Prepares a second attempt at one decision. The recorded inputs lead to exactly the same card. From there on the
 // faults are still those of the recording, but bots play the other seats, whose recorded actions no longer fit.
 
+import { completeAction } from '../analysis/decisions/situations.ts'
 import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { SimMs } from '../sim/model/types.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import type { Self, SimMs } from '../sim/model/types.ts'
+import type { PartialAction } from '../sim/model/view/board.ts'
+import type { Situation } from '../sim/model/view/play.ts'
+import { isWait } from '../sim/model/wait.ts'
 import type { Review } from './reviews.ts'
 
 /** How long the student watches the recorded round before the card. */
@@ -23,6 +28,8 @@ export interface RetryScript {
   /** When time stops until the student acts. */
   stopAtMs: SimMs
   endMs: SimMs
+  /** The card that the student answers again. */
+  situation: Situation
 }
 
 /**
@@ -34,13 +41,21 @@ export function createRetryScript(recording: Recording, seat: number, { atMs, de
   const isReplaced = (input: Input): boolean => input.kind === 'act' && input.seat === seat && input.atMs === atMs
   if (decision.situation === null || (decision.action !== 'nothing' && !recorded.some(isReplaced))) return null
   const endMs = atMs + SEQUEL_MS
-  const handOvers = recording.header.nodes.map(
-    (_, other): Input => ({ kind: 'seat', atMs, seat: other, playedBy: other === seat ? 'student' : 'bot' }),
-  )
+  const handOvers = recording.header.nodes.map((_, other): Input => ({
+    kind: 'seat',
+    atMs,
+    seat: other,
+    playedBy: other === seat ? 'student' : 'bot',
+  }))
   const inputs = [
     ...recorded.filter(input => input.atMs <= atMs && !isReplaced(input)),
     ...handOvers,
     ...recorded.filter(input => input.atMs > atMs && input.atMs < endMs && FAULT_INPUT_KINDS.has(input.kind)),
   ]
-  return { inputs, fromMs: Math.max(0, atMs - LEAD_IN_MS), stopAtMs: atMs, endMs }
+  return { inputs, fromMs: Math.max(0, atMs - LEAD_IN_MS), stopAtMs: atMs, endMs, situation: decision.situation }
+}
+
+/** Returns whether an action is a sound answer to the card of a retry. Call it before the action is submitted. */
+export function isRetrySound(mission: Mission, self: Self, { event }: Situation, action: PartialAction): boolean {
+  return mission.protocol.allows(self, event, isWait(action) ? 'nothing' : completeAction(mission, self, action))
 }

@@ -66,7 +66,8 @@ export function watchSeatHistory(mission: Mission, node: NodeId): ReplayObserver
     lostRequests,
     waits,
     onFact(fact) {
-      if (fact.kind === 'expired' || (fact.kind === 'replied' && !isServed(mission, fact))) lostRequests.add(fact.request)
+      if (fact.kind === 'expired' || (fact.kind === 'replied' && !isServed(mission, fact)))
+        lostRequests.add(fact.request)
       if (isStudentAction(fact, node) && isWait(fact.action)) waits.push(fact)
       if (fact.kind !== 'seat-changed' || fact.node !== node || fact.reason !== 'latecomer') return
       seatedAtMs = fact.atMs
@@ -81,13 +82,13 @@ export function watchSeatHistory(mission: Mission, node: NodeId): ReplayObserver
 }
 
 /** The part of a reviewed decision that depends only on the student's node. */
-export type Choice = Pick<ReviewedDecision, 'self' | 'situation' | 'action'>
+type Choice = Pick<ReviewedDecision, 'self' | 'situation' | 'action'>
 
 const offers = ({ options }: Situation, action: MissionTypes['action']): boolean =>
   actionsOf(options).some(offered => isSameMove(offered, action))
 
 /** Returns the card and the option behind a student's action. Call it when the action's fact is emitted. */
-export function choiceOf(mission: Mission, level: Level, selfAtFact: Self, { action }: FactOf<'acted'>): Choice {
+function choiceOf(mission: Mission, level: Level, selfAtFact: Self, { action }: FactOf<'acted'>): Choice {
   const self = stateBefore(selfAtFact, action)
   if (isWait(action))
     return { self, action: 'nothing', situation: findWaitedSituation(mission, level, self, action) ?? null }
@@ -176,7 +177,12 @@ export function* selectReviewsInSteps(
     const key = isSound ? 'sound' : lessonKeyOf(choice)
     const rival = best.get(key)
     if (rank === null || (rival !== undefined && RANKS.indexOf(rival.rank) <= RANKS.indexOf(rank))) return
-    const decision = { ...cloneJson(choice), isSound, violation: cause?.effect ?? null, truth: snapshotGroundTruth(sim) }
+    const decision = {
+      ...cloneJson(choice),
+      isSound,
+      violation: cause?.effect ?? null,
+      truth: snapshotGroundTruth(sim),
+    }
     best.set(key, { atMs: sim.world.nowMs, rank, decision })
   }
 

@@ -1,66 +1,63 @@
-import { parseMissionArgs } from './sim/mission-args.ts'
-import { median, printReport, timed } from './measure.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import { getDebriefCaption, getDebriefHeadline, describeMoment } from '#client/localized/debrief-text.ts'
-import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
+// Checks that the debrief is about the student's mistake. In each round a student plays the cards correctly, except for
+// one wrong option. Prints a few headlines, to be read by eye, and exits with status 1 if a mission's debrief opens on
+// another decision too often. `npm run bench -- debrief-latency` measures how soon it appears.
+
 import { formatClock } from '#shared/i18n/format.ts'
-import { isUnsound } from '#shared/debrief/moments.ts'
-import { replay } from '#shared/recording/replay.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { playWithStudents } from '../shared/debrief/students.ts'
-import { measureDebriefLatency } from './page/debrief-latency.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../shared/debrief/planted-mistake.ts'
+import { median, printReport } from './measure.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
 
-/**
- * Generates debriefs for rounds played correctly and for rounds with mistakes. Reports how often there are three key
- * moments, how many texts are distinct, and the time relative to a plain replay. Prints some texts for manual review.
- */
+const { json, missions, rounds } = parseMissionArgs(200)
+const FOUND_PERCENT_MIN = 95
+/** Some seats meet no card with a wrong option, so more seeds than rounds may be needed. */
+const SEEDS_PER_ROUND_MAX = 5
+const EXAMPLES_MAX = 5
 
-const { json, missions, rounds: ROUNDS } = parseMissionArgs(50)
-const PRINTED = 8
-
-function measureDebrief(mission: Mission, seed: number, mistakes: number) {
-  const seat = seed % 5
-  const { recording } = playWithStudents(mission, { seed, seats: [seat], mistakePercent: mistakes })
-  const startMs = performance.now()
-  const debrief = runToCompletion(buildDebriefInSteps(mission, recording, seat))
-  const ms = performance.now() - startMs
-  const sight = debrief.worst ?? debrief.last
-  const moments = selectKeyMoments(debrief.moments)
-  const text = [
-    `${getDebriefHeadline(sight).join(' ')} ${getDebriefCaption(sight, debrief)}`,
-    ...moments.map(moment => `  ${formatClock(moment.atMs, 'm:ss')} ${describeMoment(moment).join(' ')}`),
-  ].join('\n')
-  return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
+function measure(mission: Mission) {
+  const durationsMs: number[] = []
+  const misses: string[] = []
+  const headlines = new Set<string>()
+  for (let seed = 1; durationsMs.length < rounds && seed <= rounds * SEEDS_PER_ROUND_MAX; seed++) {
+    const round = playWithPlantedMistake(mission, seed)
+    if (round === null) continue
+    const startMs = performance.now()
+    const review = firstReviewOf(mission, round)
+    const explanation = review && mission.play?.explain(review.decision, {})
+    durationsMs.push(performance.now() - startMs)
+    const headline = explanation === undefined ? 'no decision' : `${explanation.decision} ${explanation.consequence}`
+    const { atMs, choice } = round.mistake
+    if (isAboutMistake(review, round)) headlines.add(headline)
+    else
+      misses.push(
+        `MISSED, seed ${seed}: ${choice.kind} at ${formatClock(atMs, 'm:ss')}. ` +
+          `Shown instead, at ${formatClock(review?.atMs ?? 0, 'm:ss')} (${review?.rank}): ${headline}`,
+      )
+  }
+  const played = durationsMs.length
+  const found = played - misses.length
+  return {
+    mission: mission.id,
+    played,
+    found,
+    ok: played === rounds && 100 * found >= FOUND_PERCENT_MIN * played,
+    ms: played === 0 ? 0 : median(durationsMs),
+    examples: [...misses.slice(0, EXAMPLES_MAX), ...[...headlines].slice(0, EXAMPLES_MAX)],
+  }
 }
 
-const results = missions.flatMap(mission =>
-  [0, 4].map(mistakes => {
-    const rounds = Array.from({ length: ROUNDS }, (_, n) => measureDebrief(mission, n + 1, mistakes))
-    return {
-      mission: mission.id,
-      play: mistakes === 0 ? 'well' : 'with slips',
-      withThree: rounds.filter(({ moments }) => moments.length === 3).length,
-      blamed: rounds.filter(({ moments }) => moments.some(isUnsound)).length,
-      distinctTexts: new Set(rounds.map(({ text }) => text.replaceAll(/\d+:\d\d/g, ''))).size,
-      ms: median(rounds.map(({ ms }) => ms)),
-      replayMs: median(rounds.map(({ replayMs }) => replayMs)),
-      texts: rounds.slice(0, PRINTED).map(({ text }) => text),
-    }
-  }),
-)
-const latencies = await measureDebriefLatency(missions)
+const results = missions.map(measure)
+const failed = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
+
 printReport(
   json,
-  { bench: 'debrief', rounds: ROUNDS, results, latencies },
-  ['mission', 'played', `three moments, of ${ROUNDS}`, 'one is doubtful', 'different texts', 'ms', 'replays'],
-  results.map(({ mission, play, withThree, blamed, distinctTexts, ms, replayMs }) => [
-    mission,
-    play,
-    ...[withThree, blamed, distinctTexts].map(String),
-    ms.toFixed(0),
-    (ms / replayMs).toFixed(1),
-  ]),
-  ['', ...latencies, ...results.flatMap(({ mission, play, texts }) => ['', `${mission}, played ${play}:`, ...texts])],
+  { bench: 'debrief', rounds, results, ok: failed.length === 0 },
+  ['mission', 'rounds', 'about the mistake', 'median ms'],
+  results.map(({ mission, played, found, ms }) => [mission, String(played), String(found), ms.toFixed(0)]),
+  [
+    ...results.flatMap(({ mission, examples }) => ['', `${mission}:`, ...examples.map(line => `  ${line}`)]),
+    '',
+    `Required: ${FOUND_PERCENT_MIN}% of ${rounds} rounds in each mission. Failed: ${failed.join(', ') || 'none'}.`,
+  ],
 )
-process.exit(0)
+process.exitCode = failed.length === 0 ? 0 : 1

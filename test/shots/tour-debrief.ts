@@ -57,7 +57,7 @@ async function tourSoloDebrief({ visit, capture }: TourContext, mission: Mission
   await capture(`bet-${mission.id}`, betPage, true)
   await betPage.close()
   await resumeSoloRound(page, mission, recording, 300_000)
-  await page.locator('.summary:not(.is-lifting) .result').waitFor()
+  await page.locator('.debrief-headline').waitFor()
   await capture(`summary-${mission.id}`, page, true)
   await page.close()
 }
@@ -96,7 +96,7 @@ async function tourClassDebrief({ url, visit, capture }: TourContext, { id }: Mi
     await student.keyboard.press(key)
   }
   await projector.locator('.highlight .true-map').waitFor({ timeout: 180_000 })
-  await student.locator('.summary:not(.is-lifting) .result').waitFor()
+  await student.locator('.debrief-headline').waitFor()
   await capture(`summary-class-${id}`, student, true)
   await projector.keyboard.press('Space')
   await capture(`projector-summary-${id}`, projector, true)

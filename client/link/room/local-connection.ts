@@ -6,6 +6,7 @@ import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
+import type { RetryScript } from '#shared/debrief/retry.ts'
 import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
@@ -39,6 +40,8 @@ export interface LocalRound {
   cluster: string
   /** The progress before a reload. The round resumes there, paused. */
   played?: RoundProgress
+  /** Makes the round a retry of one decision. `onChoice` receives the student's first action, before the node does. */
+  script?: RetryScript & { onChoice(action: SentAction): void }
 }
 
 /** The inputs of a round up to a simulated time. */
@@ -75,8 +78,8 @@ export function createLocalConnection(
   on: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
   onFact: (fact: Fact) => void,
 ): LocalConnection {
-  const { mission, settings, seed, seat } = round
-  const { durationMs } = settings
+  const { mission, settings, seed, seat, script } = round
+  const durationMs = script?.endMs ?? settings.durationMs
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
   const inputs: Input[] = []
@@ -104,11 +107,14 @@ export function createLocalConnection(
       on[type]?.(message)
     },
   }
-  const clock = new SimClock(0, mission.setup.speed(settings.level))
+  const clock = new SimClock(script?.fromMs ?? 0, mission.setup.speed(settings.level))
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
   let lastRunMs = now()
   let closed = false
+  let scriptedCount = 0
+  /** The time that a retry cannot pass until the student has chosen. */
+  let stopAtMs = script?.stopAtMs ?? Infinity
 
   const lobby = signal<LobbyView>({
     title: '',
@@ -174,12 +180,31 @@ export function createLocalConnection(
     publishLobby()
   }
 
+  /** Submits a retry's inputs up to `untilMs`. They do not count towards the limits on the student's moves. */
+  function runScript(untilMs: number): void {
+    for (const input of script?.inputs.slice(scriptedCount) ?? []) {
+      if (input.atMs > untilMs) break
+      sim.submit(input)
+      scriptedCount++
+    }
+  }
+
+  /** Stops time at a retry's card. Unlike a pause, this leaves the screen playable. */
+  function stopAtCard(): void {
+    clock.setSpeed(0, now())
+    clock.set(stopAtMs, now())
+    publishLobby()
+    view.sendSnapshot(page)
+  }
+
   /** Advances the simulation to the current time, applying the fault plan on the way. */
   function run(): void {
     skipSleep()
-    const target = Math.min(durationMs, Math.floor(clock.simTimeAt(now())))
+    const target = Math.min(durationMs, stopAtMs, Math.floor(clock.simTimeAt(now())))
+    runScript(target)
     runPlanUntil(sim, leaders, plan, Math.min(durationMs, target + 1), applyInput)
     if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, target))
+    if (target === stopAtMs && clock.speed > 0) stopAtCard()
     if (target >= durationMs && !sim.world.ended) applyInput({ kind: 'end', atMs: durationMs })
   }
 
@@ -203,7 +228,7 @@ export function createLocalConnection(
       }
       return
     }
-    const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs)
+    const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs, stopAtMs)
     const waitMs = clock.wallTimeAt(nextMs) - now()
     if (waitMs < Infinity) timer = setTimeout(pump, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(waitMs))))
   }
@@ -231,6 +256,14 @@ export function createLocalConnection(
     if (exceeded !== null) return describeReason(exceeded).then(reason => ({ ok: false, reason }))
     const parsed = parseAction({ mission, sim }, seat, action)
     if (!parsed.ok) return { ok: false, reason: parsed.refusal }
+    if (stopAtMs < Infinity) {
+      if (sim.world.nowMs < stopAtMs) return { ok: false, reason: '' }
+      script?.onChoice(action)
+      stopAtMs = Infinity
+      lastRunMs = now()
+      clock.setSpeed(mission.setup.speed(settings.level), now())
+      publishLobby()
+    }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
     // instant.
     applyInputNow({ kind: 'act', seat, action: parsed.action })
@@ -275,6 +308,12 @@ export function createLocalConnection(
   // Defer the first message until the caller has the connection.
   queueMicrotask(() => {
     if (round.played !== undefined) replayProgress(round.played)
+    if (script !== undefined) {
+      runScript(script.fromMs)
+      sim.runUntil(script.fromMs)
+      clock.set(script.fromMs, now())
+      publishLobby()
+    }
     page.send('welcome', { token: '', student: '1', nextSeq: 1 })
     view.sendSnapshot(page)
     pump()

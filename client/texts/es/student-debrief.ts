@@ -24,7 +24,8 @@ export const texts: Translation<typeof english> = {
   causeByOthers: {
     bot: node => `el bot de ${node}`,
     student: (node, name) => (name === undefined ? node : `${name} (${node})`),
-    'wrong-move': (who, time) => `La primera violación de tu clúster la causó ${who}, con una jugada incorrecta en ${time}.`,
+    'wrong-move': (who, time) =>
+      `La primera violación de tu clúster la causó ${who}, con una jugada incorrecta en ${time}.`,
     late: (who, time) => `La primera violación de tu clúster la causó ${who}, al decidir tarde en ${time}.`,
     unknown: time => `Tu clúster tuvo una violación en ${time}, pero no se encontró ninguna jugada incorrecta.`,
   },

@@ -7,14 +7,13 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { beliefsOf } from './beliefs.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
-import { getDebriefHeadline, describeMoment } from '#client/localized/debrief-text.ts'
+import { getDebriefHeadline } from '#client/localized/debrief-text.ts'
 import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
 import { findHighlightInSteps } from '#shared/debrief/highlight.ts'
-import { isUnsound } from '#shared/debrief/moments.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -85,7 +84,7 @@ describe('bets', () => {
 
 describe('debrief', () => {
   test('reports an isolated node and the messages that the partition dropped', () => {
-    const { worst, last } = debriefOf(heartbeat, 70_000, isolateA)
+    const { worst, last } = beliefsOf(heartbeat, recorded(heartbeat, 70_000, isolateA))
     const lost = replay(recorded(heartbeat, 70_000, isolateA)).facts.filter(
       ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
     ).length
@@ -95,37 +94,25 @@ describe('debrief', () => {
   })
 
   test('flags only the peer about which the node was wrong', () => {
-    const { last } = debriefOf(heartbeat, 15_000, crashB)
+    const { last } = beliefsOf(heartbeat, recorded(heartbeat, 15_000, crashB))
     expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
   })
 
-  test('evaluates a decision by knowledge and by truth, and links it to its violation', () => {
-    const decided = (...round: Parameters<typeof recorded>) =>
-      debriefOf(...round).moments.find(({ kind }) => kind === 'decision')
-    expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({
-      verdict: 'good',
-      violatedInvariant: null,
-    })
-    expect(decided(heartbeat, 45_000, crashB, suspectB(40_500))).toMatchObject({ verdict: 'unknowable' })
-    expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
-      verdict: 'mistake',
-      violatedInvariant: 'suspicion-earned',
-    })
-    const startElection: Input = {
-      kind: 'act',
-      atMs: 61_000,
-      seat: 0,
-      action: { kind: 'start-election', durable: true },
-    }
-    expect(
-      decided(election, 62_000, fault(60_000, 'crash', { nodes: ['B', 'C', 'D', 'E'] }), startElection),
-    ).toMatchObject({
-      verdict: 'luck',
-    })
+  test('rebuilds the state just before a wrong move, and links it to its violation', () => {
+    const { atMs, decision } = debriefOf(
+      heartbeat,
+      60_000,
+      fault(25_000, 'partition', { side: ['E'] }),
+      suspectB(26_000),
+    ).reviews[0]!
+    expect([atMs, decision.action]).toMatchObject([26_000, { kind: 'suspect', peer: 'B' }])
+    expect(decision.violation?.invariant).toBe('suspicion-earned')
+    expect(heartbeat.view.student(decision.self).peers['B']?.belief).not.toBe('suspected')
+    expect([decision.truth.link('A', 'B'), decision.truth.link('A', 'E')]).toEqual(['open', 'cut'])
   })
 
   test("does not attribute the previous student's decisions or bets to a latecomer", () => {
-    const { moments, bets } = debriefOf(
+    const { reviews, bets } = debriefOf(
       heartbeat,
       30_000,
       suspectB(15_000),
@@ -133,13 +120,7 @@ describe('debrief', () => {
       { kind: 'seat', atMs: 17_000, seat: 0, playedBy: 'bot' },
       { kind: 'seat', atMs: 25_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
     )
-    expect([moments.filter(isUnsound), bets]).toEqual([[], []])
-  })
-
-  test('records the actual duration of a fault that was healed manually', () => {
-    expect(
-      debriefOf(heartbeat, 30_000, isolateA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults,
-    ).toMatchObject([{ atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } }])
+    expect([reviews, bets]).toEqual([[], []])
   })
 
   test("gives the cluster's result, the student's moves, and the student's move as the cause", () => {
@@ -173,31 +154,25 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     }
   })
 
-  test.each(sampleCases([1, 4], 1))(
-    'seed %i: a student who plays correctly gets three key moments and no blame',
-    seed => {
-      const { moments } = runToCompletion(
-        buildDebriefInSteps(mission, playWithStudents(mission, { seed, seats: [seed] }).recording, seed),
-      )
-      expect(selectKeyMoments(moments)).toHaveLength(3)
-      expect(moments.filter(isUnsound)).toEqual([])
-    },
-  )
+  test.each(sampleCases([1, 4], 1))('seed %i: a student who plays correctly gets no blame', seed => {
+    const { recording } = playWithStudents(mission, { seed, seats: [seed] })
+    const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, seed))
+    expect(reviews.filter(({ decision }) => !decision.isSound)).toEqual([])
+  })
 
-  test('a mistake is a key moment, and one that caused a violation says so', async () => {
+  test('a mistake is reviewed and explained, and one that caused a violation says so', async () => {
     const { recording } = playWithStudents(mission, {
       seed: 4,
       seats: [4],
       mistakePercent: thresholds.mistakePercent(id),
     })
     const spanish = await missionRegistry[id]!.es()
-    const { moments, causes, bets, node } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
-    const isBlamed = causes.some(({ decision }) => decision.kind === 'wrong-move' && decision.node === node)
-    expect(selectKeyMoments(moments).some(isUnsound)).toBe(true)
-    expect(selectKeyMoments(moments).some(item => item.kind === 'decision' && item.violatedInvariant !== null)).toBe(
-      isBlamed,
-    )
-    expect(JSON.stringify([bets, moments.map(describeMoment)])).not.toMatch(/undefined|NaN/)
+    const { reviews, causes, bets, node } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
+    const isBlamed = causes.some(({ decision }) => 'node' in decision && decision.node === node)
+    expect(reviews[0]?.decision.isSound).toBe(false)
+    expect(reviews[0]?.decision.violation !== null).toBe(isBlamed)
+    const explanations = reviews.map(({ decision }) => spanish.play?.explain(decision, {}))
+    expect(JSON.stringify([bets, explanations])).not.toMatch(/undefined|NaN/)
   })
 
   test('settles bets with any values after all nodes crash, and handles an empty round', () => {
@@ -206,7 +181,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     )
     const { bets } = debriefOf(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
     expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
-    expect(debriefOf(mission, 0).moments).toEqual([])
+    expect(debriefOf(mission, 0).reviews).toEqual([])
   })
 
   test.each(sampleCases([1, 2], 1))(
@@ -255,14 +230,13 @@ test('generates no round if no misconception could show in it', () => {
 test('debriefs a round whose watermark is beyond its end', () => {
   const exact = recorded(election, 61_234)
   const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
-  expect(runToCompletion(buildDebriefInSteps(election, ahead, 0))).toEqual(
-    runToCompletion(buildDebriefInSteps(election, exact, 0)),
-  )
+  const [fromAhead, fromExact] = [ahead, exact].map(round => runToCompletion(buildDebriefInSteps(election, round, 0)))
+  expect(JSON.stringify(fromAhead)).toBe(JSON.stringify(fromExact))
 })
 
 test('prefers the partition that the student experienced to a later one under a stand-in', () => {
   const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' }
   const standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
-  expect(debriefOf(heartbeat, 110_000, isolateA, later).worst?.atMs).toBeGreaterThan(70_000)
-  expect(debriefOf(heartbeat, 110_000, isolateA, standIn, later).worst?.atMs).toBeLessThan(60_000)
+  expect(beliefsOf(heartbeat, recorded(heartbeat, 110_000, isolateA, later)).worst?.atMs).toBeGreaterThan(70_000)
+  expect(beliefsOf(heartbeat, recorded(heartbeat, 110_000, isolateA, standIn, later)).worst?.atMs).toBeLessThan(60_000)
 })

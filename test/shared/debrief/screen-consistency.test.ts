@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from './students.ts'
 
@@ -35,15 +33,4 @@ test("a follower suspects only the leader, and a leader's timer never shows an e
     },
   })
   expect(silent).toBeGreaterThan(0)
-})
-
-test('the debrief uses on-screen button labels, including those of choices', () => {
-  const clocks = missions['logical-clocks']!
-  const labels = [1, 2, 3].flatMap(seed =>
-    runToCompletion(
-      buildDebriefInSteps(clocks, playWithStudents(clocks, { seed, seats: [0], mistakePercent: 'idle' }).recording, 0),
-    ).moments.flatMap(moment => (moment.kind === 'passed' ? moment.buttonLabel : [])),
-  )
-  expect(labels).not.toContain('Answer')
-  expect(labels.join()).toMatch(/[A-E]\d+/)
 })

@@ -29,7 +29,7 @@ import { RoundDetails } from './round-details.tsx'
 const REPLAY_LEAD_IN_MS = 3_000
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
-/** Matches the screens on which `debrief.css` shows one panel at a time. */
+/** Matches the screens on which `student-debrief.css` shows one panel at a time. */
 const ONE_PANEL_QUERY = '(max-width: 760px), (max-width: 900px) and (orientation: portrait)'
 
 export interface StudentDebriefProps {
@@ -82,13 +82,13 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     if (overlay === null) screenRef.current?.focus()
   }, [step, overlay === 'retry'])
 
-  if (overlay === 'retry' && review !== undefined && script !== null) {
+  if (overlay === 'retry' && script !== null) {
     const leave = (isSound: boolean | null): void => {
       setRetrySound(isSound)
       setSeenReviewIndex(reviewIndex)
       setOverlay(null)
     }
-    return <Retry mission={mission} recording={recording} seat={seat} review={review} script={script} onLeave={leave} />
+    return <Retry mission={mission} recording={recording} seat={seat} script={script} onLeave={leave} />
   }
 
   function advance(): void {
@@ -111,7 +111,10 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         {step === 'review' && (
           <>
             <ResultBand mission={mission} debrief={debrief} previousStars={props.previousStars} />
-            <section key={reviewIndex} class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}>
+            <section
+              key={reviewIndex}
+              class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}
+            >
               {play === undefined || review === undefined ? (
                 <MetricsReview mission={mission} debrief={debrief} names={names} />
               ) : (

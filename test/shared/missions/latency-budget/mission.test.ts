@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { buildActionPanel } from '#client/model/student/actions.ts'
 import { buildStatusLine } from '#client/model/student/status-line.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { beliefsOf } from '../../debrief/beliefs.ts'
 import { missions } from '#shared/missions/index.ts'
 import { latencyBudget } from '#shared/missions/latency-budget/index.ts'
 import { ATTEMPTS_MAX, replicasOf, stallRemainingMs } from '#shared/missions/latency-budget/protocol.ts'
@@ -262,7 +261,7 @@ describe('misconceptions', () => {
     ['both-at-once', /^You asked twice, to be quick\. /],
   ])('%s gets a specific headline in the debrief', (strategy, headline) => {
     const { recording } = play(mission, { seed: 2, level: 'L1', strategy, allStudents: true, minutes: 3 })
-    const error = runToCompletion(buildDebriefInSteps(mission, recording, 0)).worst?.error
+    const error = beliefsOf(mission, recording).worst?.error
     expect(error?.kind === 'mission' && error.headline.join(' ')).toMatch(headline)
   })
 })

@@ -5,8 +5,7 @@ import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { beliefsOf } from '../../debrief/beliefs.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SAMPLES_MAX } from '#shared/missions/latency-budget/tracking.ts'
 import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts'
@@ -95,7 +94,7 @@ describe('the evaluation', () => {
   test('credits a slider in the headline only if it was moved', () => {
     const headlineAfter = (extraInputs: Input[]): string => {
       const { recording } = play(mission, { seed: 1, level: 'L3', strategy: 'idle', minutes: 4, extraInputs })
-      const error = runToCompletion(buildDebriefInSteps(mission, recording, 0)).worst?.error
+      const error = beliefsOf(mission, recording).worst?.error
       return error?.kind === 'mission' ? error.headline.join(' ') : ''
     }
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)

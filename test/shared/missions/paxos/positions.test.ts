@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { getDebriefCaption, getDebriefHeadline } from '#client/localized/debrief-text.ts'
+import { getDebriefHeadline } from '#client/localized/debrief-text.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { beliefsOf } from '../../debrief/beliefs.ts'
 import { missions } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/en.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
@@ -68,11 +67,10 @@ describe('a violation of agreement', () => {
   const violation = facts.filter(fact => fact.kind === 'violated').find(({ invariant }) => invariant === 'agreement')!
 
   test('appears in the debrief with both majorities, at the moment when the second value is chosen', () => {
-    const debrief = runToCompletion(buildDebriefInSteps(mission, recording, 0))
-    const worst = debrief.worst!
+    const worst = beliefsOf(mission, recording).worst!
     expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
     expect(getDebriefHeadline(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
-    expect(getDebriefCaption(worst, debrief)).toContain(
+    expect(worst.error?.kind === 'mission' && worst.error.scene?.caption).toContain(
       'C, D and E had chosen west #15. Then A, B and C chose south #21.',
     )
     expect(worst.peers.map(({ stateText }) => stateText).slice(0, 2)).toEqual([

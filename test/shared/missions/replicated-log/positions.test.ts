@@ -16,7 +16,6 @@ import { countingOldTerms, mission } from './counting.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 
@@ -164,8 +163,8 @@ describe('figure 8', () => {
       }
   })
 
-  test('praises a student who waits, who loses no client, but not one who commits late', () => {
-    const momentsOf = (variant: Mission) => {
+  test('finds no mistake by a student who waits, but one by a student who commits late', () => {
+    const mistakesOf = (variant: Mission) => {
       const { recording } = playWithStudents(variant, {
         seed: 1,
         seats: [0],
@@ -173,16 +172,11 @@ describe('figure 8', () => {
         position: 'figure-8',
         durationMs: 90_000,
       })
-      return runToCompletion(buildDebriefInSteps(mission, recording, 0)).moments
+      const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, 0))
+      return reviews.filter(({ decision }) => !decision.isSound && decision.action !== 'nothing')
     }
-    const praise = expect.objectContaining({
-      verdict: 'good',
-      review: expect.objectContaining({ knowledge: 'You did not commit entry 2 of term 2.' }),
-    })
-    const waited = momentsOf(mission)
-    expect(selectKeyMoments(waited)).toContainEqual(praise)
-    expect(waited.filter(({ kind }) => kind === 'left')).toEqual([])
-    expect(momentsOf(countingOldTerms)).not.toContainEqual(praise)
+    expect(mistakesOf(mission)).toEqual([])
+    expect(mistakesOf(countingOldTerms)).not.toEqual([])
   })
 
   test('reports an undecided outcome if the round ends early', () => {

@@ -1,16 +1,26 @@
+// Measures how soon a student's debrief appears on a slow computer, and exits with status 1 if it takes too long.
+
 import type { Page } from 'playwright-core'
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { launch } from '../../e2e/browser.ts'
-import { expectOk, joinAt, openClassAt, startTestServer } from '../../server/harness/classroom.ts'
+import { launch } from '../e2e/browser.ts'
+import { expectOk, joinAt, openClassAt, startTestServer } from '../server/harness/classroom.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { drawing, newContext } from '../../e2e/page-pool.ts'
-import { playWithStudents } from '../../shared/debrief/students.ts'
-import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
+import { drawing, newContext } from '../e2e/page-pool.ts'
+import { playWithStudents } from '../shared/debrief/students.ts'
+import { resumeSoloRound } from '../e2e/student/resume-solo.ts'
+import { printReport } from './measure.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
 
 const ROUND_MS = 300_000
 const SLOWDOWN = 4
+const LATENCY_MS_MAX = 1_000
 /** Time after which a page in a round has preloaded the debrief. */
 const LOADED_MS = 17_000
+
+interface Latency {
+  what: string
+  debriefMs: number
+}
 
 /** Measures, on a throttled CPU, the time from `end` until the debrief is drawn. */
 async function timeDebrief(page: Page, end: () => Promise<unknown>): Promise<number> {
@@ -27,7 +37,7 @@ async function timeDebrief(page: Page, end: () => Promise<unknown>): Promise<num
         }),
       selector,
     )
-  const debrief = renderedAtMs('.lifted')
+  const debrief = renderedAtMs('.debrief-headline')
   await page.waitForTimeout(500)
   const endedMs = Date.now()
   await end()
@@ -37,19 +47,18 @@ async function timeDebrief(page: Page, end: () => Promise<unknown>): Promise<num
 }
 
 /** Measures how soon the debrief appears after five minutes of each mission, in a class and in solo practice. */
-export async function measureDebriefLatency(missions: readonly Mission[]): Promise<string[]> {
+async function measureDebriefLatency(missions: readonly Mission[]): Promise<Latency[]> {
   ensureBuilt()
   drawing.everyFrame = true
   const server = await startTestServer()
   const browser = await launch()
-  const lines: string[] = []
+  const latencies: Latency[] = []
   const visit = async (path: string): Promise<Page> => {
     const page = await (await newContext(browser)).newPage()
     await page.goto(server.url + path)
     return page
   }
-  const note = (what: string, debriefMs: number): unknown =>
-    lines.push(`${what}, ${SLOWDOWN} times slower: the debrief after ${debriefMs} ms`)
+  const note = (what: string, debriefMs: number): unknown => latencies.push({ what, debriefMs })
   try {
     const classes = await Promise.all(
       missions.map(async ({ id }) => {
@@ -86,9 +95,21 @@ export async function measureDebriefLatency(missions: readonly Mission[]): Promi
       await page.getByRole('button', { name: 'End', exact: true }).focus()
       note(`${mission.id} in practice`, await timeDebrief(page, () => page.keyboard.press('Enter')))
     }
-    return lines
+    return latencies
   } finally {
     await browser.close()
     await server.stop()
   }
 }
+
+const options = parseMissionArgs(1)
+const results = await measureDebriefLatency(options.missions)
+const ok = results.every(({ debriefMs }) => debriefMs <= LATENCY_MS_MAX)
+printReport(
+  options.json,
+  { bench: 'debrief-latency', results, ok },
+  ['round', `ms until the debrief, ${SLOWDOWN} times slower`],
+  results.map(({ what, debriefMs }) => [what, String(debriefMs)]),
+  ['', `Required: at most ${LATENCY_MS_MAX} ms.`],
+)
+process.exit(ok ? 0 : 1)

@@ -1,0 +1,113 @@
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { startRetry } from '#client/solo/retry-game.ts'
+import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { createRetryScript } from '#shared/debrief/retry.ts'
+import { missions } from '#shared/missions/index.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { answerCarelessly, answerCorrectly, playCards } from '../missions/card-students.ts'
+import type { Strategy } from '../missions/card-students.ts'
+import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from './planted-mistake.ts'
+
+const quorumStore = missions['quorum-store']!
+const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
+const play = (strategy: Strategy, seed = 1, seats = [0]): Recording =>
+  playCards(quorumStore, { seed, seats, durationMs: 180_000, strategy })
+
+describe.each(Object.values(missions).filter(mission => mission.play !== undefined))('the debrief of $id', mission => {
+  test('opens on the one mistake of a student who otherwise plays correctly', () => {
+    const rounds = [1, 2, 3, 4, 5].flatMap(seed => playWithPlantedMistake(mission, seed) ?? [])
+    const missed = rounds.filter(round => !isAboutMistake(firstReviewOf(mission, round), round))
+    expect(rounds.length).toBeGreaterThanOrEqual(3)
+    // `npm run bench -- debrief` allows one miss in twenty.
+    expect(missed.length).toBeLessThanOrEqual(1)
+  })
+})
+
+describe('the reviewed decision', () => {
+  test('is a sound wait if the student made no mistake', () => {
+    expect(debriefOf(play(answerCorrectly)).reviews).toMatchObject([{ decision: { action: 'nothing', isSound: true } }])
+  })
+
+  test('is the first unanswered card of an idle student, whose client was lost', () => {
+    const { decision, rank } = debriefOf(play(() => null)).reviews[0]!
+    expect([rank, decision.action, decision.isSound]).toEqual(['lost-client', 'nothing', false])
+    expect(quorumStore.protocol.allows(decision.self, decision.situation!.event, 'nothing')).toBe(false)
+  })
+
+  test('is the root cause for the student who is to blame, and the others are told who that was', () => {
+    const recording = play(answerCarelessly(60), 1, [0, 1, 2, 3, 4])
+    const debriefs = [0, 1, 2, 3, 4].map(seat => debriefOf(recording, seat))
+    const cause = debriefs[0]!.causes[0]!
+    const blamed = debriefs.find(({ node }) => 'node' in cause.decision && cause.decision.node === node)!
+    expect(blamed.reviews[0]).toMatchObject({ atMs: cause.atMs, decision: { violation: cause.effect } })
+    expect(debriefs.map(({ causeByOthers }) => causeByOthers)).toEqual(
+      debriefs.map(debrief => (debrief === blamed ? null : cause)),
+    )
+  })
+
+  test('is a lost client rather than an earlier harmless mistake, which stays available', () => {
+    const planned = ['store-with-timestamp', 'reply-fail']
+    const { reviews } = debriefOf(
+      play(turn => {
+        const right = answerCorrectly(turn)
+        const mistake = actionsOf(turn.situation.options).find(({ kind }) => kind === planned[0])
+        if (right?.kind !== 'store' || mistake === undefined) return right
+        planned.shift()
+        return mistake
+      }),
+    )
+    expect(reviews).toMatchObject([{ rank: 'lost-client' }, { rank: 'unsound' }])
+    expect(reviews[1]!.atMs).toBeLessThan(reviews[0]!.atMs)
+  })
+})
+
+test('at L3 the debrief reviews no decision, and measures the last settings', () => {
+  const mission = missions['latency-budget']!
+  const untouched = playCards(mission, { seed: 1, level: 'L3', seats: [0], durationMs: 240_000 })
+  const change = {
+    kind: 'act',
+    atMs: 120_000,
+    seat: 0,
+    action: { kind: 'set-hedge-delay', hedgeDelayMs: 8_000 },
+  } as const
+  const inputs = [...inputsOf(untouched), change].toSorted((a, b) => a.atMs - b.atMs)
+  const changed: Recording = { ...untouched, entries: inputs.map(input => ({ t: 'input', input })) }
+  const debriefs = [untouched, changed].map(round => runToCompletion(buildDebriefInSteps(mission, round, 0)))
+  expect(debriefs).toMatchObject([
+    { reviews: [], metrics: { sinceMs: null, chart: expect.anything() } },
+    { reviews: [], metrics: { sinceMs: 120_000 } },
+  ])
+})
+
+describe('a retry', () => {
+  afterEach(() => {
+    vi.useRealTimers()
+    vi.unstubAllGlobals()
+  })
+
+  test.each([true, false])('stops at the same card, judges the new choice (sound: %s) and ends', async isSound => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+    vi.stubGlobal('document', { documentElement: { dataset: {} } })
+    const recording = play(answerCarelessly(40), 2, [0, 1, 2, 3, 4])
+    const review = debriefOf(recording).reviews.find(({ decision }) => decision.action !== 'nothing')!
+    const script = createRetryScript(recording, 0, review)!
+    const retry = startRetry({ mission: quorumStore, recording, seat: 0, script })
+    const { sim } = retry.link
+    await vi.advanceTimersByTimeAsync(0)
+    expect(sim.world.nowMs).toBe(review.atMs - 5_000)
+    await vi.advanceTimersByTimeAsync(30_000)
+    const self = sim.self(0)
+    expect([sim.world.nowMs, self, retry.isSound.value]).toEqual([review.atMs, review.decision.self, null])
+    const situation = situationsOf(quorumStore, 'L2', self).find(({ key }) => key === script.situation.key)!
+    const turn = { mission: quorumStore, level: 'L2', self, situation, atMs: review.atMs, draw: () => 0 } as const
+    const action = isSound ? completeAction(quorumStore, self, answerCorrectly(turn)!) : review.decision.action
+    expect(await retry.link.request('act', { action } as never)).toEqual({ ok: true })
+    await vi.advanceTimersByTimeAsync(20_000)
+    expect([retry.isSound.value, sim.world.ended, sim.world.nowMs]).toEqual([isSound, true, review.atMs + 20_000])
+    expect(sim.world.nodes.map(({ playedBy }) => playedBy)).toEqual(['student', 'bot', 'bot', 'bot', 'bot'])
+    retry.game.close()
+  })
+})
