@@ -1,3 +1,11 @@
+import type { RendererName } from './scene.ts'
+
+/** Returns the renderer that a page's query string asks for. */
+export function parseRenderer(search: string): RendererName | 'auto' {
+  const requested = new URLSearchParams(search).get('renderer')
+  return requested === 'canvas' || requested === 'webgl' ? requested : 'auto'
+}
+
 /** Tests whether WebGL is hardware-accelerated. Software WebGL is ten times slower than Canvas. */
 export function hasHardwareWebGl(): boolean {
   const context = document.createElement('canvas').getContext('webgl')

@@ -11,6 +11,8 @@ export interface Clearing {
   outerPx: number
   /** Ratio of width to height. Defaults to 1. */
   stretch?: number
+  /** Makes the area a rectangle with round corners instead of an ellipse. */
+  isRectangular?: boolean
 }
 
 /** The number of dot sizes. Each size is drawn as one path. */
@@ -27,6 +29,9 @@ const smoothstep = (from: number, to: number, x: number): number => {
 /** Several times faster than `Math.hypot`. Called about ten thousand times per image. */
 const distance = (x: number, y: number): number => Math.sqrt(x * x + y * y)
 
+/** The 8-norm, whose contours are squares with round corners. */
+const squareDistance = (x: number, y: number): number => Math.sqrt(Math.sqrt(distance(x * x * x * x, y * y * y * y)))
+
 /** Returns the fog's density at a point, from 0 (clear) to 1 (opaque): the minimum over all clearings. */
 export function fogDensityAt(clearings: readonly Clearing[], x: number, y: number): number {
   let density = 1
@@ -36,7 +41,10 @@ export function fogDensityAt(clearings: readonly Clearing[], x: number, y: numbe
       smoothstep(
         clearing.innerPx,
         clearing.outerPx,
-        distance((x - clearing.x) / (clearing.stretch ?? 1), y - clearing.y),
+        (clearing.isRectangular === true ? squareDistance : distance)(
+          (x - clearing.x) / (clearing.stretch ?? 1),
+          y - clearing.y,
+        ),
       ),
     )
   return density

@@ -1,33 +1,64 @@
-import { hasHardwareWebGl } from './detect-webgl.ts'
+import { layOutScene } from './layers/scene-layout.ts'
+import { clearTextTextures, createLayers, drawMovingLayers, drawStaticLayers } from './layers/stage-layers.ts'
+import type { StageLayers } from './layers/stage-layers.ts'
+import type { Surface } from './layers/surface.ts'
+import { colourNumber } from './palette.ts'
+import { trackPointer } from './pointer.ts'
 import { startRenderer } from './renderer.ts'
-import type { RendererFailure } from './renderer.ts'
+import type { Drawing } from './renderer.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
 
-/**
- * Renders scenes into `container` until destroyed. The renderer `auto` uses WebGL only if it is hardware-accelerated,
- * and falls back to Canvas if it is too slow. Any WebGL stage falls back if its context is lost for good. Sizes are in
- * CSS pixels, and the container may be resized at any time.
- */
+/** Renders scenes of a cluster into `container` until destroyed. */
 export function mountStage(container: HTMLElement, options: StageOptions): StageHandle {
-  const { renderer: requested = 'auto' } = options
-  let renderer = requested === 'auto' ? (hasHardwareWebGl() ? 'webgl' : 'canvas') : requested
-  let isDrawingPartition = false
-  const fallBackToCanvas = (reason: RendererFailure): void => {
-    if (renderer === 'canvas' || (reason === 'slow' && requested !== 'auto')) return
-    game.destroy()
-    renderer = 'canvas'
-    game = startRenderer(container, options, renderer, () => undefined)
-    game.setDrawingPartition(isDrawingPartition)
+  let layout = layOutScene(options.scene(), {
+    width: Math.max(1, container.clientWidth),
+    height: Math.max(1, container.clientHeight),
+  })
+  /** Null before Phaser has started. */
+  let currentLayers: StageLayers | null = null
+  const pointer = trackPointer(
+    container,
+    options,
+    () => layout.positions,
+    line => {
+      if (!currentLayers) return
+      const { dragLine, surface } = currentLayers
+      dragLine.clear().lineStyle(3, colourNumber(surface.palette.fault), 1)
+      if (line) dragLine.lineBetween(line[0].x, line[0].y, line[1].x, line[1].y)
+    },
+  )
+
+  function createDrawing(surface: Surface): Drawing {
+    const layers = createLayers(surface)
+    currentLayers = layers
+    return {
+      poll() {
+        const scene = options.scene()
+        layout = layOutScene(scene, surface.size)
+        const hasChanged = drawStaticLayers(layers, scene, layout) || scene.viewport === 'student'
+        const isMoving = drawMovingLayers(layers, scene, layout) > 0 && !scene.frozen
+        if (isMoving || pointer.isDrawingPartition()) return 'moving'
+        return hasChanged || layers.packets.images.length > 0 ? 'changed' : 'unchanged'
+      },
+      animate: () => void drawMovingLayers(layers, options.scene(), layout),
+      invalidate() {
+        clearTextTextures(layers)
+        layers.cacheKey = ''
+      },
+    }
   }
-  let game = startRenderer(container, options, renderer, fallBackToCanvas)
+
+  const renderer = startRenderer(container, { renderer: options.renderer, createDrawing })
   return {
-    redraw: () => game.redraw(),
-    destroy: () => game.destroy(),
-    layout: () => game.layout(),
-    rendererName: () => renderer,
+    ...renderer,
+    layout: () => layout.positions,
     setDrawingPartition: on => {
-      isDrawingPartition = on
-      game.setDrawingPartition(on)
+      pointer.setDrawingPartition(on)
+      renderer.redraw()
+    },
+    destroy: () => {
+      pointer.stop()
+      renderer.destroy()
     },
   }
 }

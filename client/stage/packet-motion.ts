@@ -84,7 +84,13 @@ export function offsetInQueue(packet: StagePacket, queueIndex: number, pose: Pac
   pose.y += Math.sin(pose.angle) * offsetPx
 }
 
-function fractionAt(packet: StagePacket, nowMs: number, reducedMotion: boolean, endFraction: number): number | null {
+/** Returns how much of its path a packet has covered, or null if it is invisible. */
+export function fractionAt(
+  packet: StagePacket,
+  nowMs: number,
+  reducedMotion: boolean,
+  endFraction: number,
+): number | null {
   const { fate, departMs, arriveMs } = packet
   if (packet.heldAt !== undefined) return nowMs < departMs || nowMs > arriveMs ? null : packet.heldAt === 'near' ? 0 : 1
   if (fate === 'arrives') {
@@ -100,7 +106,8 @@ function fractionAt(packet: StagePacket, nowMs: number, reducedMotion: boolean, 
   return fate === 'fades' ? t * FADE_FRACTION : fate === 'lost' ? Math.min(fraction, endFraction) : fraction
 }
 
-function alphaAt(packet: StagePacket, nowMs: number, fraction: number, endFraction: number): number {
+/** Returns the opacity of a packet that has covered `fraction` of its path. */
+export function alphaAt(packet: StagePacket, nowMs: number, fraction: number, endFraction: number): number {
   if (packet.fate === 'fades')
     return Math.max(0, Math.min(1, (1 - (nowMs - packet.departMs) / DEPART_ANIMATION_MS) * 2))
   if (packet.heldAt !== undefined)

@@ -2,6 +2,7 @@
 const names = [
   'ground',
   'stage',
+  'raised',
   'line',
   'edge',
   'ink',
@@ -22,6 +23,7 @@ const names = [
   'fault',
   'on-fault',
   'fog',
+  'fog-dot',
   'void',
   'font',
   'mono',

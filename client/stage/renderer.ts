@@ -1,62 +1,99 @@
-import Phaser from 'phaser'
-import { createLayers, drawMovingLayers, drawStaticLayers, clearTextTextures } from './layers/stage-layers.ts'
-import type { StageLayers } from './layers/stage-layers.ts'
-import { layOutScene } from './layers/scene-layout.ts'
-import { colourNumber, readPalette } from './palette.ts'
-import { trackPointer } from './pointer.ts'
-import type { StageHandle, StageOptions } from './scene.ts'
+// Starts Phaser for a drawing, such as the cluster stage or a student's board, and keeps it running: it chooses the
+// renderer, follows the container's size, and lets the game loop sleep while nothing moves.
 
-/** How often the scene is polled for changes to its static parts. */
-const pollMs = 100
-/** WebGL is benchmarked for this long and must reach `framesPerSecondMin`. */
+import Phaser from 'phaser'
+import { hasHardwareWebGl } from './detect-webgl.ts'
+import type { Surface } from './layers/surface.ts'
+import { readPalette } from './palette.ts'
+import type { RendererName } from './scene.ts'
+
+/** How often a drawing is polled for changes. */
+const POLL_MS = 100
+/** WebGL is benchmarked for this long and must reach `FRAMES_PER_SECOND_MIN`. */
 const BENCHMARK_MS = 3000
-const framesPerSecondMin = 24
+const FRAMES_PER_SECOND_MIN = 24
 /** How long the browser gets to restore a lost WebGL context, as after sleep or a driver reset. */
 const RESTORE_WAIT_MS = 1500
 
 /** Why a renderer should be replaced. */
-export type RendererFailure = 'slow' | 'context-lost'
+type RendererFailure = 'slow' | 'context-lost'
 
-/** A stage that uses one Phaser renderer. */
-export type Renderer = Omit<StageHandle, 'rendererName'>
+/** The content of a Phaser scene. */
+export interface Drawing {
+  /** Brings the scene up to date. `changed` asks for one frame, and `moving` for frames until the next poll. */
+  poll(): 'unchanged' | 'changed' | 'moving'
+  /** Places the moving objects, once per frame. */
+  animate(): void
+  /** Discards what has been painted, so that the next poll paints it again. */
+  invalidate(): void
+}
+
+export interface Renderer {
+  /** Polls the drawing at once. */
+  redraw(): void
+  destroy(): void
+  rendererName(): RendererName
+}
+
+export interface RendererOptions {
+  renderer?: RendererName | 'auto' | undefined
+  /** Whether the page shows through. Otherwise the background has the colour `stage`. */
+  isTransparent?: boolean
+  /** Called when Phaser has started, and again after a fallback to Canvas. */
+  createDrawing(surface: Surface): Drawing
+}
 
 /**
- * Renders scenes with Phaser. The game loop runs while packets move and sleeps otherwise, when polling ten times a
- * second is enough. Calls `onFailure` if the frame rate in the first seconds is too low, or if the WebGL context is
+ * Renders a drawing into `container` until destroyed. The renderer `auto` uses WebGL only if it is
+ * hardware-accelerated, and falls back to Canvas if it is too slow. Any WebGL renderer falls back if its context is
+ * lost for good. Sizes are in CSS pixels, and the container may be resized at any time.
+ */
+export function startRenderer(container: HTMLElement, options: RendererOptions): Renderer {
+  const { renderer: requested = 'auto' } = options
+  let name = requested === 'auto' ? (hasHardwareWebGl() ? 'webgl' : 'canvas') : requested
+  const fallBackToCanvas = (reason: RendererFailure): void => {
+    if (name === 'canvas' || (reason === 'slow' && requested !== 'auto')) return
+    game.destroy()
+    name = 'canvas'
+    game = startGame(container, options, name, () => undefined)
+  }
+  let game = startGame(container, options, name, fallBackToCanvas)
+  return { redraw: () => game.redraw(), destroy: () => game.destroy(), rendererName: () => name }
+}
+
+/**
+ * Runs one Phaser game. Calls `onFailure` if the frame rate in the first seconds is too low, or if the WebGL context is
  * lost and not restored.
  */
-export function startRenderer(
+function startGame(
   container: HTMLElement,
-  options: StageOptions,
-  renderer: 'webgl' | 'canvas',
+  options: RendererOptions,
+  renderer: RendererName,
   onFailure: (reason: RendererFailure) => void,
-): Renderer {
+): Omit<Renderer, 'rendererName'> {
   const palette = readPalette(container)
   const pixelScale = Math.min(2, devicePixelRatio || 1)
   const size = { width: Math.max(1, container.clientWidth), height: Math.max(1, container.clientHeight) }
   const benchmark = { fromMs: 0, frames: 0 }
-  let layout = layOutScene(options.scene(), size)
+  let isDestroyed = false
   /** Null before Phaser has started and after `destroy`. */
-  let layers: StageLayers | null = null
+  let drawing: Drawing | null = null
 
   const poll = (): void => {
-    if (!layers) return
-    const scene = options.scene()
-    layout = layOutScene(scene, size)
-    const hasChanged = drawStaticLayers(layers, scene, layout) || scene.viewport === 'student'
-    const isMoving = drawMovingLayers(layers, scene, layout) > 0 && !scene.frozen
+    if (!drawing) return
+    const state = drawing.poll()
     const isBenchmarking = renderer === 'webgl' && performance.now() - benchmark.fromMs < BENCHMARK_MS
-    if (isMoving || isBenchmarking || pointer.isDrawingPartition()) game.loop.wake()
+    if (state === 'moving' || isBenchmarking) game.loop.wake()
     else {
+      const wasRunning = game.loop.running
       game.loop.sleep()
-      if (hasChanged || layers.packets.images.length > 0) game.loop.tick()
+      if (state === 'changed' || wasRunning) game.loop.tick()
     }
   }
 
-  /** Redraws everything, even if the scene is unchanged. */
+  /** Redraws everything, even if the drawing is unchanged. */
   const forceRedraw = (): void => {
-    if (!layers) return
-    layers.cacheKey = ''
+    drawing?.invalidate()
     poll()
   }
   // Some browsers lose what was drawn in a background tab, and the scene may then stay static for long. Wait a frame,
@@ -66,16 +103,6 @@ export function startRenderer(
   }
   document.addEventListener('visibilitychange', onVisibilityChange)
 
-  const pointer = trackPointer(
-    container,
-    options,
-    () => layout.positions,
-    line => {
-      const dragLine = layers?.dragLine.clear()
-      if (line)
-        dragLine?.lineStyle(3, colourNumber(palette.fault), 1).lineBetween(line[0].x, line[0].y, line[1].x, line[1].y)
-    },
-  )
   // Phaser would reuse its own canvas as a texture of the next stage. That canvas is opaque, so a node would get a
   // black box.
   const canvas = document.createElement('canvas')
@@ -94,27 +121,29 @@ export function startRenderer(
     parent: container,
     banner: false,
     audio: { noAudio: true },
-    backgroundColor: palette.stage,
+    ...(options.isTransparent === true ? { transparent: true } : { backgroundColor: palette.stage }),
     width: size.width * pixelScale,
     height: size.height * pixelScale,
     input: { keyboard: false, mouse: false, touch: false, gamepad: false },
     scale: { mode: Phaser.Scale.NONE, zoom: 1 / pixelScale },
     scene: {
       create(this: Phaser.Scene) {
-        layers = createLayers(this, size, pixelScale, palette)
+        if (isDestroyed) return
+        this.cameras.main.setOrigin(0).setZoom(pixelScale)
+        drawing = options.createDrawing({ phaserScene: this, size, pixelScale, palette, overlays: new Map() })
         benchmark.fromMs = performance.now()
         poll()
       },
       update() {
-        if (layers) drawMovingLayers(layers, options.scene(), layout)
+        drawing?.animate()
         benchmark.frames += 1
       },
     },
   })
-  const pollTimer = setInterval(poll, pollMs)
+  const pollTimer = setInterval(poll, POLL_MS)
   // The frame rate is meaningful only in a visible tab.
   const benchmarkTimer = setTimeout(() => {
-    if (!document.hidden && benchmark.frames / (BENCHMARK_MS / 1000) < framesPerSecondMin) onFailure('slow')
+    if (!document.hidden && benchmark.frames / (BENCHMARK_MS / 1000) < FRAMES_PER_SECOND_MIN) onFailure('slow')
   }, BENCHMARK_MS + 500)
   const resizeObserver = new ResizeObserver(() => {
     const { clientWidth: width, clientHeight: height } = container
@@ -126,31 +155,19 @@ export function startRenderer(
   })
   resizeObserver.observe(container)
   // Repaint text that was drawn before the font loaded.
-  document.fonts.ready.then(
-    () => {
-      if (!layers) return
-      clearTextTextures(layers)
-      forceRedraw()
-    },
-    () => undefined,
-  )
+  document.fonts.ready.then(forceRedraw, () => undefined)
 
   return {
     redraw: poll,
-    layout: () => layout.positions,
-    setDrawingPartition: on => {
-      pointer.setDrawingPartition(on)
-      poll()
-    },
     destroy: () => {
-      layers = null
+      isDestroyed = true
+      drawing = null
       document.removeEventListener('visibilitychange', onVisibilityChange)
       clearInterval(pollTimer)
       clearTimeout(benchmarkTimer)
       clearTimeout(restoreTimer)
       canvas.removeEventListener('webglcontextlost', onContextLost)
       resizeObserver.disconnect()
-      pointer.stop()
       // Phaser destroys itself in the next frame, which a sleeping loop would never reach.
       game.destroy(true)
       game.loop.wake()

@@ -89,6 +89,8 @@ export interface StageScene {
   hasDrawing?: boolean
 }
 
+export type RendererName = 'webgl' | 'canvas'
+
 export interface StageOptions {
   /** Returns the current scene. Called up to once per frame, so it must be cheap. */
   scene(): StageScene
@@ -101,7 +103,7 @@ export interface StageOptions {
    * ends.
    */
   onPreviewPartition?(sides: [string[], string[]] | null): void
-  renderer?: 'auto' | 'webgl' | 'canvas'
+  renderer?: RendererName | 'auto'
   theme: 'dark' | 'light'
 }
 
@@ -116,6 +118,6 @@ export interface StageHandle {
   redraw(): void
   destroy(): void
   setDrawingPartition(on: boolean): void
-  rendererName(): 'webgl' | 'canvas'
+  rendererName(): RendererName
   layout(): Record<string, NodePosition>
 }

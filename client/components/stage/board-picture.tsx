@@ -1,7 +1,6 @@
 import { useId } from 'preact/hooks'
 import type { Board, BoardColor, BoardSize, Paint, Shape } from '#shared/sim/model/view/board.ts'
-
-const DASH_ARRAYS = { dashed: '7 6', dotted: '0.1 7' }
+import { DASH_ARRAYS, DOT_RADIUS_PX, HATCH, TEXT, TILE_PX } from '../../stage/board/style.ts'
 
 const colorOf = (color: BoardColor): string => `var(--${color})`
 
@@ -13,7 +12,7 @@ function paintAttributes({ fill, stroke, strokeWidth = 2, dash, opacity }: Paint
     ...(stroke !== undefined && {
       stroke: colorOf(stroke),
       'stroke-width': strokeWidth,
-      'stroke-dasharray': dash && DASH_ARRAYS[dash],
+      'stroke-dasharray': dash && DASH_ARRAYS[dash].join(' '),
       'stroke-linecap': dash === 'dotted' ? ('round' as const) : undefined,
     }),
   }
@@ -25,9 +24,9 @@ function ShapeElement({ shape, patternId }: { shape: Shape; patternId: string })
     return (
       <text
         x={x}
-        y={y + 0.35 * sizePx}
+        y={y + TEXT.baselineOffset * sizePx}
         font-size={sizePx}
-        font-weight={isBold ? 750 : 420}
+        font-weight={isBold ? TEXT.boldWeight : TEXT.weight}
         fill={colorOf(color)}
         text-anchor={anchor}
       >
@@ -55,17 +54,17 @@ export function BoardPicture({ board, size }: { board: Board; size: BoardSize })
       stroke-linejoin="round"
     >
       <defs>
-        <pattern id={`${patternId}dots`} width="9" height="9" patternUnits="userSpaceOnUse">
-          <circle cx="4.5" cy="4.5" r="1.35" fill="var(--fog-dot)" />
+        <pattern id={`${patternId}dots`} width={TILE_PX} height={TILE_PX} patternUnits="userSpaceOnUse">
+          <circle cx={TILE_PX / 2} cy={TILE_PX / 2} r={DOT_RADIUS_PX} fill="var(--fog-dot)" />
         </pattern>
         <pattern
           id={`${patternId}hatch`}
-          width="9"
-          height="9"
+          width={TILE_PX}
+          height={TILE_PX}
           patternUnits="userSpaceOnUse"
           patternTransform="rotate(45)"
         >
-          <path d="M1 0V9" stroke="var(--fault)" stroke-width="2" opacity="0.6" />
+          <rect width={HATCH.widthPx} height={TILE_PX} fill="var(--fault)" opacity={HATCH.opacity} />
         </pattern>
       </defs>
       {board.marks.map(({ key, at, shapes }) => (

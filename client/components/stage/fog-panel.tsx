@@ -13,12 +13,13 @@ export interface FogPanelProps {
     /** The fraction of the radius that is fully clear. */
     clearFraction?: number
     stretch?: number
+    isRectangular?: boolean
   }[]
 }
 
 const DEFAULT_CLEARINGS = [{ x: 0.5, y: 0.5, radius: 0.5 }] as const
 
-/** A static dotted background for the join and lobby pages. Repainted only on resize. */
+/** A static dotted background. Repainted only on resize. */
 export function FogPanel({ children, clearings = DEFAULT_CLEARINGS }: FogPanelProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {
@@ -40,11 +41,11 @@ export function FogPanel({ children, clearings = DEFAULT_CLEARINGS }: FogPanelPr
         width,
         height,
         clearings.map(clearing => ({
+          ...clearing,
           x: clearing.x * width,
           y: clearing.y * height,
           innerPx: clearing.radius * side * (clearing.clearFraction ?? 0.25),
           outerPx: clearing.radius * side,
-          ...(clearing.stretch === undefined ? {} : { stretch: clearing.stretch }),
         })),
         style.getPropertyValue('--fog'),
       )

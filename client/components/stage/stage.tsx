@@ -1,13 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { parseRenderer } from '../../stage/detect-webgl.ts'
 import { placePartitionLabel, computeTears } from '../../stage/layout.ts'
-import type {
-  NodePosition,
-  StagePartition,
-  StageHandle,
-  StageNode,
-  StageOptions,
-  StageScene,
-} from '../../stage/scene.ts'
+import type { NodePosition, StagePartition, StageHandle, StageNode, StageScene } from '../../stage/scene.ts'
 import { texts } from '../../texts/common.ts'
 
 export interface StageProps {
@@ -38,11 +32,6 @@ function describeNode(node: StageNode): string {
   ]
     .filter(part => part !== null && part !== '')
     .join(', ')
-}
-
-const parseRenderer = (search: string): NonNullable<StageOptions['renderer']> => {
-  const requested = new URLSearchParams(search).get('renderer')
-  return requested === 'canvas' || requested === 'webgl' ? requested : 'auto'
 }
 
 /**

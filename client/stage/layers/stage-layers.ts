@@ -1,6 +1,5 @@
 import type Phaser from 'phaser'
 import { paintFaultPreview } from '../paint-fault-preview.ts'
-import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
 import { drawPartitions, tearAnimationStep } from './partitions.ts'
 import type { PartitionTear } from './partitions.ts'
@@ -35,17 +34,11 @@ export interface StageLayers {
   isReducedMotion(): boolean
 }
 
-export function createLayers(
-  phaserScene: Phaser.Scene,
-  size: Surface['size'],
-  pixelScale: number,
-  palette: Palette,
-): StageLayers {
+export function createLayers(surface: Surface): StageLayers {
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
-  const graphics = (depth: number) => phaserScene.add.graphics().setDepth(depth)
-  phaserScene.cameras.main.setOrigin(0).setZoom(pixelScale)
+  const graphics = (depth: number) => surface.phaserScene.add.graphics().setDepth(depth)
   return {
-    surface: { phaserScene, size, pixelScale, palette, overlays: new Map() },
+    surface,
     links: graphics(1),
     nodes: new Map(),
     rings: graphics(5.2),

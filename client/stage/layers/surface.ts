@@ -18,7 +18,8 @@ type Paint = (context: CanvasRenderingContext2D) => void
 /** Opacity of things that the viewer could not have known. */
 export const unknownAlpha = 0.3
 
-function makeTexture(
+/** Adds a texture and paints it. Its size is in CSS pixels. */
+export function makeTexture(
   { phaserScene, pixelScale }: Surface,
   key: string,
   width: number,

@@ -1,0 +1,67 @@
+// Where the marks and packets of a board are at a given time. Positions are in the board's own px.
+
+import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { BoardSize } from '#shared/sim/model/view/board.ts'
+import type { Point } from '#shared/sim/model/view/drawing.ts'
+
+/** How long a mark takes to move or to fade. */
+export const TRANSITION_MS = 180
+
+/** Below this scale, the text of the wide board is too small to read. */
+const WIDE_SCALE_MIN = 0.6
+/** An area that is less than this many times as wide as it is high gets the compact board. */
+const WIDE_ASPECT_MIN = 1.6
+
+/** Chooses the board size for an area in CSS pixels, and the scale at which it fits. */
+export function fitBoard(width: number, height: number): { size: BoardSize; scale: number } {
+  const scaleOf = (size: BoardSize): number => Math.min(width / size.width, height / size.height)
+  const isWide = width >= WIDE_ASPECT_MIN * height && scaleOf(WIDE_BOARD) >= WIDE_SCALE_MIN
+  const size = isWide ? WIDE_BOARD : COMPACT_BOARD
+  return { size, scale: scaleOf(size) }
+}
+
+/** Returns the progress of a transition, from 0 to 1. */
+export const progressAt = (startMs: number, nowMs: number): number =>
+  Math.min(1, Math.max(0, (nowMs - startMs) / TRANSITION_MS))
+
+export interface Movement {
+  from: Point
+  to: Point
+  startMs: number
+  /** A mark that is redirected on its way, such as one that scrolls, keeps a constant speed so as not to pulse. */
+  isSteady: boolean
+}
+
+export const restingAt = (at: Point): Movement => ({ from: at, to: at, startMs: -Infinity, isSteady: false })
+
+export function positionAt({ from, to, startMs, isSteady }: Movement, nowMs: number): Point {
+  const progress = progressAt(startMs, nowMs)
+  const eased = isSteady ? progress : 1 - (1 - progress) ** 3
+  return [from[0] + (to[0] - from[0]) * eased, from[1] + (to[1] - from[1]) * eased]
+}
+
+/** Returns a movement from the current position to `to`, or the given one if it already ends there. */
+export function moveTo(movement: Movement, to: Point, nowMs: number): Movement {
+  if (to[0] === movement.to[0] && to[1] === movement.to[1]) return movement
+  return { from: positionAt(movement, nowMs), to, startMs: nowMs, isSteady: progressAt(movement.startMs, nowMs) < 1 }
+}
+
+// One of the two images of a cross-fade is always opaque, so the parts that they have in common do not flicker.
+export const fadeInAlpha = (progress: number): number => Math.min(1, 2 * progress)
+export const fadeOutAlpha = (progress: number): number => Math.min(1, 2 - 2 * progress)
+
+/** How far the control point of an arc lies from its chord, as a fraction of the chord's length. */
+const ARC_BULGE = 0.25
+const ARC_MARGIN_PX = 16
+
+/** Returns a point on the arc between two marks. The arc bulges upwards or to the right, and stays on the board. */
+export function pointOnArc([x0, y0]: Point, [x1, y1]: Point, fraction: number, { width }: BoardSize): Point {
+  const [dx, dy] = [x1 - x0, y1 - y0]
+  const side = (dx === 0 ? Math.sign(dy) : Math.sign(dx)) * ARC_BULGE
+  const controlX = Math.min(width - ARC_MARGIN_PX, Math.max(ARC_MARGIN_PX, (x0 + x1) / 2 + dy * side))
+  const controlY = Math.max(ARC_MARGIN_PX, (y0 + y1) / 2 - dx * side)
+  const rest = 1 - fraction
+  const blend = (start: number, control: number, end: number): number =>
+    rest * rest * start + 2 * rest * fraction * control + fraction * fraction * end
+  return [blend(x0, controlX, x1), blend(y0, controlY, y1)]
+}

@@ -1,0 +1,90 @@
+// Shows messages on a board as they leave or approach the student's node. An outgoing one fades part-way, because the
+// node cannot know whether it arrives.
+
+import type Phaser from 'phaser'
+import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
+import type { Point } from '#shared/sim/model/view/drawing.ts'
+import { showSprite } from '../layers/surface.ts'
+import type { Surface } from '../layers/surface.ts'
+import { alphaAt, FADE_FRACTION, fractionAt } from '../packet-motion.ts'
+import { paintPacket } from '../paint-packet.ts'
+import { colourNumber } from '../palette.ts'
+import type { StagePacket } from '../scene.ts'
+import { pointOnArc } from './motion.ts'
+
+/** Above every mark. */
+const DEPTH = 10_000
+const PACKET_PX = { wide: 26, compact: 19 }
+const TRAIL_SEGMENTS = 16
+const TRAIL_ALPHA = 0.55
+const DOT_SPACING_PX = 14
+/** A trail keeps this distance from the centres of its nodes, so that it does not cross their names. */
+const CLEARANCE_PX = 26
+
+export interface PacketLayer {
+  /** Draws the packets at a time on their own time axis. Returns how many are visible. */
+  draw(packets: readonly StagePacket[], board: Board, nowMs: number, isReducedMotion: boolean): number
+  /** Frees all images and textures. */
+  destroy(): void
+}
+
+/** Creates the layer for one board size. `scale` is in CSS pixels per board px. */
+export function createPacketLayer(surface: Surface, size: BoardSize, scale: number): PacketLayer {
+  const { phaserScene, palette } = surface
+  const packetPx = Math.round(PACKET_PX[size.isCompact ? 'compact' : 'wide'] * scale)
+  const trails = phaserScene.add.graphics().setDepth(DEPTH - 1)
+  const images: Phaser.GameObjects.Image[] = []
+  const textureKeys = new Set<string>()
+
+  function pointAt(from: Point, to: Point, fraction: number): Point {
+    const [x, y] = pointOnArc(from, to, fraction, size)
+    return [x * scale, y * scale]
+  }
+
+  /** Draws a line over the part of the arc that a packet has covered, and dots over the rest. */
+  function drawTrail({ family }: StagePacket, from: Point, to: Point, fraction: number, alpha: number): void {
+    const length = Math.max(1, Math.hypot(to[0] - from[0], to[1] - from[1]))
+    const start = Math.min(fraction, CLEARANCE_PX / length)
+    trails.lineStyle(2, colourNumber(palette[family]), alpha * TRAIL_ALPHA).beginPath()
+    for (let step = 0; step <= TRAIL_SEGMENTS; step++)
+      trails.lineTo(...pointAt(from, to, start + ((fraction - start) * step) / TRAIL_SEGMENTS))
+    trails.strokePath().fillStyle(colourNumber(palette['ink-3']), alpha)
+    for (let dot = 1 - CLEARANCE_PX / length; dot > fraction; dot -= DOT_SPACING_PX / length)
+      trails.fillRect(...pointAt(from, to, dot), 2, 2)
+  }
+
+  return {
+    draw(packets, { marks }, nowMs, isReducedMotion) {
+      let visibleCount = 0
+      trails.clear()
+      for (const packet of packets) {
+        const fraction = fractionAt(packet, nowMs, isReducedMotion, FADE_FRACTION)
+        if (fraction === null) continue
+        const from = marks.find(({ node }) => node === packet.from)?.at
+        const to = marks.find(({ node }) => node === packet.to)?.at
+        if (!from || !to || from === to) continue
+        const alpha = alphaAt(packet, nowMs, fraction, FADE_FRACTION)
+        const angle = packet.family === 'answer' && to[0] < from[0] ? Math.PI : 0
+        const key = `packet ${packet.family} ${packet.glyph} ${packet.hollow} ${angle}`
+        textureKeys.add(key)
+        const image = showSprite(
+          surface,
+          images[visibleCount],
+          { key, sizePx: packetPx * 1.6, depth: DEPTH },
+          context => paintPacket(context, packet, angle, packetPx, palette),
+        )
+        images[visibleCount++] = image.setVisible(true).setAlpha(alpha)
+        image.setPosition(...pointAt(from, to, fraction))
+        // Heartbeats are so frequent that their trails would cover the board.
+        if (packet.fate === 'fades' && packet.family !== 'beat') drawTrail(packet, from, to, fraction, alpha)
+      }
+      for (const image of images.slice(visibleCount)) image.setVisible(false)
+      return visibleCount
+    },
+    destroy() {
+      trails.destroy()
+      for (const image of images) image.destroy()
+      for (const key of textureKeys) phaserScene.textures.remove(key)
+    },
+  }
+}
