@@ -71,8 +71,6 @@ export const english = {
     steps: {
       send: ['You are A. Say hello to somebody.', 'Press 1, or click the button below.'],
       wait: ['Your message is in flight.', 'You cannot see it land. Wait for the answer.'],
-      playAgain: 'Play again',
-      nextMission: (name: string) => `Next mission: ${name}`,
       other: ['The answer came: so your message did land.', 'Now say hello to the other one.'],
       silence: ['No answer yet. Dead, slow or partitioned?', 'Nobody can tell you. The ring shows how long you wait.'],
       doubt: ['Your timeout has expired. Decide.', 'Suspect the silent node. You may be wrong.'],

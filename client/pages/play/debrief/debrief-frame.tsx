@@ -18,12 +18,12 @@ export const DebriefFrame = ({ topBar, children }: FrameProps) => (
 export const DebriefPlaceholder = ({ topBar, failure, children }: FrameProps & { failure: string | null }) => (
   <DebriefFrame topBar={topBar}>
     {failure === null ? (
-      <h2 class="debrief-waiting" role="status">
-        {texts.waiting}
-      </h2>
+      <div class="debrief-waiting" role="status">
+        <h2>{texts.waiting}</h2>
+      </div>
     ) : (
       <div class="debrief-details debrief-failed">
-        <h2 role="status">{failure}</h2>
+        <h2 aria-live="polite">{failure}</h2>
         {children}
       </div>
     )}
