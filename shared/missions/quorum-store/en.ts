@@ -140,20 +140,18 @@ const view = {
   storeProgress: (count: number, needed: number): string => `${formatProgress(count, needed)} stored`,
   retransmit: 'retransmit',
   queryMessage: (peer: string, key: string): string => `${peer} queries your replica of ${key}`,
-  localValue: (value: string | null): string => `Yours is ${value ?? 'nothing'}.`,
-  storeMessage: (peer: string, key: string, value: string | null, version: number): string =>
-    `${peer} sends ${key} = ${value ?? 'nothing'}, version ${version}`,
-  valueMessage: (peer: string, key: string, value: string | null, version: number): string =>
-    version === 0
-      ? `${peer} holds nothing for ${key}`
-      : `${peer} holds ${key} = ${value ?? 'nothing'}, version ${version}`,
+  localValue: (value: string): string => `Yours is ${value}.`,
+  storeMessage: (peer: string, key: string, value: string, version: number): string =>
+    `${peer} sends ${key} = ${value}, version ${version}`,
+  valueMessage: (peer: string, key: string, value: string, version: number): string =>
+    `${peer} holds ${key} = ${value}, version ${version}`,
   storedMessage: (peer: string, key: string, version: number): string =>
     `${peer} has stored version ${version} of ${key}`,
   reply: (reply: Reply): string =>
     reply.kind === 'stored'
       ? `stored ${reply.key}`
       : reply.kind === 'value'
-        ? `${reply.key} is ${reply.value ?? 'nothing'}`
+        ? `${reply.key} is ${reply.value}`
         : reply.hadNoEffect
           ? 'failed, with no effect'
           : 'failed, but may take effect',
@@ -166,7 +164,6 @@ const buttons = {
   asVersion: (version: number): string => `as version ${version}`,
   storeWithTimestamp: 'Store by clock',
   writeBack: 'Write back',
-  value: (value: string | null): string => value ?? 'nothing',
   replyValue: 'Reply',
   replyOk: 'Reply: stored',
   replyFail: 'Reply: failed',
@@ -230,8 +227,6 @@ const invariantText: Record<InvariantId, InvariantText> = {
   },
 }
 
-const formatValue = (value: string | null): string => value ?? 'nothing'
-
 const facts: MissionFactText<QuorumStoreTypes> = {
   acted(node, action) {
     switch (action.kind) {
@@ -266,9 +261,9 @@ const facts: MissionFactText<QuorumStoreTypes> = {
       case 'query':
         return `${from} queries ${to} for ${message.key}.`
       case 'query-response':
-        return `${from} reports to ${to} that ${message.key} is ${formatValue(message.versionedValue.value)}, version ${message.versionedValue.version[0]}.`
+        return `${from} reports to ${to} that ${message.key} is ${message.versionedValue.value}, version ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${from} asks ${to} to store ${message.key} as ${formatValue(message.versionedValue.value)}, version ${message.versionedValue.version[0]}.`
+        return `${from} asks ${to} to store ${message.key} as ${message.versionedValue.value}, version ${message.versionedValue.version[0]}.`
       case 'store-ack':
         return `${from} confirms to ${to} that it has stored version ${message.version[0]} of ${message.key}.`
     }
@@ -278,9 +273,9 @@ const facts: MissionFactText<QuorumStoreTypes> = {
       case 'query':
         return `${to} receives ${from}’s query for ${message.key}.`
       case 'query-response':
-        return `${to} learns that ${from} holds ${formatValue(message.versionedValue.value)} for ${message.key}, version ${message.versionedValue.version[0]}.`
+        return `${to} learns that ${from} holds ${message.versionedValue.value} for ${message.key}, version ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${to} receives ${message.key} from ${from} to store: ${formatValue(message.versionedValue.value)}, version ${message.versionedValue.version[0]}.`
+        return `${to} receives ${message.key} from ${from} to store: ${message.versionedValue.value}, version ${message.versionedValue.version[0]}.`
       case 'store-ack':
         return `${to} learns that ${from} has stored version ${message.version[0]} of ${message.key}.`
     }
@@ -293,13 +288,11 @@ const evidence = {
   stored: (node: string, registers: readonly (readonly [string, VersionedValue])[]): string =>
     registers.length === 0
       ? `${node}’s replica on disk is empty.`
-      : `${node} has persisted ${formatList(registers.map(([key, { value, version }]) => `${key} = ${formatValue(value)} (version ${version[0]})`))}.`,
+      : `${node} has persisted ${formatList(registers.map(([key, { value, version }]) => `${key} = ${value} (version ${version[0]})`))}.`,
   acknowledged: (node: string, client: number, key: string, version: number): string =>
     `${node} tells client ${client} that its write of ${key} is stored, as version ${version}.`,
-  returned: (node: string, client: number, key: string, value: string | null, version: number): string =>
-    value === null
-      ? `${node} tells client ${client} that ${key} has no value.`
-      : `${node} tells client ${client} that ${key} is ${value} (version ${version}).`,
+  returned: (node: string, client: number, key: string, value: string, version: number): string =>
+    `${node} tells client ${client} that ${key} is ${value} (version ${version}).`,
 }
 
 const wrongMoves = {

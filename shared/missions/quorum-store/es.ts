@@ -68,8 +68,6 @@ const invariants: QuorumStoreText['invariants'] = {
   },
 }
 
-const formatValue = (value: string | null): string => value ?? 'nada'
-
 const facts: MissionFactText<QuorumStoreTypes> = {
   acted(node, action) {
     switch (action.kind) {
@@ -104,9 +102,9 @@ const facts: MissionFactText<QuorumStoreTypes> = {
       case 'query':
         return `${from} consulta a ${to} el valor de ${message.key}.`
       case 'query-response':
-        return `${from} informa a ${to} de que ${message.key} es ${formatValue(message.versionedValue.value)}, versión ${message.versionedValue.version[0]}.`
+        return `${from} informa a ${to} de que ${message.key} es ${message.versionedValue.value}, versión ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${from} pide a ${to} que guarde ${message.key} como ${formatValue(message.versionedValue.value)}, versión ${message.versionedValue.version[0]}.`
+        return `${from} pide a ${to} que guarde ${message.key} como ${message.versionedValue.value}, versión ${message.versionedValue.version[0]}.`
       case 'store-ack':
         return `${from} confirma a ${to} que ha guardado la versión ${message.version[0]} de ${message.key}.`
     }
@@ -116,9 +114,9 @@ const facts: MissionFactText<QuorumStoreTypes> = {
       case 'query':
         return `${to} recibe de ${from} una consulta de ${message.key}.`
       case 'query-response':
-        return `${to} se entera de que ${from} tiene ${formatValue(message.versionedValue.value)} en ${message.key}, versión ${message.versionedValue.version[0]}.`
+        return `${to} se entera de que ${from} tiene ${message.versionedValue.value} en ${message.key}, versión ${message.versionedValue.version[0]}.`
       case 'store':
-        return `${to} recibe ${message.key} de ${from} para guardar: ${formatValue(message.versionedValue.value)}, versión ${message.versionedValue.version[0]}.`
+        return `${to} recibe ${message.key} de ${from} para guardar: ${message.versionedValue.value}, versión ${message.versionedValue.version[0]}.`
       case 'store-ack':
         return `${to} se entera de que ${from} ha guardado la versión ${message.version[0]} de ${message.key}.`
     }
@@ -131,15 +129,13 @@ const evidence: QuorumStoreText['evidence'] = {
     registers.length === 0
       ? `La réplica de ${node} en disco está vacía.`
       : `${node} ha persistido ${formatList(
-          registers.map(([key, { value, version }]) => `${key} = ${formatValue(value)} (versión ${version[0]})`),
+          registers.map(([key, { value, version }]) => `${key} = ${value} (versión ${version[0]})`),
           'y',
         )}.`,
   acknowledged: (node, client, key, version) =>
     `${node} dice al cliente ${client} que su escritura de ${key} está guardada, como versión ${version}.`,
   returned: (node, client, key, value, version) =>
-    value === null
-      ? `${node} dice al cliente ${client} que ${key} no tiene valor.`
-      : `${node} dice al cliente ${client} que ${key} es ${value} (versión ${version}).`,
+    `${node} dice al cliente ${client} que ${key} es ${value} (versión ${version}).`,
 }
 
 const wrongMoves: QuorumStoreText['wrongMoves'] = {
@@ -356,18 +352,15 @@ export const spanish: QuorumStoreText = {
     storeProgress: (count, needed) => `${formatProgress(count, needed, 'de')} guardaron`,
     retransmit: 'retransmitir',
     queryMessage: (peer, key) => `${peer} consulta tu réplica de ${key}`,
-    localValue: value => `La tuya es ${value ?? 'nada'}.`,
-    storeMessage: (peer, key, value, version) => `${peer} envía ${key} = ${value ?? 'nada'}, versión ${version}`,
-    valueMessage: (peer, key, value, version) =>
-      version === 0
-        ? `${peer} no tiene nada en ${key}`
-        : `${peer} tiene ${key} = ${value ?? 'nada'}, versión ${version}`,
+    localValue: value => `La tuya es ${value}.`,
+    storeMessage: (peer, key, value, version) => `${peer} envía ${key} = ${value}, versión ${version}`,
+    valueMessage: (peer, key, value, version) => `${peer} tiene ${key} = ${value}, versión ${version}`,
     storedMessage: (peer, key, version) => `${peer} guardó la versión ${version} de ${key}`,
     reply: reply =>
       reply.kind === 'stored'
         ? `${reply.key} guardado`
         : reply.kind === 'value'
-          ? `${reply.key} es ${reply.value ?? 'nada'}`
+          ? `${reply.key} es ${reply.value}`
           : reply.hadNoEffect
             ? 'falló, sin efecto'
             : 'falló, pero puede surtir efecto',
@@ -379,7 +372,6 @@ export const spanish: QuorumStoreText = {
     asVersion: version => `como versión ${version}`,
     storeWithTimestamp: 'Guardar por reloj',
     writeBack: 'Reescribir',
-    value: value => value ?? 'nada',
     replyValue: 'Responder',
     replyOk: 'Confirmar',
     replyFail: 'Responder: falló',

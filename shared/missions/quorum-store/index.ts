@@ -3,6 +3,7 @@
 import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { majorityOf } from '../../sim/model/types.ts'
+import type { Level } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
@@ -17,9 +18,20 @@ import { currentEpoch, keysInEpoch, quorumSizes, timings } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
 import { createView } from './view.ts'
 
+/**
+ * At L2 every node has a client of its own, so that each student has a request to handle during every fault. One more
+ * client moves from node to node, as all do at the other levels, and so tests the session guarantees.
+ */
+const hasHomeClients = (level: Level): boolean => level === 'L2'
+
 const workload: Workload<QuorumStoreTypes> = {
-  clientCount: (nodes, level) => Math.max(2, nodes - (handlesMessagesManually(level) ? 2 : 1)),
-  thinkTimeMs: level => (handlesMessagesManually(level) ? [10_000, 18_000] : [8_000, 14_000]),
+  clientCount(nodes, level) {
+    if (hasHomeClients(level)) return nodes + 1
+    return Math.max(2, nodes - (handlesMessagesManually(level) ? 2 : 1))
+  },
+  homeSeat: (client, nodes, level) => (hasHomeClients(level) && client < nodes ? client : null),
+  thinkTimeMs: level => (level === 'L3' ? [8_000, 14_000] : [10_000, 18_000]),
+  detectsCrashes: true,
   deadlineMs: 40_000,
   operation(client, n, rng, _session, parameters) {
     // Most operations use the same key, because mistakes show only when operations conflict.
@@ -33,7 +45,10 @@ const workload: Workload<QuorumStoreTypes> = {
   },
   history: historySpec,
   guarantee: 'linearizable',
-  outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.hadNoEffect ? 'refused' : 'unknown'),
+  outcome(reply) {
+    if (reply.kind !== 'failed') return 'served'
+    return reply.hadNoEffect ? 'refused' : 'unknown'
+  },
 }
 
 /**
@@ -76,7 +91,7 @@ const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: m
 export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes>(t, {
     id: 'quorum-store',
-    version: 8,
+    version: 9,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,

@@ -24,7 +24,7 @@ function contactSeats({ ids, mission, cluster, seatById }: Run): readonly number
     : contactNodes(cluster.roles ?? {}).flatMap(id => seatById.get(id) ?? [])
 }
 
-/** Starts a client's next request, at the node that last answered or at the next in turn. */
+/** Starts a client's next request, at its home seat, the node that last answered or the next in turn. */
 export function startRequest(run: Run, client: number): void {
   const state = run.world.clients[client] as SimulatedClient
   const rng = clientRng(run, client)
@@ -37,7 +37,8 @@ export function startRequest(run: Run, client: number): void {
   const next = seats[roundRobinIndex % seats.length] ?? 0
   const scripted =
     n === 1 ? findStartPosition(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
-  const defaultSeat = isSticky && state.preferredSeat !== null ? state.preferredSeat : next
+  const homeSeat = run.mission.workload.homeSeat?.(client, run.ids.length, run.world.settings.level)
+  const defaultSeat = homeSeat ?? (isSticky ? state.preferredSeat : null) ?? next
   const seat = scripted === undefined ? defaultSeat : (run.seatById.get(scripted.node) ?? defaultSeat)
   const now = run.world.nowMs
   const { workload } = run.mission

@@ -1,5 +1,5 @@
 import { cloneJson } from '../model/json.ts'
-import { dropExpiredRequests } from './clients.ts'
+import { dropExpiredRequests, expireRequest } from './clients.ts'
 import { runRulesOnFiredTimers, runRulesOnPending, emitRefusal } from './node.ts'
 import { dropPacket } from '../network/held-messages.ts'
 import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
@@ -34,11 +34,12 @@ export function crashNode(run: Run, seat: number, because: FactNo, lostWrite: bo
   node.self.requests = []
   node.origins = []
   node.requestIds = {}
-  for (const client of run.world.clients) {
-    if (client.pending?.seat === seat) {
-      client.pending.seat = null
-      client.pending.localNumber = null
-    }
+  const lostRequests = run.world.clients.flatMap(({ pending }, client) =>
+    pending?.seat === seat ? [{ client, pending }] : [],
+  )
+  for (const { pending } of lostRequests) {
+    pending.seat = null
+    pending.localNumber = null
   }
   emitAtNode(run, node, {
     n: 0,
@@ -50,6 +51,8 @@ export function crashNode(run: Run, seat: number, because: FactNo, lostWrite: bo
     because: [because],
   })
   for (const item of backlog) if (item.kind === 'act') emitRefusal(run, node, item.action as Json, { code: 'crashed' })
+  if (run.mission.workload.detectsCrashes)
+    for (const { client, pending } of lostRequests) expireRequest(run, client, pending.n)
   rescheduleTimers(run, seat)
 }
 

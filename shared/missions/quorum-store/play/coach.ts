@@ -3,8 +3,8 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import type { QuorumStoreTypes, VersionedValue } from '../state.ts'
-import { drawQuorums } from './board.ts'
-import type { Quorum } from './board.ts'
+import { drawQuorums } from './quorum-picture.ts'
+import type { Quorum } from './quorum-picture.ts'
 import type { PlayText } from './en.ts'
 
 type Step = ScriptStep<QuorumStoreTypes>

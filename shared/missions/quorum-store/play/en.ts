@@ -1,10 +1,6 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { Action, QuorumSizes } from '../state.ts'
 
-type Value = string | null
-
-const show = (value: Value): string => value ?? 'nothing'
-
 const giveUpEarly = {
   title: 'It is too early to give up.',
   text: 'The client can wait for 40 s. Report a failure only if a quorum stays out of reach.',
@@ -25,15 +21,15 @@ export const english = {
     setQuorums: 'Change R and W',
     newestValue: 'The newest value',
     writeBackTo: (node: string): string => `Write it back to ${node}`,
-    knownReplica: (node: string, value: Value, version: number): string =>
-      `${node} holds ${show(value)}, version ${version}.`,
+    knownReplica: (node: string, value: string, version: number): string =>
+      `${node} holds ${value}, version ${version}.`,
     unknownReplica: (node: string): string => `${node} has not replied.`,
   },
   pictures: {
-    yourRead: (value: Value): string => `Your read: ${show(value)}`,
-    yourWrite: (value: Value): string => `Your write: ${show(value)}`,
-    missedWrite: (value: Value): string => `Missed write: ${show(value)}`,
-    nextRead: (value: Value): string => `Next read: ${show(value)}`,
+    yourRead: (value: string): string => `Your read: ${value}`,
+    yourWrite: (value: string): string => `Your write: ${value}`,
+    missedWrite: (value: string): string => `Missed write: ${value}`,
+    nextRead: (value: string): string => `Next read: ${value}`,
     writeQuorum: (size: number): string => `Write quorum, W = ${size}`,
   },
   cards: {
@@ -41,14 +37,14 @@ export const english = {
       `A client reads ${key}. ${count} ${count === 1 ? 'replica has' : 'replicas have'} replied.`,
     writing: (key: string, value: string, count: number): string =>
       `A client writes ${key} = ${value}. ${count} ${count === 1 ? 'replica has' : 'replicas have'} replied.`,
-    storing: (key: string, value: Value, count: number): string =>
-      `${count} ${count === 1 ? 'replica has' : 'replicas have'} stored ${key} = ${show(value)}.`,
+    storing: (key: string, value: string, count: number): string =>
+      `${count} ${count === 1 ? 'replica has' : 'replicas have'} stored ${key} = ${value}.`,
     readRule: (readQuorum: number, writeQuorum: number): string =>
       `After ${readQuorum} replies, return the newest value **if ${writeQuorum} hold it**. Otherwise write it back.`,
     writeRule: (readQuorum: number): string => `After **${readQuorum} replies**, store it with the next version.`,
     replyRule: (writeQuorum: number): string => `Answer the client when **${writeQuorum} replicas** have stored it.`,
-    returnValue: (value: Value): string => `Return ${show(value)}`,
-    writeBack: (value: Value): string => `Write back ${show(value)}`,
+    returnValue: (value: string): string => `Return ${value}`,
+    writeBack: (value: string): string => `Write back ${value}`,
     storeNext: 'Store as next version',
     storeByClock: 'Store with my clock',
     confirm: 'Confirm the write',
@@ -102,33 +98,31 @@ export const english = {
     },
   },
   debrief: {
-    decision: (kind: Action['kind'] | 'nothing', value: Value, { readQuorum, writeQuorum }: QuorumSizes): string =>
+    decision: (kind: Action['kind'] | 'nothing', value: string, { readQuorum, writeQuorum }: QuorumSizes): string =>
       ({
-        'reply-value': `You returned ${show(value)}.`,
-        'reply-ok': `You confirmed the write of ${show(value)}.`,
+        'reply-value': `You returned ${value}.`,
+        'reply-ok': `You confirmed the write of ${value}.`,
         'reply-fail': 'You reported a failure.',
-        'write-back': `You wrote back ${show(value)}.`,
+        'write-back': `You wrote back ${value}.`,
         store: 'You chose the version of a write.',
         'store-with-timestamp': 'You used your clock as the version.',
         'set-quorum-sizes': `You set R = ${readQuorum} and W = ${writeQuorum}.`,
         nothing: 'You waited.',
       })[kind as string] ?? 'You answered a message.',
-    violated: (invariant: string): string =>
-      invariant === 'quorum-before-ack'
-        ? 'Too few replicas had stored it.'
-        : invariant === 'no-lost-write'
-          ? 'A confirmed write was lost.'
-          : 'A client then saw a stale value.',
+    tooFewStored: 'Too few replicas had stored it.',
+    lostWrite: 'A confirmed write was lost.',
+    staleRead: 'A client then saw a stale value.',
+    needlessWriteBack: 'That was safe, but it cost time: enough replicas already held the value.',
     sound: 'That kept every read up to date.',
     delayedClient: 'The client was not served in time.',
     nobodyRead: 'It did no harm only because no client read the stale replicas.',
     replicasAgreed: 'It did no harm only because enough replicas happened to be up to date.',
-    saw: (responses: number, upToDate: number, value: Value): string =>
-      `${responses} had replied, and you knew of **${upToDate} with ${show(value)}**.`,
+    saw: (responses: number, upToDate: number, value: string): string =>
+      `${responses} had replied, and you knew of **${upToDate} with ${value}**.`,
     sizes: ({ readQuorum, writeQuorum }: QuorumSizes, total: number): string =>
       `R + W was **${readQuorum + writeQuorum}**, with ${total} replicas.`,
-    truth: (count: number, total: number, value: Value, isPartitioned: boolean): string =>
-      `**${count} of ${total}** replicas held the newest value, ${show(value)}.${isPartitioned ? ' The network was partitioned.' : ''}`,
+    truth: (count: number, total: number, value: string, isPartitioned: boolean): string =>
+      `**${count} of ${total}** replicas held the newest value, ${value}.${isPartitioned ? ' The network was partitioned.' : ''}`,
     advice: {
       'await-responses': ({ readQuorum }: QuorumSizes): string =>
         `**Wait for ${readQuorum} replies.** Only then do you know the newest version.`,

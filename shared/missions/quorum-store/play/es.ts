@@ -1,6 +1,5 @@
 import type { PlayText } from './en.ts'
 
-const show = (value: string | null): string => value ?? 'nada'
 const replied = (count: number): string => (count === 1 ? 'Respondió 1 réplica.' : `Respondieron ${count} réplicas.`)
 
 const giveUpEarly = {
@@ -23,27 +22,27 @@ export const spanish: PlayText = {
     setQuorums: 'Cambiar R y W',
     newestValue: 'El valor más reciente',
     writeBackTo: node => `Reescribirlo en ${node}`,
-    knownReplica: (node, value, version) => `${node} tiene ${show(value)}, versión ${version}.`,
+    knownReplica: (node, value, version) => `${node} tiene ${value}, versión ${version}.`,
     unknownReplica: node => `${node} no ha respondido.`,
   },
   pictures: {
-    yourRead: value => `Tu lectura: ${show(value)}`,
-    yourWrite: value => `Tu escritura: ${show(value)}`,
-    missedWrite: value => `Escritura omitida: ${show(value)}`,
-    nextRead: value => `Otra lectura: ${show(value)}`,
+    yourRead: value => `Tu lectura: ${value}`,
+    yourWrite: value => `Tu escritura: ${value}`,
+    missedWrite: value => `Escritura omitida: ${value}`,
+    nextRead: value => `Otra lectura: ${value}`,
     writeQuorum: size => `Escritura, W = ${size}`,
   },
   cards: {
     reading: (key, count) => `Un cliente lee ${key}. ${replied(count)}`,
     writing: (key, value, count) => `Un cliente escribe ${key} = ${value}. ${replied(count)}`,
     storing: (key, value, count) =>
-      `${count === 1 ? '1 réplica guardó' : `${count} réplicas guardaron`} ${key} = ${show(value)}.`,
+      `${count === 1 ? '1 réplica guardó' : `${count} réplicas guardaron`} ${key} = ${value}.`,
     readRule: (readQuorum, writeQuorum) =>
       `Tras ${readQuorum} respuestas, devuelve el más reciente **si ${writeQuorum} lo tienen**. Si no, reescríbelo.`,
     writeRule: readQuorum => `Tras **${readQuorum} respuestas**, guárdalo con la versión siguiente.`,
     replyRule: writeQuorum => `Responde al cliente cuando **${writeQuorum} réplicas** lo hayan guardado.`,
-    returnValue: value => `Devolver ${show(value)}`,
-    writeBack: value => `Reescribir ${show(value)}`,
+    returnValue: value => `Devolver ${value}`,
+    writeBack: value => `Reescribir ${value}`,
     storeNext: 'Versión siguiente',
     storeByClock: 'Versión de mi reloj',
     confirm: 'Confirmar la escritura',
@@ -102,29 +101,27 @@ export const spanish: PlayText = {
   debrief: {
     decision: (kind, value, { readQuorum, writeQuorum }) =>
       ({
-        'reply-value': `Devolviste ${show(value)}.`,
-        'reply-ok': `Confirmaste la escritura de ${show(value)}.`,
+        'reply-value': `Devolviste ${value}.`,
+        'reply-ok': `Confirmaste la escritura de ${value}.`,
         'reply-fail': 'Notificaste un fallo.',
-        'write-back': `Reescribiste ${show(value)}.`,
+        'write-back': `Reescribiste ${value}.`,
         store: 'Elegiste la versión de una escritura.',
         'store-with-timestamp': 'Usaste tu reloj como versión.',
         'set-quorum-sizes': `Fijaste R = ${readQuorum} y W = ${writeQuorum}.`,
         nothing: 'Esperaste.',
       })[kind as string] ?? 'Respondiste a un mensaje.',
-    violated: invariant =>
-      invariant === 'quorum-before-ack'
-        ? 'Muy pocas réplicas lo habían guardado.'
-        : invariant === 'no-lost-write'
-          ? 'Se perdió una escritura confirmada.'
-          : 'Después, un cliente vio un valor obsoleto.',
+    tooFewStored: 'Muy pocas réplicas lo habían guardado.',
+    lostWrite: 'Se perdió una escritura confirmada.',
+    staleRead: 'Después, un cliente vio un valor obsoleto.',
+    needlessWriteBack: 'Fue seguro, pero costó tiempo: ya había bastantes réplicas con ese valor.',
     sound: 'Así ninguna lectura quedó obsoleta.',
     delayedClient: 'El cliente no fue atendido a tiempo.',
     nobodyRead: 'No hizo daño solo porque ningún cliente leyó las réplicas obsoletas.',
     replicasAgreed: 'No hizo daño solo porque, por suerte, bastantes réplicas estaban al día.',
-    saw: (responses, upToDate, value) => `${replied(responses)} Sabías de **${upToDate} con ${show(value)}**.`,
+    saw: (responses, upToDate, value) => `${replied(responses)} Sabías de **${upToDate} con ${value}**.`,
     sizes: ({ readQuorum, writeQuorum }, total) => `R + W era **${readQuorum + writeQuorum}**, con ${total} réplicas.`,
     truth: (count, total, value, isPartitioned) =>
-      `El valor más reciente, ${show(value)}, estaba en **${count} de ${total}** réplicas.${isPartitioned ? ' Había una partición.' : ''}`,
+      `El valor más reciente, ${value}, estaba en **${count} de ${total}** réplicas.${isPartitioned ? ' Había una partición.' : ''}`,
     advice: {
       'await-responses': ({ readQuorum }) =>
         `**Espera ${readQuorum} respuestas.** Solo entonces conoces la versión más reciente.`,

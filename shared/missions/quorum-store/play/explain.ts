@@ -1,38 +1,125 @@
 // The debrief of one decision in `quorum-store`: what the coordinator knew, what the replicas held, and what to do.
 
+import { majorityOf } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../kit/board.ts'
-import { findActiveRequest, localValue, preconditions, responseCount, resultOf, upToDateCount } from '../protocol.ts'
-import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
-import type { ActiveRequest, Key, QuorumStoreTypes, VersionedValue } from '../state.ts'
-import { drawQuorums, knownReplicas, requestInFocus } from './board.ts'
-import type { Quorum, QuorumPicture, Replica } from './board.ts'
+import {
+  findActiveRequest,
+  localValue,
+  preconditions,
+  replicaCount,
+  responseCount,
+  resultOf,
+  upToDateCount,
+} from '../protocol.ts'
+import { isNewerVersion, UNWRITTEN } from '../state.ts'
+import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, VersionedValue } from '../state.ts'
+import { compareVersions } from '../../../invariants/replication/session-step.ts'
+import { gatheredQuorum, keyInFocus, knownReplicas, requestInFocus, sizesInFocus } from './board.ts'
 import type { PlayText } from './en.ts'
+import { drawQuorums } from './quorum-picture.ts'
+import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
 
 type Decision = ReviewedDecision<QuorumStoreTypes>
+type TrueReplicas = Pick<QuorumPicture, 'replicas' | 'partitionAfter'>
+
+/** A decision, with what its three panels have in common. */
+interface Review extends Decision {
+  /** The request that the decision is about, if any. */
+  active: ActiveRequest | undefined
+  sizes: QuorumSizes
+  actual: TrueReplicas
+  /** The newest value that any replica held. */
+  newest: VersionedValue
+}
+
+type Panel = Omit<QuorumPicture, 'ownId'> & Pick<DebriefPanel, 'caption'>
 
 /** Returns every replica's true content, with the student's side of a partition first, and newer versions first. */
-function trueReplicas({ self, truth }: Decision, key: Key): Pick<QuorumPicture, 'replicas' | 'partitionAfter'> {
+function trueReplicas({ self, truth }: Decision, key: Key): TrueReplicas {
   const { near, far } = sidesOf(truth, self.id)
   const replicasOf = (ids: readonly string[]): Replica[] =>
     truth.nodes
       .filter(node => ids.includes(node.self.id))
       .map(node => ({ id: node.self.id, copy: localValue(node.self, key) }))
-      .toSorted(
-        (a, b) =>
-          Number(isNewerVersion(b.copy.version, a.copy.version)) -
-          Number(isNewerVersion(a.copy.version, b.copy.version)),
-      )
+      .toSorted((a, b) => compareVersions(b.copy.version, a.copy.version))
   return { replicas: [...replicasOf(near), ...replicasOf(far)], ...(far.length > 0 && { partitionAfter: near.length }) }
 }
 
-const newestOf = (replicas: readonly Replica[]): VersionedValue | null =>
-  replicas.reduce<VersionedValue | null>(
-    (newest, { copy }) =>
-      newest === null || (copy !== null && isNewerVersion(copy.version, newest.version)) ? copy : newest,
-    null,
-  )
+const newestOf = (replicas: readonly Replica[]): VersionedValue =>
+  replicas
+    .flatMap(({ copy }) => copy ?? [])
+    .reduce((newest, copy) => (isNewerVersion(copy.version, newest.version) ? copy : newest), UNWRITTEN)
+
+function requestOfDecision({ self, action, situation }: Decision): ActiveRequest | undefined {
+  if (action === 'nothing') return requestInFocus(self, situation)
+  if (action.kind === 'set-quorum-sizes') return undefined
+  return ('request' in action ? findActiveRequest(self, action.request) : undefined) ?? requestInFocus(self, situation)
+}
+
+function reviewOf(decision: Decision): Review {
+  const { self, action } = decision
+  const active = requestOfDecision(decision)
+  const sizes = action !== 'nothing' && action.kind === 'set-quorum-sizes' ? action : sizesInFocus(self, active)
+  const actual = trueReplicas(decision, keyInFocus(self, active))
+  return { ...decision, active, sizes, actual, newest: newestOf(actual.replicas) }
+}
+
+/** Returns whether a read of the replicas that are drawn last would miss the newest value. */
+const couldReadMiss = ({ actual, sizes, newest }: Review): boolean =>
+  newestOf(actual.replicas.slice(-sizes.readQuorum)).value !== newest.value
+
+function consequenceOf(review: Review, { debrief: t }: PlayText): string {
+  const { action, active, violation, isSound } = review
+  if (violation?.invariant === 'quorum-before-ack') return t.tooFewStored
+  if (violation?.invariant === 'no-lost-write') return t.lostWrite
+  if (violation !== null) return t.staleRead
+  if (isSound) return t.sound
+  if (action === 'nothing' || action.kind === 'reply-fail') return t.delayedClient
+  if (action.kind === 'write-back' && active !== undefined && preconditions['reply-value'](active))
+    return t.needlessWriteBack
+  return couldReadMiss(review) ? t.nobodyRead : t.replicasAgreed
+}
+
+const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
+  first: 0,
+  count,
+  color: 'accent',
+  label: t.pictures.writeQuorum(count),
+})
+
+/** Returns the outline of a later read, around the replicas that are drawn last. */
+const nextReadOf = (replicas: readonly Replica[], count: number, color: Quorum['color'], t: PlayText): Quorum => ({
+  first: replicas.length - count,
+  count,
+  color,
+  label: t.pictures.nextRead(newestOf(replicas.slice(-count)).value),
+})
+
+function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
+  const replicas = knownReplicas(self, active)
+  if (active === undefined)
+    return {
+      replicas,
+      quorums: [writeQuorumOf(sizes.writeQuorum, t)],
+      caption: t.debrief.sizes(sizes, replicas.length),
+    }
+  const { coordination } = active
+  const caption = t.debrief.saw(responseCount(coordination), upToDateCount(coordination), resultOf(coordination).value)
+  return { replicas, quorums: [gatheredQuorum(active, t)], caption }
+}
+
+function truthPanel(review: Review, t: PlayText): Panel {
+  const { actual, sizes, newest } = review
+  const { replicas, partitionAfter } = actual
+  const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(newest.version, copy.version))
+  return {
+    ...actual,
+    quorums: [nextReadOf(replicas, sizes.readQuorum, couldReadMiss(review) ? 'fault' : 'ink', t)],
+    caption: t.debrief.truth(holders.length, replicas.length, newest.value, partitionAfter !== undefined),
+  }
+}
 
 /** Returns the step that a correct coordinator takes next. */
 function nextStepOf(active: ActiveRequest): keyof PlayText['debrief']['advice'] {
@@ -40,93 +127,45 @@ function nextStepOf(active: ActiveRequest): keyof PlayText['debrief']['advice'] 
   return ready ?? (active.coordination.phase === 'query' ? 'await-responses' : 'await-acks')
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
-  const { self, action, situation, isSound, violation } = decision
-  const requestNumber = action === 'nothing' || !('request' in action) ? undefined : action.request
-  const isAboutSizes = action !== 'nothing' && action.kind === 'set-quorum-sizes'
-  const active = isAboutSizes
-    ? undefined
-    : (findActiveRequest(self, requestNumber ?? -1) ?? requestInFocus(self, situation))
-  const key = active?.request.operation.key ?? keysInEpoch(currentEpoch(self.timings))[0]
-  const sizes = isAboutSizes ? action : (active?.request.operation ?? quorumSizes(self.timings))
-  const draw = (picture: Omit<QuorumPicture, 'ownId'>) =>
-    drawQuorums({ ownId: self.id, ...picture }, { size: COMPACT_BOARD, names }, t)
-  const actual = trueReplicas(decision, key)
-  const total = actual.replicas.length
-  const known =
-    active === undefined
-      ? {
-          replicas: [self.id, ...self.peers].map(id => ({ id, copy: id === self.id ? localValue(self, key) : null })),
-          memberCount: sizes.writeQuorum,
-        }
-      : knownReplicas(self, active)
-  const result = active === undefined ? localValue(self, key) : resultOf(active.coordination)
-  const newest = newestOf(actual.replicas) ?? result
-  const holderCount = actual.replicas.filter(
-    ({ copy }) => copy !== null && !isNewerVersion(newest.version, copy.version),
-  ).length
-  const laterRead = (replicas: readonly Replica[], count: number, color: Quorum['color']): Quorum => ({
-    first: total - count,
-    count,
-    color,
-    label: t.pictures.nextRead(newestOf(replicas.slice(-count))?.value ?? null),
-  })
-  const isMissed = newestOf(actual.replicas.slice(-sizes.readQuorum))?.value !== newest.value
-  const isStoring = active?.coordination.phase === 'store'
-  const sawLabel =
-    active === undefined
-      ? t.pictures.writeQuorum(sizes.writeQuorum)
-      : isStoring
-        ? t.board.stored(known.memberCount, sizes.writeQuorum)
-        : t.board.replied(known.memberCount, sizes.readQuorum)
-  // The advice shows a completed operation, with quorums that are large enough to overlap.
-  const majority = Math.floor(total / 2) + 1
-  const safe = sizes.readQuorum + sizes.writeQuorum > total ? sizes : { readQuorum: majority, writeQuorum: majority }
-  const operation = active?.request.operation
-  const stored: VersionedValue =
-    operation?.kind === 'write' && !isStoring
-      ? { value: operation.value, version: [newest.version[0] + 1, ''] }
-      : isStoring
-        ? result
-        : newest
-  const repaired = known.replicas.map(({ id }, column) => ({ id, copy: column < safe.writeQuorum ? stored : null }))
-  const kind = action === 'nothing' ? action : action.kind
-  const hasLostClient = kind === 'nothing' || kind === 'reply-fail'
+/** Returns the value that a write quorum holds once a correct coordinator has completed the request. */
+function completedValueOf({ active, newest }: Review): VersionedValue {
+  if (active === undefined) return newest
+  const { operation } = active.request
+  if (active.coordination.phase === 'store') return resultOf(active.coordination)
+  return operation.kind === 'write' ? { value: operation.value, version: [newest.version[0] + 1, ''] } : newest
+}
+
+/** Shows the completed operation, with quorums that are large enough to overlap. */
+function advicePanel(review: Review, t: PlayText): Panel {
+  const { self, active, sizes } = review
+  const majority = majorityOf(replicaCount(self))
+  const doOverlap = sizes.readQuorum + sizes.writeQuorum > replicaCount(self)
+  const safe = doOverlap ? sizes : { readQuorum: majority, writeQuorum: majority }
+  const stored = completedValueOf(review)
+  const replicas = knownReplicas(self, active).map(({ id }, column) => ({
+    id,
+    copy: column < safe.writeQuorum ? stored : null,
+  }))
   return {
-    decision: t.debrief.decision(kind, result.value, sizes),
-    consequence:
-      violation !== null
-        ? t.debrief.violated(violation.invariant)
-        : isSound
-          ? t.debrief.sound
-          : hasLostClient
-            ? t.debrief.delayedClient
-            : isMissed
-              ? t.debrief.nobodyRead
-              : t.debrief.replicasAgreed,
-    saw: {
-      board: draw({
-        replicas: known.replicas,
-        quorums: [{ first: 0, count: known.memberCount, color: 'accent', label: sawLabel }],
-      }),
-      caption:
-        active === undefined
-          ? t.debrief.sizes(sizes, total)
-          : t.debrief.saw(responseCount(active.coordination), upToDateCount(active.coordination), result.value),
-    },
-    truth: {
-      board: draw({ ...actual, quorums: [laterRead(actual.replicas, sizes.readQuorum, isMissed ? 'fault' : 'ink')] }),
-      caption: t.debrief.truth(holderCount, total, newest.value, actual.partitionAfter !== undefined),
-    },
-    advice: {
-      board: draw({
-        replicas: repaired,
-        quorums: [
-          { first: 0, count: safe.writeQuorum, color: 'accent', label: t.pictures.writeQuorum(safe.writeQuorum) },
-          laterRead(repaired, safe.readQuorum, 'ink'),
-        ],
-      }),
-      caption: t.debrief.advice[active === undefined ? 'overlap' : nextStepOf(active)](safe),
-    },
+    replicas,
+    quorums: [writeQuorumOf(safe.writeQuorum, t), nextReadOf(replicas, safe.readQuorum, 'ink', t)],
+    caption: t.debrief.advice[active === undefined ? 'overlap' : nextStepOf(active)](safe),
+  }
+}
+
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+  const review = reviewOf(decision)
+  const { self, action, active, sizes } = review
+  const result = active === undefined ? localValue(self, keyInFocus(self, active)) : resultOf(active.coordination)
+  const draw = ({ caption, ...picture }: Panel): DebriefPanel => ({
+    board: drawQuorums({ ownId: self.id, ...picture }, { size: COMPACT_BOARD, names }, t),
+    caption,
+  })
+  return {
+    decision: t.debrief.decision(action === 'nothing' ? action : action.kind, result.value, sizes),
+    consequence: consequenceOf(review, t),
+    saw: draw(sawPanel(review, t)),
+    truth: draw(truthPanel(review, t)),
+    advice: draw(advicePanel(review, t)),
   }
 }

@@ -1,7 +1,7 @@
 // The decision cards of `quorum-store`: one for each request that the node coordinates.
 
 import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
-import { activeRequests, responseCount, resultOf, upToDateCount } from '../protocol.ts'
+import { activeRequests, isPastHalfOfTimeout, responseCount, resultOf, upToDateCount } from '../protocol.ts'
 import type { Action, ActiveRequest, QuorumStoreTypes, Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 
@@ -48,7 +48,12 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
     const { request, coordination } = active
     return {
       key: `request ${request.n}`,
-      revision: `${coordination.phase} ${responseCount(coordination)} ${upToDateCount(coordination)}`,
+      revision: [
+        coordination.phase,
+        responseCount(coordination),
+        upToDateCount(coordination),
+        isPastHalfOfTimeout(self, request),
+      ].join(' '),
       event: { on: 'request', request },
       sinceMs: request.atMs,
       deadlineMs: request.deadlineAtMs,

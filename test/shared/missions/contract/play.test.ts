@@ -14,6 +14,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { messageOfferKey } from '#shared/analysis/decisions/offers.ts'
 
 const SIZES = [WIDE_BOARD, COMPACT_BOARD]
 const SCREEN_WORDS_MAX = 60
@@ -110,7 +111,9 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
   test('a card offers everything that a correct node would do', () => {
     const missing = samples().flatMap(({ self, situations, level }) => {
       const offered = situations.flatMap(({ options }) => actionsOf(options))
-      return pendingTasks(mission, level, self).flatMap(({ action }) =>
+      // A message that arrived more than once gets one card, for its latest duplicate.
+      const inbox = [...new Map(self.inbox.map(message => [messageOfferKey(mission, message), message])).values()]
+      return pendingTasks(mission, level, { ...self, inbox }).flatMap(({ action }) =>
         action === null || offered.some(other => isSameMove(other, action)) ? [] : [`${action.kind} at ${level}`],
       )
     })

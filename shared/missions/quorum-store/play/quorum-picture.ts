@@ -1,0 +1,221 @@
+// Draws one stack per replica, whose height shows its version, and outlines around two quorums. Each quorum is a run of
+// neighbours, so that their overlap is visible. The board, the coach and the debrief all use this picture.
+
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { Board, BoardColor, BoardMark, BoardSize, Handle, Shape } from '../../../sim/model/view/board.ts'
+import type { BoardContext } from '../../../sim/model/view/play.ts'
+import {
+  arcPoints,
+  ellipse,
+  grip,
+  mark,
+  nodeMark,
+  polygon,
+  polyline,
+  rect,
+  strong,
+  tag,
+  tear,
+  text,
+} from '../../kit/board.ts'
+import { isNewerVersion } from '../state.ts'
+import type { VersionedValue } from '../state.ts'
+import type { PlayText } from './en.ts'
+
+type Context = Pick<BoardContext, 'size' | 'names'>
+
+/** One column of the board. `copy` is null if the replica's content is unknown. */
+export interface Replica {
+  id: NodeId
+  copy: VersionedValue | null
+}
+
+/** An outline around `count` neighbouring replicas. */
+export interface Quorum {
+  first: number
+  count: number
+  label: string
+  color: 'accent' | 'ink' | 'fault'
+  /** Set for a quorum that stands for any set of replicas of its size. */
+  isArbitrary?: true
+  handle?: Handle
+}
+
+export interface QuorumPicture {
+  ownId: NodeId
+  replicas: readonly Replica[]
+  /** At most two. The first has its label above the replicas, and the second below. */
+  quorums: readonly Quorum[]
+  /** The number of replicas to the left of a partition. */
+  partitionAfter?: number
+  /** The handle of the first replica with the newest version. */
+  newestHandle?: Handle
+}
+
+/** The number of layers below the newest version. Each older version has one fewer. */
+const LAYERS_MAX = 3
+
+/** `top` is the height of the cylinder that holds the value, and `shift` the offset of the second outline. */
+const COMPACT_GEOMETRY = {
+  baseY: 186,
+  layer: 19,
+  top: 34,
+  nodeY: 218,
+  edges: [34, 262],
+  shift: 26,
+  fontPx: 15,
+} as const
+const WIDE_GEOMETRY = { baseY: 300, layer: 30, top: 58, nodeY: 356, edges: [56, 444], shift: 30, fontPx: 22 } as const
+
+/** Returns the distance between neighbouring replicas. */
+export const pitchOf = ({ width, isCompact }: BoardSize, count: number): number =>
+  isCompact ? Math.min(74, (width - 12) / count) : Math.min(216, (width - 200) / count)
+
+function layoutOf(size: BoardSize, count: number) {
+  const pitch = pitchOf(size, count)
+  return {
+    ...(size.isCompact ? COMPACT_GEOMETRY : WIDE_GEOMETRY),
+    size,
+    pitch,
+    radius: size.isCompact ? pitch * 0.39 : Math.min(64, pitch * 0.4),
+    xOf: (column: number): number => size.width / 2 + (column - (count - 1) / 2) * pitch,
+  }
+}
+type Layout = ReturnType<typeof layoutOf>
+
+/** Returns the outline of a cylinder that stands at `y`, or at the base of the stack. */
+const cylinder = ({ radius }: Layout, y: number, height: number) => [
+  ...arcPoints([0, y], 0.25, 0.75, radius, radius / 4),
+  ...arcPoints([0, y - height], -0.25, 0.25, radius, radius / 4),
+]
+
+const fullHeightOf = ({ top, layer }: Layout): number => top + layer * LAYERS_MAX
+
+const unknownStackShapes = (layout: Layout): Shape[] => [
+  polygon(cylinder(layout, 0, fullHeightOf(layout)), { fill: 'dots', stroke: 'ink-3', dash: 'dotted', strokeWidth: 3 }),
+  text([0, -fullHeightOf(layout) / 2], '?', strong(layout.fontPx + 6, 'ink-3')),
+]
+
+/** `age` is the number of newer versions in the picture. */
+function stackShapes(layout: Layout, copy: VersionedValue, age: number, isOwn: boolean, t: PlayText): Shape[] {
+  const { size, radius, layer, top, fontPx } = layout
+  const layers = Math.max(1, LAYERS_MAX - age)
+  const newestColor: BoardColor = isOwn ? 'accent' : 'ink'
+  const color = age > 0 ? 'edge' : newestColor
+  const outline = { stroke: 'stage', strokeWidth: size.isCompact ? 2 : 3 } as const
+  const y = -layer * layers
+  const fullHeight = fullHeightOf(layout)
+  const staleShapes = [
+    polyline([[-radius, y - top], ...arcPoints([0, -fullHeight], -0.25, 0.25, radius, radius / 4), [radius, y - top]], {
+      stroke: 'ink-3',
+      dash: 'dashed',
+    }),
+    text([0, -fullHeight + 1], t.board.stale, { sizePx: size.fontPxMin }),
+  ]
+  return [
+    ...(age > 0 ? staleShapes : []),
+    ...Array.from({ length: layers }, (_, n) =>
+      polygon(cylinder(layout, -layer * n, layer), { fill: 'line', ...outline }),
+    ),
+    polygon(cylinder(layout, y, top), { fill: color, ...outline }),
+    ellipse([0, y - top], radius, radius / 4, { fill: color, ...outline }),
+    text([0, y - top / 2 + radius / 4], copy.value, strong(fontPx, color === 'accent' ? 'on-accent' : 'ground')),
+    text([0, y + layer / 2 + radius / 4], t.board.version(copy.version[0]), strong(size.fontPxMin)),
+  ]
+}
+
+function replicaMarks(picture: QuorumPicture, layout: Layout, context: Context, t: PlayText): BoardMark[] {
+  const copies = picture.replicas.flatMap(({ copy }) => copy ?? [])
+  // Stacks differ by one layer per distinct version, since counters that were taken from a clock are far apart.
+  const ageOf = ({ version }: VersionedValue): number =>
+    new Set(copies.filter(other => isNewerVersion(other.version, version)).map(other => other.version.join())).size
+  const firstNewest = picture.replicas.find(({ copy }) => copy !== null && ageOf(copy) === 0)
+  return picture.replicas.flatMap((replica, column) => {
+    const { id, copy } = replica
+    const isOwn = id === picture.ownId
+    const shapes = copy === null ? unknownStackShapes(layout) : stackShapes(layout, copy, ageOf(copy), isOwn, t)
+    const x = layout.xOf(column)
+    const peerState = copy === null ? 'unknown' : 'known'
+    return [
+      mark(`replica ${id}`, [x, layout.baseY], shapes),
+      // A handle is centred on its mark, so it needs one at the middle of the stack.
+      mark(
+        `middle ${id}`,
+        [x, layout.baseY - fullHeightOf(layout) / 2],
+        [],
+        replica === firstNewest ? picture.newestHandle : undefined,
+      ),
+      nodeMark(id, [x, layout.nodeY], context, isOwn ? { state: 'own', label: t.board.you } : { state: peerState }),
+    ]
+  })
+}
+
+const cornerOf = ({ size }: Layout): number => (size.isCompact ? 26 : 70)
+const textColorOf = ({ color }: Quorum): BoardColor => (color === 'accent' ? 'accent-ink' : color)
+
+function outlineMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
+  const { size, pitch, xOf, shift, edges } = layout
+  const [top, bottom] = edges
+  const stroke = { stroke: textColorOf(quorum), strokeWidth: size.isCompact ? 3 : 4 }
+  const style = quorum.isArbitrary ? { ...stroke, dash: 'dotted' as const } : stroke
+  const outline = rect([2, 0], quorum.count * pitch - 4, bottom - top, style, cornerOf(layout))
+  return mark(`quorum ${index}`, [xOf(quorum.first) - pitch / 2, top + index * shift], [outline])
+}
+
+function labelMark(quorum: Quorum, index: number, { size, xOf, shift, edges, fontPx }: Layout): BoardMark {
+  const { first, count, label, handle } = quorum
+  const [top, bottom] = edges
+  const slider = handle?.kind === 'slide' ? grip(label, size.isCompact ? 13 : 18, 'ink') : null
+  const halfWidth = (slider?.width ?? label.length * fontPx * 0.56 + 12) / 2
+  const x = Math.min(size.width - halfWidth, Math.max(halfWidth, xOf(first + (count - 1) / 2)))
+  return mark(
+    `quorum ${index} label`,
+    [x, index === 0 ? top : bottom + shift],
+    slider?.shapes ?? tag(label, strong(fontPx, textColorOf(quorum))),
+    handle && { ...handle, size: [2 * halfWidth, 44] },
+  )
+}
+
+/** Shades the replicas that are in both quorums. */
+function overlapMarks([a, b]: readonly Quorum[], layout: Layout, t: PlayText): BoardMark[] {
+  if (a === undefined || b === undefined) return []
+  const { size, pitch, xOf, shift, edges } = layout
+  const [top, bottom] = edges
+  const first = Math.max(a.first, b.first)
+  const width = (Math.min(a.first + a.count, b.first + b.count) - first) * pitch
+  if (width <= 0) return []
+  const shade = rect([2, 0], width - 4, bottom - top - shift, { fill: 'beat', opacity: 0.16 }, cornerOf(layout))
+  const caption = size.isCompact ? [] : [text([width / 2, 22], t.board.overlap, strong(18, 'ink-2'))]
+  return [mark('overlap', [xOf(first) - pitch / 2, top + shift], [shade, ...caption])]
+}
+
+function partitionMarks({ partitionAfter }: QuorumPicture, { xOf, edges: [top, bottom] }: Layout): BoardMark[] {
+  if (partitionAfter === undefined) return []
+  return [mark('partition', [xOf(partitionAfter - 0.5), (top + bottom) / 2 + 10], tear(bottom - top - 30))]
+}
+
+function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
+  const ids = replicas.map(({ id }) => id)
+  return [
+    ...replicas.map(({ id, copy }) =>
+      copy === null ? t.board.unknownReplica(id) : t.board.knownReplica(id, copy.value, copy.version[0]),
+    ),
+    ...quorums.map(({ first, count, label }) => `${label}: ${ids.slice(first, first + count).join(', ')}.`),
+  ].join(' ')
+}
+
+/** Draws replicas and quorums. */
+export function drawQuorums(picture: QuorumPicture, context: Context, t: PlayText): Board {
+  const { replicas, quorums } = picture
+  const layout = layoutOf(context.size, replicas.length)
+  return {
+    summary: summaryOf(picture, t),
+    marks: [
+      ...overlapMarks(quorums, layout, t),
+      ...quorums.map((quorum, index) => outlineMark(quorum, index, layout)),
+      ...quorums.map((quorum, index) => labelMark(quorum, index, layout)),
+      ...replicaMarks(picture, layout, context, t),
+      ...partitionMarks(picture, layout),
+    ],
+  }
+}
