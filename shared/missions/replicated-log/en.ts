@@ -8,6 +8,7 @@ import type { RaftRole } from '../kit/raft.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import { asCommand, invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
+import { english as play } from './play/en.ts'
 import { english as positions } from './positions/en.ts'
 import { lastNewIndex } from './protocol.ts'
 import type {
@@ -42,7 +43,10 @@ const lesson: Lesson = {
       { strong: 'Reject or deny', rest: 'any message from a term below yours.' },
       { strong: 'Accept entries', rest: 'if you have the previous entry, with the same term. Otherwise reject.' },
       { strong: 'Truncate at a conflict, and only then:', rest: 'same index, different term.' },
-      { strong: 'Vote once per term,', rest: 'for a log with a higher last term, or the same term and no shorter.' },
+      {
+        strong: 'Vote once per term,',
+        rest: 'for a log at least as up to date as yours: compare last terms, then lengths.',
+      },
       { strong: 'Commit', rest: 'an entry of your current term once a majority (a quorum) has it.' },
     ],
   },
@@ -159,7 +163,7 @@ const view = {
   },
   badge: (role: RaftRole, length: number): string => `${role}, ${formatEntryCount(length)}`,
   statePanel: { term: 'Term', entries: 'Entries', commitIndex: 'Commit index' },
-  electionCountdown: (term: number): string => `term ${term} ends`,
+  electionCountdown: (term: number): string => `election timeout, term ${term}`,
   electionTimedOut: 'Your election timeout has expired.',
   voteCount: (votes: number, majority: number): string => `You have ${formatProgress(votes, majority)} votes.`,
   uncommittedEntry: (isNoOp: boolean, { index, term }: EntryId, replicas: number, nodes: number): string =>
@@ -196,21 +200,6 @@ const view = {
   requestCommitted: (index: number): string => `Your entry ${index}. It is committed.`,
   reply: ({ operation, value, index }: Reply): string =>
     `${formatCommand(operation)}: ${operation.kind === 'write' ? 'ok' : (value ?? 0)}, ${index === null ? 'no entry' : `entry ${index}`}`,
-}
-
-const drawing = {
-  entry: 'entry',
-  you: 'you',
-  term: (term: number): string => `term ${term}`,
-  shortTerm: (term: number): string => `T${term}`,
-  command: (command: Command): string => (command === null ? 'no-op' : formatCommand(command)),
-  committedLost: 'committed, then lost',
-  logEnd: 'ends',
-  committed: (index: number): string => (index === 0 ? 'no commit known' : `committed up to ${index}`),
-  missingAt: (node: string): string => `not in the log of ${node}`,
-  truncated: (length: number): string => `you truncated ${formatEntryCount(length)} here`,
-  summary: (last: EntryId, commitIndex: number): string =>
-    `Your log: ${formatLog(last)}. Known to be committed: ${formatEntryCount(commitIndex)}.`,
 }
 
 const buttons = {
@@ -511,7 +500,7 @@ export const english = {
   title: 'What is committed?',
   lesson,
   view,
-  drawing,
+  play,
   buttons,
   refusals,
   timers: { heartbeat: 'next heartbeat', 'vote-retry': 'asks again' },

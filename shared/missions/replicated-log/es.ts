@@ -7,6 +7,7 @@ import { linearizableInSpanish, votingInvariantsInSpanish } from '../kit/invaria
 import type { ReplicatedLogText } from './en.ts'
 import { asCommand } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
+import { spanish as play } from './play/es.ts'
 import { spanish as positions } from './positions/es.ts'
 import { lastNewIndex } from './protocol.ts'
 import type { Command, EntryId, Message } from './state.ts'
@@ -36,7 +37,10 @@ const lesson: Lesson = {
       { strong: 'Rechaza o niega', rest: 'todo mensaje de un mandato menor que el tuyo.' },
       { strong: 'Acepta entradas', rest: 'si tienes la anterior, con el mismo mandato. Si no, rechaza.' },
       { strong: 'Trunca si hay conflicto, y solo entonces:', rest: 'mismo índice, distinto mandato.' },
-      { strong: 'Un voto por mandato:', rest: 'a un último mandato mayor, o igual y sin menos entradas.' },
+      {
+        strong: 'Un voto por mandato:',
+        rest: 'a un registro no menos actual: compara el último mandato, luego la longitud.',
+      },
       { strong: 'Confirma', rest: 'una entrada de tu mandato cuando esté en una mayoría (un quórum).' },
     ],
   },
@@ -161,7 +165,7 @@ const view: ReplicatedLogText['view'] = {
   },
   badge: (role, length) => `${roles[role]}, ${formatEntryCount(length)}`,
   statePanel: { term: 'Mandato', entries: 'Entradas', commitIndex: 'Confirmadas' },
-  electionCountdown: term => `fin del mandato ${term}`,
+  electionCountdown: term => `tiempo de espera, mandato ${term}`,
   electionTimedOut: 'Tu tiempo de espera ha vencido.',
   voteCount: (votes, majority) => `Tienes ${formatProgress(votes, majority, 'de')} votos.`,
   uncommittedEntry: (isNoOp, { index, term }, replicas, nodes) =>
@@ -196,21 +200,6 @@ const view: ReplicatedLogText['view'] = {
   requestCommitted: index => `Tu entrada ${index}. Está confirmada.`,
   reply: ({ operation, value, index }) =>
     `${formatCommand(operation)}: ${operation.kind === 'write' ? 'hecho' : (value ?? 0)}, ${index === null ? 'sin entrada' : `entrada ${index}`}`,
-}
-
-const drawing: ReplicatedLogText['drawing'] = {
-  entry: 'entrada',
-  you: 'tú',
-  term: term => `mand. ${term}`,
-  shortTerm: term => `M${term}`,
-  command: command => (command === null ? 'no-op' : `lee ${command.key}`),
-  committedLost: 'confirmado, y perdido',
-  logEnd: 'fin',
-  committed: index => (index === 0 ? 'ninguna confirmación' : `confirmado hasta ${index}`),
-  missingAt: node => `no está en el registro de ${node}`,
-  truncated: length => `aquí truncaste ${formatEntryCount(length)}`,
-  summary: (last, commitIndex) =>
-    `Tu registro: ${formatLog(last)}. Confirmado, que sepas: ${formatEntryCount(commitIndex)}.`,
 }
 
 const buttons: ReplicatedLogText['buttons'] = {
@@ -497,7 +486,7 @@ export const spanish: ReplicatedLogText = {
   title: '¿Qué está confirmado?',
   lesson,
   view,
-  drawing,
+  play,
   buttons,
   refusals: {
     'not-candidate': () => 'No eres candidato.',

@@ -6,11 +6,11 @@ import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually, onceLeaderExists } f
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './buttons.ts'
 import { createDebrief } from './debrief.ts'
-import { drawLogs } from './drawing.ts'
 import { english } from './en.ts'
 import type { ReplicatedLogText } from './en.ts'
 import { historySpec, invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
+import { createPlay } from './play/index.ts'
 import { createFigure7Position } from './positions/figure-7.ts'
 import { createFigure8Position, createFigure8ePosition } from './positions/figure-8.ts'
 import { protocol } from './protocol.ts'
@@ -97,10 +97,8 @@ export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes>
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),
-    view: {
-      ...createView(t),
-      drawing: (self, canvas, _request, message) => drawLogs(self, canvas, message, t.drawing),
-    },
+    view: createView(t),
+    play: createPlay(t.play),
     debrief: createDebrief(t.debrief),
   })
 

@@ -2,16 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { ReplicatedLogTypes, Self } from '#shared/missions/replicated-log/state.ts'
-import { CANVASES } from '#shared/sim/model/view/drawing.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
-import { spanishMissions } from '../spanish-missions.ts'
-import { findLayoutErrors } from '../layout-errors.ts'
 import { appendEntries, createNode, mission } from './node.ts'
-
-const marksOf = (self: Self) => replicatedLog.view.drawing!(self, CANVASES[0], null).marks
-const textsOf = (self: Self): string[] => marksOf(self).flatMap(mark => (mark.kind === 'text' ? mark.text : []))
-const boxesOf = (self: Self, tone: string): number =>
-  marksOf(self).filter(mark => mark.kind === 'box' && mark.tone === tone).length
 
 describe('the action panel', () => {
   test('selects the older of two AppendEntries, because the later one builds on it', () => {
@@ -106,52 +98,6 @@ describe('the action panel', () => {
           }
         : { prompt: null, incorrectReplies: [] },
     )
-    expect(textsOf(a.self).includes('committed, then lost')).toBe(truncateAt === 2)
-  })
-})
-
-describe('the drawing', () => {
-  test('shows only a candidate’s last entry, and marks the local entries that it lacks', () => {
-    const a = createNode([1, 1, 3, 3, 3])
-    a.self.memory.commitIndex = 2
-    a.deliver('D', { kind: 'request-vote', term: 5, lastLog: { index: 4, term: 4 } })
-    expect(['own', 'leaving', 'told'].map(tone => boxesOf(a.self, tone))).toEqual([2, 2, 1])
-    expect(textsOf(a.self)).toEqual(expect.arrayContaining(['term 4', 'ends', 'not in the log of D']))
-  })
-
-  test('reports a truncation for a limited time', () => {
-    const a = createNode([1, 1, 1])
-    a.perform({ kind: 'truncate-and-accept', message: a.deliver('B', appendEntries(2, [1, 1], 1)), durable: true })
-    expect(textsOf(a.self)).toContain('you truncated 2 entries here')
-    a.self.clockMs += 13_000
-    expect(textsOf(a.self).join()).not.toContain('truncated')
-  })
-
-  test('compares the log with that of the candidate whose card is selected', () => {
-    const a = createNode([1, 1, 1])
-    for (const from of ['E', 'B']) a.deliver(from, { kind: 'request-vote', term: 2, lastLog: { index: 1, term: 1 } })
-    expect(replicatedLog.view.drawing!(a.self, CANVASES[0], null, a.self.inbox[0]).marks).toContainEqual(
-      expect.objectContaining({ text: 'not in the log of E' }),
-    )
-  })
-
-  test('keeps what earlier messages revealed, and marks no conflict if the consistency check fails', () => {
-    const a = createNode([1, 1, 1, 1])
-    a.perform({ kind: 'reject', message: a.deliver('B', appendEntries(2, [3, 2], 1)) })
-    a.deliver('B', appendEntries(2, [4, 2]))
-    expect(['told', 'leaving'].map(tone => boxesOf(a.self, tone))).toEqual([2, 0])
-  })
-
-  test('fits seven logs of twelve entries, wherever the conflict is', () => {
-    for (let index = 0; index < 12; index++) {
-      const a = createNode([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], 8, 7)
-      Object.assign(a.self.memory, { commitIndex: index, matchIndex: { C: 12, D: 9, E: 3, F: 12, G: 7 } })
-      a.deliver('B', appendEntries(8, [index, a.terms()[index - 1] ?? 0], 1))
-      expect(textsOf(a.self)).toEqual(expect.arrayContaining(['1', '12', 'G']))
-      for (const translated of [mission, spanishMissions['replicated-log']!])
-        for (const canvas of CANVASES)
-          expect(findLayoutErrors(translated.view.drawing!(a.self, canvas, null).marks, canvas)).toEqual([])
-    }
   })
 })
 

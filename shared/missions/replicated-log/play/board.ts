@@ -1,0 +1,191 @@
+// The board of `replicated-log`: the node's own log, and below it what messages have revealed of each peer's. The peer
+// that the card is about moves next to the node's log, and frames mark the entries that Raft's rule compares.
+
+import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
+import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
+import type { BoardContext } from '../../../sim/model/view/play.ts'
+import { centredRect, mark, rect, text } from '../../kit/board.ts'
+import { isMessage } from '../../kit/protocol.ts'
+import {
+  hasEntry,
+  heartbeatIntervalMs,
+  isCandidate,
+  isLeader,
+  lastNewIndex,
+  findConflict,
+  replicaCount,
+  termAt,
+} from '../protocol.ts'
+import type { AppendMessage, Message, ReplicatedLogTypes, Self } from '../state.ts'
+import { recentlyLostCommits } from '../view.ts'
+import type { PlayText } from './en.ts'
+import { cellsOf, drawGrid, OWN_LOG_KEY } from './grid.ts'
+import type { LogGrid, Row } from './grid.ts'
+import { commitCandidates, electionTimerSeconds } from './situations.ts'
+
+/** The message on the decision card, if any. */
+type Focus = InboxMessage<Message> | undefined
+
+/** How long the board marks the place of a truncation. */
+const TRUNCATION_NOTICE_MS = 12_000
+
+/** Returns what a leader's messages of one term have revealed. They stay valid, because a leader only appends. */
+function leaderCells(self: Self, appends: readonly AppendMessage[], focus: Focus, t: PlayText): Row['cellAt'] {
+  const { log } = self.disk
+  const acceptedEnds = appends
+    .filter(({ handled, body }) => handled && hasEntry(log, body.prevLog))
+    .map(({ from, body }) => Math.min(lastNewIndex(body), self.memory.matchIndex[from] ?? 0))
+  const matchIndex = Math.max(0, ...acceptedEnds)
+  const incoming = appends.find(({ n }) => n === focus?.n)
+  return index => {
+    if (incoming !== undefined && index > incoming.body.prevLog.index && index <= lastNewIndex(incoming.body)) {
+      const action = { kind: 'accept', message: incoming.n }
+      const targets = [{ key: OWN_LOG_KEY, label: t.cards.accept, action }]
+      const handle: Handle = { kind: 'drag', label: t.board.incomingEntry(index), size: [0, 0], targets }
+      return { term: incoming.body.entriesTerm, isIncoming: true, handle }
+    }
+    const covering = appends.findLast(({ body }) => index >= body.prevLog.index && index <= lastNewIndex(body))?.body
+    const sentTerm = index === covering?.prevLog.index ? covering.prevLog.term : covering?.entriesTerm
+    const term = sentTerm ?? (index <= matchIndex ? termAt(log, index) : null)
+    if (term === null) return 'unknown'
+    return { term, isCommitted: index <= self.memory.commitIndex && hasEntry(log, { index, term }) }
+  }
+}
+
+function peerRow(self: Self, id: NodeId, focus: Focus, t: PlayText): Row {
+  const { disk, memory } = self
+  const row = (cellAt: Row['cellAt'], note?: string): Row => ({
+    id,
+    style: { state: memory.lastMessage[id]?.term === disk.term || id === focus?.from ? 'known' : 'unknown' },
+    isLeader: id === memory.leader,
+    cellAt,
+    note,
+  })
+  if (isLeader(self)) {
+    const own = cellsOf(disk.log, memory.commitIndex)
+    return row(index => (index <= (memory.matchIndex[id] ?? 0) || index > disk.log.length ? own(index) : 'unknown'))
+  }
+  const term = id === focus?.from ? focus.body.term : disk.term
+  const messages = self.inbox.filter(({ from, body }) => from === id && body.term === term)
+  const appends = messages.filter(message => isMessage(message, 'append-entries'))
+  if (appends.length > 0 && (id !== focus?.from || focus.body.kind === 'append-entries'))
+    return row(leaderCells(self, appends, focus, t))
+  const last = messages.findLast(message => isMessage(message, 'request-vote'))?.body.lastLog
+  if (last !== undefined && (id === focus?.from || memory.leader === null))
+    return row(
+      index => {
+        if (index === last.index) return { term: last.term }
+        return index < last.index ? 'unknown' : null
+      },
+      last.index === 0 ? t.board.emptyLog : undefined,
+    )
+  const vote = isCandidate(self) ? memory.votes[id] : undefined
+  return row(() => 'unknown', vote === undefined ? undefined : t.board.vote(vote))
+}
+
+function ownRow(self: Self, t: PlayText): Row {
+  const own = cellsOf(self.disk.log, self.memory.commitIndex)
+  return {
+    id: self.id,
+    style: { state: 'own', label: t.board.you },
+    isLeader: isLeader(self),
+    cellAt(index) {
+      const cell = own(index)
+      if (cell === null || cell.isCommitted === true || !isLeader(self)) return cell
+      return {
+        ...cell,
+        handle: { kind: 'act', label: t.cards.commit(index), size: [0, 0], action: { kind: 'commit', index } },
+      }
+    },
+  }
+}
+
+/** Returns the note on a recent truncation. The loss of committed entries stays for longer. */
+function truncationNote(self: Self, t: PlayText): LogGrid['highlight'] {
+  const { lastTruncation } = self.memory
+  const lost = recentlyLostCommits(self)
+  if (lost !== null) {
+    const { index } = lost
+    return { index, label: t.board.committedLost, frames: [{ index, from: 0, to: 0 }], color: 'ink' }
+  }
+  if (lastTruncation === null || self.clockMs - lastTruncation.atMs > TRUNCATION_NOTICE_MS) return undefined
+  return { index: lastTruncation.index, label: t.board.truncated(lastTruncation.count), frames: [], color: 'ink' }
+}
+
+/** Returns the columns that the decision needs, and the frames around what it compares. */
+function emphasisOf(self: Self, focus: Focus, t: PlayText): Pick<LogGrid, 'lastIndex' | 'pinned' | 'highlight'> {
+  const { log } = self.disk
+  const body = focus?.body
+  if (body?.kind === 'append-entries') {
+    const { index } = body.prevLog
+    const frames = [{ index, from: 0, to: 1 }]
+    return {
+      lastIndex: Math.max(log.length, lastNewIndex(body)),
+      pinned: [index, index + 1, findConflict(log, body) ?? 0, log.length],
+      highlight: index === 0 ? undefined : { index, label: t.board.previous, frames, color: 'ink' },
+    }
+  }
+  if (body?.kind === 'request-vote') {
+    const { index } = body.lastLog
+    const lastIndex = Math.max(log.length, index)
+    const frames = [
+      { index: log.length, from: 0, to: 0 },
+      { index, from: 1, to: 1 },
+    ]
+    return {
+      lastIndex: lastIndex + 1,
+      pinned: [log.length, index],
+      highlight: lastIndex === 0 ? undefined : { index: lastIndex, label: t.board.last, frames, color: 'ink' },
+    }
+  }
+  const highlight = truncationNote(self, t)
+  return { lastIndex: log.length + 1, pinned: [...commitCandidates(self), highlight?.index ?? 0], highlight }
+}
+
+/** Returns what a node knows of the logs. The debrief uses it too. */
+export function knownLogs(self: Self, focus: Focus, t: PlayText): LogGrid {
+  const { disk, memory } = self
+  const nearest = focus?.from ?? memory.leader
+  const peers = self.peers.toSorted((a, b) => Number(b === nearest) - Number(a === nearest))
+  return {
+    title: t.board.title(memory.role, disk.term),
+    rows: [ownRow(self, t), ...peers.map(id => peerRow(self, id, focus, t))],
+    commitIndex: memory.commitIndex,
+    footerAt: index =>
+      isLeader(self) && index > memory.commitIndex && index <= disk.log.length
+        ? `${replicaCount(self, index)}/${peers.length + 1}`
+        : null,
+    ...emphasisOf(self, focus, t),
+  }
+}
+
+/** Returns a bar that fills until the leader's next heartbeat, or else until the election timeout. */
+function timerMark(self: Self, { width, isCompact, fontPxMin }: BoardSize, t: PlayText): BoardMark {
+  const sinceHeartbeatMs = Math.max(0, self.clockMs - self.memory.broadcastAtMs)
+  const [elapsed, total] = isLeader(self)
+    ? [Math.floor(sinceHeartbeatMs / 1_000), heartbeatIntervalMs(self) / 1_000]
+    : electionTimerSeconds(self)
+  const [barWidth, barHeight, margin, y] = isCompact ? [64, 10, 6, 16] : [260, 16, 100, 34]
+  const filledWidth = barWidth * Math.min(1, elapsed / total)
+  const label = isLeader(self) ? t.board.heartbeat : t.board.timeout
+  return mark(
+    'timer',
+    [width - margin - barWidth / 2, y],
+    [
+      text([-barWidth / 2 - 8, 0], label, { sizePx: fontPxMin, anchor: 'end' }),
+      ...(filledWidth > 0 ? [rect([-barWidth / 2, -barHeight / 2], filledWidth, barHeight, { fill: 'ink' })] : []),
+      centredRect(barWidth, barHeight, { stroke: 'accent-ink' }),
+    ],
+    { kind: 'act', label: t.board.setTimers, size: [barWidth, barHeight], action: { kind: 'set-timing' } },
+  )
+}
+
+export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>, t: PlayText): Board {
+  const event = context.situation?.event
+  const { summary, marks } = drawGrid(
+    knownLogs(self, event?.on === 'message' ? event.message : undefined, t),
+    context,
+    t,
+  )
+  return { summary, marks: [...marks, timerMark(self, context.size, t)] }
+}

@@ -1,0 +1,239 @@
+// The debrief of one decision in `replicated-log`: what the node knew of the logs, what they really held, and what Raft
+// prescribes.
+
+import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
+import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
+import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import { sidesOf } from '../../kit/board.ts'
+import type { NodeStyle } from '../../kit/board.ts'
+import { isMessage, majority } from '../../kit/protocol.ts'
+import { conflictingVote } from '../../kit/raft.ts'
+import { actualReplicaCount, lastCommittedEntry, latestLeader } from '../debrief.ts'
+import {
+  appliedResult,
+  correctResponse,
+  electionDueAtMs,
+  entryIdAt,
+  findConflict,
+  hasEntry,
+  hasWonElection,
+  isLeader,
+  isUpToDate,
+  lastEntryId,
+  lastNewIndex,
+  lengthAfterTruncation,
+  majorityMatchIndex,
+  mayCommit,
+  replicaCount,
+  voteCount,
+} from '../protocol.ts'
+import type { Action, AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
+import { knownLogs } from './board.ts'
+import type { PlayText } from './en.ts'
+import { cellsOf, drawGrid } from './grid.ts'
+import type { LogGrid, Row } from './grid.ts'
+import { commitCandidates, electionTimerSeconds } from './situations.ts'
+
+type Decision = ReviewedDecision<ReplicatedLogTypes>
+
+/** The parts of a debrief that depend on the kind of decision. */
+interface Review {
+  /** Replaces the general sentence for the action. */
+  decision?: string | undefined
+  /** Replaces the general sentence on why a mistake did no harm. */
+  harmless?: string | undefined
+  saw: string
+  /** Default: who led. */
+  truth?: string | undefined
+  /** The index that the decision was about. */
+  index?: number
+  advice: keyof PlayText['debrief']['advice']
+  /** The node's state after the right action, if that changes its picture. */
+  after?: Self | undefined
+}
+
+const kindOf = ({ action }: Decision): Action['kind'] | 'nothing' => (action === 'nothing' ? action : action.kind)
+
+/** Returns the node after it has accepted a message that passes the consistency check. */
+function afterAccepting(self: Self, { body }: AppendMessage): Self {
+  const { log } = self.disk
+  const kept = findConflict(log, body) === null ? log : log.slice(0, lengthAfterTruncation(log, body))
+  const added = body.commands
+    .slice(kept.length - body.prevLog.index)
+    .map(command => ({ writeNumber: 0, term: body.entriesTerm, command }))
+  return { ...self, disk: { ...self.disk, log: [...kept, ...added] } }
+}
+
+function reviewAppend(decision: Decision, message: AppendMessage, { debrief: t }: PlayText): Review {
+  const { self, action } = decision
+  const { from, body } = message
+  const { log, term } = self.disk
+  const kind = kindOf(decision)
+  const conflictIndex = findConflict(log, body)
+  const remaining = lengthAfterTruncation(log, body)
+  const response = correctResponse(self, body)
+  const isUnsynced = action !== 'nothing' && 'durable' in action && !action.durable
+  const describeDecision = (): string | undefined => {
+    if (kind === 'nothing') return undefined
+    if (kind === 'truncate-and-accept' && remaining < log.length) return t.truncated(remaining + 1, log.length)
+    return t.answered(kind !== 'reject', from, body.prevLog.index + 1, lastNewIndex(body))
+  }
+  const common = { decision: describeDecision(), index: body.prevLog.index }
+  if (body.term < term) return { ...common, saw: t.saw.staleTerm(body.term, term), advice: 'stale-term' }
+  if (response === 'reject') return { ...common, saw: t.saw.noPrevious(body.prevLog), advice: 'reject' }
+  return {
+    ...common,
+    index: conflictIndex ?? lastNewIndex(body),
+    saw: conflictIndex === null ? t.saw.noConflict : t.saw.conflict(entryIdAt(log, conflictIndex), body.entriesTerm),
+    advice: isUnsynced ? 'persist' : response,
+    after: afterAccepting(self, message),
+  }
+}
+
+function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { debrief: t }: PlayText): Review {
+  const { self, truth } = decision
+  const { from, body } = message
+  const kind = kindOf(decision)
+  const votedFor = conflictingVote(self, message)
+  const common = { decision: kind === 'nothing' ? undefined : t.voted(kind === 'grant-vote', from) }
+  if (body.term < self.disk.term)
+    return { ...common, saw: t.saw.staleTerm(body.term, self.disk.term), advice: 'stale-term' }
+  if (votedFor !== null) return { ...common, saw: t.saw.votedFor(votedFor), advice: 'one-vote' }
+  const committed = lastCommittedEntry(truth)
+  const hasCommitted = truth.nodes.some(({ self: node }) => node.id === from && hasEntry(node.disk.log, committed))
+  return {
+    ...common,
+    saw: t.saw.lastEntries(from, body.lastLog, lastEntryId(self.disk.log)),
+    truth: hasCommitted ? t.truth.hadCommitted(from) : t.truth.lackedCommitted(from, committed.index),
+    harmless: kind === 'grant-vote' && hasCommitted ? t.candidateWasComplete(from) : undefined,
+    index: committed.index,
+    advice: isUpToDate(body.lastLog, self.disk.log) ? 'grant-vote' : 'deny-vote',
+  }
+}
+
+function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayText): Review {
+  const { disk, memory } = self
+  const majorityIndex = majorityMatchIndex(self)
+  const chosen = action !== 'nothing' && action.kind === 'commit' ? action.index : null
+  const index = chosen ?? Math.max(majorityIndex, commitCandidates(self)[0] ?? 0)
+  const entry = entryIdAt(disk.log, index)
+  const replicas = actualReplicaCount(truth, entry)
+  const wasSafe = replicas >= majority(self) && entry.term === disk.term
+  const reasonToWait = index > majorityIndex ? 'await-majority' : 'await-own-term'
+  const commitIndex = mayCommit(self, majorityIndex) ? majorityIndex : memory.commitIndex
+  return {
+    decision: chosen === null ? undefined : t.committed(entry),
+    harmless: chosen !== null && wasSafe ? t.majorityHadIt : undefined,
+    saw: t.saw.replicas(disk.term, entry, replicaCount(self, index)),
+    truth: t.truth.replicas(index, replicas, truth.nodes.length),
+    index,
+    advice: mayCommit(self, index) ? 'commit' : reasonToWait,
+    after: { ...self, memory: { ...memory, commitIndex } },
+  }
+}
+
+function reviewRequest({ self }: Decision, request: PendingRequest<Operation>, { debrief: t }: PlayText): Review {
+  const isApplied = appliedResult(self, request) !== null
+  return { saw: t.saw.request(isApplied), advice: isApplied ? 'reply' : 'use-log' }
+}
+
+function reviewOther(decision: Decision, { debrief: t }: PlayText): Review {
+  const { self, situation } = decision
+  const kind = kindOf(decision)
+  const isElectionTimer = situation?.event.on === 'timer' && situation.event.name === 'election'
+  if (kind === 'become-leader')
+    return { saw: t.saw.votes(voteCount(self), majority(self)), advice: hasWonElection(self) ? 'lead' : 'await-votes' }
+  if (!isLeader(self) && (kind === 'start-election' || (kind === 'nothing' && isElectionTimer))) {
+    const isDue = self.clockMs >= electionDueAtMs(self) || (kind === 'start-election' && decision.isSound)
+    return { saw: t.saw.timer(...electionTimerSeconds(self)), advice: isDue ? 'start-election' : 'await-timeout' }
+  }
+  return {
+    saw: t.saw.log(self.disk.log.length, self.memory.commitIndex),
+    advice: kind === 'set-timing' ? 'timing' : 'routine',
+  }
+}
+
+/** Returns the message or the request that the action names, or else the one on the card. */
+function subjectOf({ self, action, situation }: Decision) {
+  if (action !== 'nothing')
+    return {
+      message: self.inbox.find(({ n }) => 'message' in action && n === action.message),
+      request: self.requests.find(({ n }) => 'request' in action && n === action.request),
+    }
+  const event = situation?.event
+  return {
+    message: event?.on === 'message' ? event.message : undefined,
+    request: event?.on === 'request' ? event.request : undefined,
+  }
+}
+
+function reviewOf(decision: Decision, t: PlayText): Review {
+  const { message, request } = subjectOf(decision)
+  const event = decision.situation?.event
+  const kind = kindOf(decision)
+  if (message !== undefined && isMessage(message, 'append-entries')) return reviewAppend(decision, message, t)
+  if (message !== undefined && isMessage(message, 'request-vote')) return reviewVote(decision, message, t)
+  if (request !== undefined) return reviewRequest(decision, request, t)
+  const withheldCommit = kind === 'nothing' && event?.on === 'timer' && event.name === 'commit'
+  return kind === 'commit' || withheldCommit ? reviewCommit(decision, t) : reviewOther(decision, t)
+}
+
+/** Returns every node's real log, with the student's side of a partition first. */
+function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayText): LogGrid {
+  const { near, far } = sidesOf(truth, self.id)
+  const committed = lastCommittedEntry(truth)
+  const nodes = [...near, ...far].flatMap(id => truth.nodes.filter(node => node.self.id === id))
+  const rows = nodes.map(({ self: node, state }): Row => {
+    const healthy: NodeStyle = node.id === self.id ? { state: 'own', label: t.board.you } : { state: 'known' }
+    const { log } = node.disk
+    const ownCommitIndex = state === 'crashed' ? 0 : node.memory.commitIndex
+    return {
+      id: node.id,
+      style: state === 'ok' ? healthy : { state: 'faulty', label: t.pictures[state] },
+      isLeader: state !== 'crashed' && isLeader(node),
+      cellAt: cellsOf(log, hasEntry(log, committed) ? committed.index : ownCommitIndex),
+    }
+  })
+  const frames = [{ index, from: 0, to: rows.length - 1 }]
+  return {
+    title: t.pictures.truth,
+    rows,
+    lastIndex: Math.max(...nodes.map(node => node.self.disk.log.length)),
+    pinned: [index, self.disk.log.length],
+    commitIndex: committed.index,
+    highlight:
+      index === 0
+        ? undefined
+        : { index, label: t.pictures.entry(index), frames, color: violation === null ? 'ink' : 'fault' },
+    partitionAfter: far.length > 0 ? near.length : undefined,
+  }
+}
+
+function describeConsequence(decision: Decision, review: Review, { debrief: t }: PlayText): string {
+  if (decision.violation !== null) return t.violated[decision.violation.invariant] ?? t.otherViolation
+  if (decision.isSound) return t.sound
+  return review.harmless ?? t.mistakes[kindOf(decision)] ?? t.otherMistake
+}
+
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+  const { self, truth } = decision
+  const review = reviewOf(decision, t)
+  const { message } = subjectOf(decision)
+  const draw = (grid: LogGrid) => drawGrid(grid, { size: COMPACT_BOARD, names }, t)
+  const actual = trueLogs(decision, review.index ?? 0, t)
+  const leader = latestLeader(truth)
+  const leadership =
+    leader === undefined ? t.debrief.truth.noLeader : t.debrief.truth.leader(leader.id, leader.disk.term)
+  const partition = actual.partitionAfter === undefined ? [] : [t.debrief.truth.partition]
+  const advice = t.debrief.advice[review.advice]
+  return {
+    decision: review.decision ?? t.debrief.actions[kindOf(decision)] ?? t.debrief.otherAction,
+    consequence: describeConsequence(decision, review, t),
+    saw: { board: draw(knownLogs(self, message, t)), caption: review.saw },
+    truth: { board: draw(actual), caption: [review.truth ?? leadership, ...partition].join(' ') },
+    advice: {
+      board: draw({ ...knownLogs(review.after ?? self, message, t), title: advice.title }),
+      caption: `**${advice.title}.** ${advice.text}`,
+    },
+  }
+}

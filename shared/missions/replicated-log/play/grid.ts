@@ -1,0 +1,311 @@
+// Draws logs as a grid, with one row per node and one column per index. Each term has a colour, and committed entries
+// are solid. The board, the coach and the debrief all describe their pictures as a `LogGrid`.
+
+import type { NodeId } from '../../../sim/model/types.ts'
+import { estimateTextWidth } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, BoardSize, Handle, Shape } from '../../../sim/model/view/board.ts'
+import type { Point } from '../../../sim/model/view/drawing.ts'
+import type { BoardContext } from '../../../sim/model/view/play.ts'
+import {
+  arrow,
+  centredRect,
+  mark,
+  nodeMark,
+  nodeRadius,
+  polygon,
+  polyline,
+  rect,
+  strong,
+  tag,
+  tear,
+  text,
+} from '../../kit/board.ts'
+import type { NodeStyle } from '../../kit/board.ts'
+import type { Command, Log } from '../state.ts'
+import type { PlayText } from './en.ts'
+
+/** An entry, as far as it is known. An incoming one is in the AppendEntries on the card. */
+export interface Cell {
+  term: number
+  command?: Command | undefined
+  isCommitted?: boolean
+  isIncoming?: boolean
+  handle?: Handle | undefined
+}
+
+export interface Row {
+  id: NodeId
+  style: NodeStyle
+  isLeader: boolean
+  /** Returns null if the log has no entry at this index. */
+  cellAt(index: number): Cell | 'unknown' | null
+  /** Written across a row of which no entry is known. */
+  note?: string | undefined
+}
+
+/** Outlines the cells of one index, in the rows `from` to `to`. */
+export interface Frame {
+  index: number
+  from: number
+  to: number
+}
+
+export interface LogGrid {
+  title: string
+  /** The first is the student's. */
+  rows: readonly Row[]
+  lastIndex: number
+  /** The indexes that need a column. The other columns show the end of the logs. */
+  pinned: readonly number[]
+  commitIndex: number
+  /** The label goes below the student's row, at `index`. */
+  highlight?: { index: number; label: string; frames: readonly Frame[]; color: 'ink' | 'fault' } | undefined
+  /** Returns the text below a column. */
+  footerAt?: ((index: number) => string | null) | undefined
+  /** The number of rows above a partition. */
+  partitionAfter?: number | undefined
+}
+
+const TERM_COLORS = [
+  { fill: 'ask', line: 'ask-line', ink: 'on-ask' },
+  { fill: 'beat', line: 'beat', ink: 'on-packet' },
+  { fill: 'answer', line: 'answer', ink: 'on-packet' },
+  { fill: 'order', line: 'order', ink: 'on-packet' },
+] as const
+
+const WIDE = { columns: 9, nodeX: 190, left: 236, right: 1266, top: 92, ownHeight: 78, gap: 44, pitchMax: 84, pad: 10 }
+const COMPACT = { columns: 6, nodeX: 66, left: 86, right: 386, top: 52, ownHeight: 40, gap: 24, pitchMax: 46, pad: 6 }
+
+/** The key of the mark behind the student's log, onto which entries can be dragged. */
+export const OWN_LOG_KEY = 'own log'
+
+/** Returns the cells of a log that is fully known. */
+export const cellsOf =
+  (log: Log, commitIndex: number) =>
+  (index: number): Cell | null => {
+    const entry = log[index - 1]
+    return entry === undefined ? null : { term: entry.term, command: entry.command, isCommitted: index <= commitIndex }
+  }
+
+function layoutOf({ rows, pinned, lastIndex }: LogGrid, size: BoardSize) {
+  const metrics = size.isCompact ? COMPACT : WIDE
+  const { columns, left, right, top, ownHeight, gap, pitchMax, pad } = metrics
+  const chosen = new Set(pinned.filter(index => index > 0).slice(0, columns))
+  for (let index = Math.max(columns, lastIndex); chosen.size < columns; index--) chosen.add(index)
+  const indexes = [...chosen].toSorted((a, b) => a - b)
+  const columnPitch = (right - left) / columns
+  const peersTop = top + ownHeight + gap
+  const footerHeight = size.fontPxMin * (size.isCompact ? 1.6 : 2.2)
+  const rowPitch = Math.min(pitchMax, (size.height - footerHeight - peersTop) / (rows.length - 1))
+  return {
+    ...metrics,
+    size,
+    indexes,
+    columnPitch,
+    cellWidth: columnPitch - pad,
+    gapY: peersTop - gap / 2,
+    bottom: peersTop + rowPitch * (rows.length - 1),
+    footerHeight,
+    xOf: (index: number): number => left + (indexes.filter(other => other < index).length + 0.5) * columnPitch,
+    yOf: (row: number): number => (row === 0 ? top + ownHeight / 2 : peersTop + (row - 0.5) * rowPitch),
+    heightOf: (row: number): number => (row === 0 ? ownHeight : rowPitch) - pad,
+  }
+}
+type Layout = ReturnType<typeof layoutOf>
+
+function cellShapes(cell: Cell, row: number, { size, cellWidth, heightOf, pad }: Layout, t: PlayText): Shape[] {
+  const { fill, line, ink } = TERM_COLORS[cell.term % TERM_COLORS.length] ?? TERM_COLORS[0]
+  const height = heightOf(row)
+  const color = cell.isCommitted === true ? ink : 'ink'
+  const outline = { stroke: line, strokeWidth: size.isCompact ? 2 : 3 }
+  const body =
+    cell.isCommitted === true
+      ? [centredRect(cellWidth, height, { fill, ...outline }, pad)]
+      : [
+          centredRect(cellWidth, height, { fill, opacity: 0.2 }, pad),
+          centredRect(cellWidth, height, { ...outline, ...(cell.isIncoming === true && { dash: 'dashed' }) }, pad),
+        ]
+  const termFont = strong(size.isCompact ? 15 : 26, color)
+  if (size.isCompact || row > 0 || cell.command === undefined)
+    return [...body, text([0, 0], t.board.term(cell.term), termFont)]
+  return [
+    ...body,
+    text([0, -12], t.board.term(cell.term), termFont),
+    text([0, 16], t.board.command(cell.command), { sizePx: size.fontPxMin, color }),
+  ]
+}
+
+const CROWN: readonly Point[] = [
+  [-0.4, 0],
+  [-0.55, -0.65],
+  [-0.2, -0.35],
+  [0, -0.8],
+  [0.2, -0.35],
+  [0.55, -0.65],
+  [0.4, 0],
+]
+
+/** Returns the sign of a leader, for a node of this radius. */
+const crown = (radius: number): Shape =>
+  polygon(
+    CROWN.map(([x, y]) => [x * radius, y * radius]),
+    { fill: 'ink', stroke: 'stage', strokeWidth: 1 },
+  )
+
+function rowMarks(
+  { id, style, isLeader, cellAt, note }: Row,
+  row: number,
+  layout: Layout,
+  context: Pick<BoardContext, 'size' | 'names'>,
+  t: PlayText,
+): BoardMark[] {
+  const { size, indexes, xOf, cellWidth, pad, left, right, nodeX, gapY, gap } = layout
+  const y = layout.yOf(row)
+  const height = layout.heightOf(row)
+  const cells = indexes.flatMap(index => {
+    const cell = cellAt(index)
+    const key = `entry ${id} ${index}`
+    const x = xOf(index)
+    if (cell === null)
+      return mark(key, [x, y], [centredRect(cellWidth, height, { stroke: 'line', strokeWidth: 1 }, pad)])
+    if (cell === 'unknown') return mark(key, [x, y], [centredRect(cellWidth, height, { fill: 'dots' }, pad)])
+    const handle = cell.handle && { ...cell.handle, size: [cellWidth, height] as const }
+    const entry = mark(key, [x, y], cellShapes(cell, row, layout, t), handle)
+    if (cell.isIncoming !== true) return entry
+    const shapes = arrow([0, gap / 2], [0, -gap / 2 + 2], { stroke: 'ink', strokeWidth: 3 }, pad + 3)
+    return [entry, mark(`incoming ${index}`, [x, gapY], shapes)]
+  })
+  const radius = nodeRadius(size)
+  return [
+    ...cells,
+    ...(note === undefined ? [] : [mark(`note ${id}`, [(left + right) / 2, y], tag(note, strong(size.fontPxMin)))]),
+    nodeMark(id, [nodeX, y], context, { ...style, nameSide: 'left' }),
+    ...(isLeader ? [mark(`crown ${id}`, [nodeX, y - radius + 2], [crown(radius)])] : []),
+  ]
+}
+
+/** Returns the indexes above the columns, and a dotted line wherever some are left out. */
+function columnMarks({ footerAt }: LogGrid, layout: Layout, t: PlayText): BoardMark[] {
+  const { size, indexes, xOf, top, bottom, columnPitch, footerHeight, nodeX } = layout
+  const font = { sizePx: size.fontPxMin }
+  const y = top - size.fontPxMin * 0.8
+  const columns = indexes.map((index, column) => {
+    const shapes = [text([0, 0], String(index), font)]
+    const footer = footerAt?.(index) ?? null
+    if (footer !== null) shapes.push(text([0, bottom + footerHeight / 2 - y], footer, strong(size.isCompact ? 14 : 24)))
+    if (column > 0 && indexes[column - 1] !== index - 1) {
+      const x = -columnPitch / 2
+      shapes.push(
+        text([x, 0], '…', font),
+        polyline(
+          [
+            [x, top - y],
+            [x, bottom - y],
+          ],
+          { stroke: 'ink-2', dash: 'dotted' },
+        ),
+      )
+    }
+    return mark(`index ${index}`, [xOf(index), y], shapes)
+  })
+  return [mark('index label', [nodeX - (size.isCompact ? 8 : 0), y], [text([0, 0], t.board.index, font)]), ...columns]
+}
+
+/** Returns the line after the commit index, and its label below the committed columns. */
+function commitMarks({ commitIndex }: LogGrid, layout: Layout, t: PlayText): BoardMark[] {
+  if (commitIndex === 0) return []
+  const { size, top, bottom, footerHeight } = layout
+  const x = layout.xOf(commitIndex + 1) - layout.columnPitch / 2
+  const y = bottom + footerHeight / 2
+  return [
+    mark(
+      'commit index',
+      [x, 0],
+      [
+        polyline(
+          [
+            [0, top - 4],
+            [0, y + size.fontPxMin / 2],
+          ],
+          { stroke: 'accent-ink', strokeWidth: size.isCompact ? 2 : 4 },
+        ),
+        text([-layout.pad, y], t.board.committed, { ...strong(size.isCompact ? 13 : 22, 'accent-ink'), anchor: 'end' }),
+      ],
+    ),
+  ]
+}
+
+function highlightMarks({ highlight }: LogGrid, layout: Layout): BoardMark[] {
+  if (highlight === undefined) return []
+  const { size, xOf, yOf, heightOf, columnPitch, pad } = layout
+  const { label, color } = highlight
+  const frames = highlight.frames
+    .filter(({ index }) => index > 0)
+    .map(({ index, from, to }, n) => {
+      const top = yOf(from) - (heightOf(from) + pad) / 2
+      const height = yOf(to) + (heightOf(to) + pad) / 2 - top
+      const paint = { stroke: color, strokeWidth: size.isCompact ? 2.5 : 4 }
+      return mark(`frame ${n}`, [xOf(index), top], [rect([-columnPitch / 2, 0], columnPitch, height, paint, pad + 3)])
+    })
+  const font = strong(size.isCompact ? 13 : 20, color)
+  const x = Math.min(xOf(highlight.index), size.width - estimateTextWidth(label, font.sizePx) / 2 - 6)
+  return [...frames, mark('highlight', [x, layout.gapY], tag(label, font))]
+}
+
+function partitionMarks({ partitionAfter }: LogGrid, { size, yOf, gapY }: Layout): BoardMark[] {
+  if (partitionAfter === undefined) return []
+  const y = partitionAfter === 1 ? gapY : (yOf(partitionAfter - 1) + yOf(partitionAfter)) / 2
+  // The tear is turned on its side and narrowed, to fit between two rows.
+  const shapes = tear(size.width - 8).map(shape =>
+    shape.kind === 'path'
+      ? { ...shape, points: shape.points.map(([across, along]) => [along, across / 2] as const) }
+      : shape,
+  )
+  return [mark('partition', [size.width / 2, y], shapes)]
+}
+
+function describeRow({ id, cellAt, note }: Row, indexes: readonly number[], t: PlayText): string {
+  const entries = indexes.flatMap(index => {
+    const cell = cellAt(index)
+    return cell === null || cell === 'unknown' ? [] : [t.summary.entry(index, cell.term)]
+  })
+  if (entries.length > 0) return `${id}: ${entries.join(', ')}.`
+  return `${id}: ${note ?? (indexes.some(index => cellAt(index) === 'unknown') ? t.summary.unknown : t.summary.empty)}.`
+}
+
+/** Draws a grid. The top right corner stays free. */
+export function drawGrid(grid: LogGrid, context: Pick<BoardContext, 'size' | 'names'>, t: PlayText): Board {
+  const { size } = context
+  const layout = layoutOf(grid, size)
+  const { left, right, ownHeight, pad } = layout
+  const ownLeft = size.isCompact ? 2 : 96
+  const ownRight = Math.min(size.width, right + pad)
+  const middle = (left + right) / 2
+  const background = rect(
+    [ownLeft - middle, -ownHeight / 2 - 2],
+    ownRight - ownLeft,
+    ownHeight + 4,
+    { fill: 'accent', opacity: 0.12 },
+    2 * pad,
+  )
+  return {
+    summary: [
+      `${grid.title}.`,
+      ...grid.rows.map(row => describeRow(row, layout.indexes, t)),
+      t.summary.commitIndex(grid.commitIndex),
+    ].join(' '),
+    marks: [
+      mark(
+        'title',
+        [ownLeft + pad, size.isCompact ? 16 : 34],
+        [text([0, 0], grid.title, { ...strong(size.isCompact ? 15 : 26), anchor: 'start' })],
+      ),
+      mark(OWN_LOG_KEY, [middle, layout.yOf(0)], [background]),
+      ...columnMarks(grid, layout, t),
+      ...commitMarks(grid, layout, t),
+      ...grid.rows.flatMap((row, position) => rowMarks(row, position, layout, context, t)),
+      ...partitionMarks(grid, layout),
+      ...highlightMarks(grid, layout),
+    ],
+  }
+}

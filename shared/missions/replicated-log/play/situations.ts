@@ -1,0 +1,175 @@
+// The decision cards of `replicated-log`: AppendEntries, RequestVote, the commit index and the election timeout. Below
+// help level L2, client requests have cards too.
+
+import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
+import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import { isMessage, majority } from '../../kit/protocol.ts'
+import { conflictingVote } from '../../kit/raft.ts'
+import {
+  appliedResult,
+  electionDueAtMs,
+  electionTimeoutMs,
+  hasWonElection,
+  heartbeatIntervalMs,
+  isCandidate,
+  isInLog,
+  isLeader,
+  lastNewIndex,
+  majorityMatchIndex,
+  needsDecision,
+  replicaCount,
+  voteCount,
+  wouldTruncate,
+} from '../protocol.ts'
+import type { Action, AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
+import type { PlayText } from './en.ts'
+
+type LogSituation = Situation<ReplicatedLogTypes>
+type Option = CardOption<ReplicatedLogTypes>
+type Card = Pick<LogSituation, 'facts' | 'rule' | 'options'>
+type CardText = PlayText['cards']
+
+const COMMIT_OPTIONS_MAX = 3
+/** The election card appears after this many heartbeat intervals of silence, which is before the timeout expires. */
+const SILENT_HEARTBEATS = 2
+
+const option = (kind: Action['kind'], label: string, fields: { [name: string]: number | string } = {}): Option => ({
+  id: kind,
+  label,
+  choice: { kind, ...fields },
+})
+
+const waitOption = (t: CardText): Option => ({ id: 'wait', label: t.wait, choice: 'wait' })
+
+/** Returns how long the election timer has run and how long it lasts, in whole seconds. They are equal once it expires. */
+export function electionTimerSeconds(self: Self): [elapsed: number, timeout: number] {
+  const timeout = Math.ceil(electionTimeoutMs(self) / 1_000)
+  const remaining = Math.max(0, Math.ceil((electionDueAtMs(self) - self.clockMs) / 1_000))
+  return [Math.max(0, timeout - remaining), timeout]
+}
+
+function appendCard({ disk }: Self, { n, from, body }: AppendMessage, t: CardText): Card {
+  const facts = t.appendEntries(from, body.term, body.prevLog.index + 1, lastNewIndex(body))
+  const options = [option('accept', t.accept, { message: n }), option('reject', t.reject, { message: n })]
+  return wouldTruncate(disk.log, body)
+    ? { facts, rule: t.truncateRule, options: [...options, option('truncate-and-accept', t.truncate, { message: n })] }
+    : { facts, rule: t.appendRule, options }
+}
+
+function voteCard(self: Self, message: InboxMessage<RequestVote>, t: CardText): Card {
+  const { n, from, body } = message
+  const votedFor = conflictingVote(self, message)
+  const sentences = [t.requestVote(from, body.term)]
+  if (votedFor !== null) sentences.push(t.votedFor(votedFor))
+  if (body.term < self.disk.term) sentences.push(t.ownTerm(self.disk.term))
+  return {
+    facts: sentences.join(' '),
+    rule: t.voteRule,
+    options: [option('grant-vote', t.grant, { message: n }), option('deny-vote', t.deny, { message: n })],
+  }
+}
+
+/** A retransmitted message keeps the place of its first copy in the queue, and its latest copy is answered. */
+function messageSituations(self: Self, t: CardText): LogSituation[] {
+  const situations = new Map<string, LogSituation>()
+  for (const message of self.inbox) {
+    const event = { on: 'message', message } as const
+    if (message.handled || !needsDecision(self, event)) continue
+    const add = (subject: string, card: Card): void => {
+      const key = `${message.from} ${message.body.term} ${subject}`
+      const sinceMs = situations.get(key)?.sinceMs ?? message.atMs
+      situations.set(key, { key, revision: '', event, sinceMs, deadlineMs: null, ...card })
+    }
+    if (isMessage(message, 'request-vote')) add('vote', voteCard(self, message, t))
+    if (isMessage(message, 'append-entries'))
+      add(`entries ${message.body.prevLog.index} ${lastNewIndex(message.body)}`, appendCard(self, message, t))
+  }
+  return [...situations.values()]
+}
+
+/**
+ * Returns the indexes that a leader is asked about: the uncommitted entries that it has sent, whether or not anybody has
+ * acknowledged them. Of a long backlog, it returns those around the end of what a majority has.
+ */
+export function commitCandidates(self: Self): number[] {
+  if (!isLeader(self)) return []
+  const { commitIndex, nextIndex } = self.memory
+  const last = Math.min(self.disk.log.length, Math.max(...Object.values(nextIndex)) - 1)
+  const first = Math.max(commitIndex + 1, Math.min(majorityMatchIndex(self) - 1, last - COMMIT_OPTIONS_MAX + 1))
+  return Array.from({ length: Math.min(COMMIT_OPTIONS_MAX, last - first + 1) }, (_, n) => first + n)
+}
+
+function commitSituation(self: Self, t: CardText): LogSituation[] {
+  const indexes = commitCandidates(self)
+  const [first] = indexes
+  if (first === undefined) return []
+  const { disk, memory } = self
+  const deadlines = self.requests.filter(request => isInLog(self, request)).map(({ deadlineAtMs }) => deadlineAtMs)
+  return [
+    {
+      key: `commit ${disk.term} ${memory.commitIndex}`,
+      revision: `${replicaCount(self, first)} ${majorityMatchIndex(self)}`,
+      event: { on: 'timer', name: 'commit', dueMs: memory.majorityMatchAdvancedAtMs },
+      sinceMs: memory.commitAdvancedAtMs,
+      deadlineMs: deadlines.length === 0 ? null : Math.min(...deadlines),
+      facts: t.replicated(disk.term, first, replicaCount(self, first), self.peers.length + 1),
+      rule: t.commitRule,
+      options: [
+        ...indexes.map(index => ({ ...option('commit', t.commit(index), { index }), id: `commit ${index}` })),
+        waitOption(t),
+      ],
+    },
+  ]
+}
+
+function electionSituation(self: Self, t: CardText): LogSituation[] {
+  const { leader, electionTimerStartedAtMs } = self.memory
+  const dueMs = electionDueAtMs(self)
+  const sinceMs = Math.min(dueMs, electionTimerStartedAtMs + SILENT_HEARTBEATS * heartbeatIntervalMs(self))
+  const isExpired = self.clockMs >= dueMs
+  if (isLeader(self) || self.clockMs < sinceMs || (hasWonElection(self) && !isExpired)) return []
+  const silence = leader === null ? t.noLeader : t.silentLeader(leader)
+  const state = isCandidate(self) ? t.votes(voteCount(self), majority(self)) : silence
+  return [
+    {
+      key: `election ${electionTimerStartedAtMs}`,
+      revision: String(isExpired),
+      event: { on: 'timer', name: 'election', dueMs },
+      sinceMs,
+      deadlineMs: null,
+      facts: `${state} ${t.timer(...electionTimerSeconds(self))}`,
+      rule: t.electionRule,
+      options: [option('start-election', t.startElection), waitOption(t)],
+    },
+  ]
+}
+
+/** Returns the card for a client's request, or null while the node can do nothing for it. */
+function requestCard(self: Self, request: PendingRequest<Operation>, t: CardText): Card | null {
+  const { leader } = self.memory
+  const fields = { request: request.n }
+  const reply = option('reply', t.reply, fields)
+  const facts = t.request(request.operation)
+  if (appliedResult(self, request) !== null)
+    return { facts: `${facts} ${t.applied}`, rule: t.requestRule, options: [reply] }
+  if (isInLog(self, request) || leader === null) return null
+  const forward = isLeader(self)
+    ? option('append', t.append, fields)
+    : option('redirect', t.redirect(leader), { ...fields, to: leader })
+  return { facts, rule: t.requestRule, options: [reply, forward] }
+}
+
+const requestSituations = (self: Self, t: CardText): LogSituation[] =>
+  self.requests.flatMap(request => {
+    const card = requestCard(self, request, t)
+    if (card === null) return []
+    const times = { sinceMs: request.atMs, deadlineMs: request.deadlineAtMs }
+    return [{ key: `request ${request.n}`, revision: '', event: { on: 'request', request }, ...times, ...card }]
+  })
+
+export const listSituations = (self: Self, level: Level, { cards: t }: PlayText): LogSituation[] => [
+  ...messageSituations(self, t),
+  ...commitSituation(self, t),
+  ...electionSituation(self, t),
+  ...(level === 'L0' || level === 'L1' ? requestSituations(self, t) : []),
+]
