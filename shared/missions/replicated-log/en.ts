@@ -523,7 +523,7 @@ export const english = {
       'Deny if the term is over, you have voted, or your log has a higher last term, or the same and more entries.',
     'become-leader': 'Become the leader when a majority has voted for you, and append a no-op.',
     'accept-unchanged':
-      'In your current term, acknowledge a heartbeat that matches your log, and entries that you have just accepted.',
+      'In your current term, acknowledge a heartbeat that matches your log, or entries just accepted.',
     'reject-stale-term': 'Reject an AppendEntries from an earlier term.',
     'reject-again': 'After a rejection, keep rejecting until an AppendEntries matches your log.',
     accept:
@@ -531,8 +531,7 @@ export const english = {
     'truncate-and-accept':
       'If the message is of your current term and the previous entry matches, but a later one conflicts, truncate there and accept.',
     reject: 'Reject if the message’s term is over, you lack the previous entry, or yours has a different term.',
-    'catch-up':
-      'Send a follower its missing entries, one term at a time. After a rejection, start from an earlier index.',
+    'catch-up': 'Send a follower its missing entries, one term at a time. After a rejection, start further back.',
     append:
       'As leader, append each request to your log once, including reads: this cluster uses no ReadIndex or lease.',
     commit: 'Commit an entry of your current term once a majority has it. That also commits all earlier entries.',

@@ -513,7 +513,7 @@ export const spanish: ReplicatedLogText = {
       'Niega si el mandato acabó, si ya votaste, o si tu registro tiene un último mandato mayor, o igual y más entradas.',
     'become-leader': 'Pasa a ser el líder cuando una mayoría haya votado por ti, y añade un no-op.',
     'accept-unchanged':
-      'En tu mandato actual, acusa recibo de un latido que coincide con tu registro y de las entradas recién aceptadas.',
+      'En tu mandato actual, acusa recibo de un latido que coincide o de las entradas recién aceptadas.',
     'reject-stale-term': 'Rechaza un AppendEntries de un mandato anterior.',
     'reject-again': 'Tras un rechazo, sigue rechazando hasta que un AppendEntries coincida con tu registro.',
     accept:
@@ -521,8 +521,7 @@ export const spanish: ReplicatedLogText = {
     'truncate-and-accept':
       'Si el mensaje es de tu mandato actual y la entrada anterior coincide, pero hay un conflicto después, trunca ahí y acepta.',
     reject: 'Rechaza si el mandato del mensaje acabó, si te falta la entrada anterior o si la tuya tiene otro mandato.',
-    'catch-up':
-      'Envía a un seguidor las entradas que le faltan, mandato a mandato. Tras un rechazo, empieza en un índice anterior.',
+    'catch-up': 'Envía a un seguidor las entradas que le faltan, mandato a mandato. Tras un rechazo, retrocede.',
     append:
       'Como líder, añade cada petición una vez a tu registro, también las lecturas: aquí no hay ReadIndex ni concesiones.',
     commit:

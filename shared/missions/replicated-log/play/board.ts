@@ -58,12 +58,16 @@ function peerRow(self: Self, id: NodeId, focus: Focus, t: PlayText): Row {
     id,
     style: { state: memory.lastMessage[id]?.term === disk.term || id === focus?.from ? 'known' : 'unknown' },
     isLeader: id === memory.leader,
+    hasOwnVote: id === disk.votedFor && memory.leader === null,
     cellAt,
     note,
   })
   if (isLeader(self)) {
     const own = cellsOf(disk.log, memory.commitIndex)
-    return row(index => (index <= (memory.matchIndex[id] ?? 0) || index > disk.log.length ? own(index) : 'unknown'))
+    const matchIndex = memory.matchIndex[id] ?? 0
+    // Until a follower has an entry of this term, its log may be longer than the leader's.
+    const knownEnd = termAt(disk.log, matchIndex) === disk.term ? disk.log.length : Infinity
+    return row(index => (index <= matchIndex || index > knownEnd ? own(index) : 'unknown'))
   }
   const term = id === focus?.from ? focus.body.term : disk.term
   const messages = self.inbox.filter(({ from, body }) => from === id && body.term === term)
@@ -77,7 +81,7 @@ function peerRow(self: Self, id: NodeId, focus: Focus, t: PlayText): Row {
         if (index === last.index) return { term: last.term }
         return index < last.index ? 'unknown' : null
       },
-      last.index === 0 ? t.board.emptyLog : undefined,
+      last.index === 0 && id === focus?.from ? t.board.emptyLog : undefined,
     )
   const vote = isCandidate(self) ? memory.votes[id] : undefined
   return row(() => 'unknown', vote === undefined ? undefined : t.board.vote(vote))
@@ -187,5 +191,11 @@ export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>,
     context,
     t,
   )
-  return { summary, marks: [...marks, timerMark(self, context.size, t)] }
+  const { size } = context
+  const newestTerm = self.disk.log.at(-1)?.term
+  const legend =
+    size.isCompact || newestTerm === undefined
+      ? []
+      : [mark('legend', [size.width / 2, 34], [text([0, 0], t.board.legend(newestTerm), { sizePx: size.fontPxMin })])]
+  return { summary, marks: [...marks, ...legend, timerMark(self, size, t)] }
 }

@@ -35,12 +35,12 @@ const violated: Sentences = {
 }
 
 const mistakes: Sentences = {
-  nothing: 'That broke no invariant, but it held up the cluster.',
-  reject: 'That broke no invariant, but the leader could not count your replica.',
-  'deny-vote': 'That broke no invariant, but a suitable candidate missed your vote.',
-  'start-election': 'That broke no invariant, but a new term interrupts any leader or election.',
-  redirect: 'That broke no invariant, but it cost the client time.',
-  'set-timing': 'That broke no invariant, but such timers cause needless or late elections.',
+  nothing: 'That violated no invariant, but it held up the cluster.',
+  reject: 'That violated no invariant, but the leader could not count your replica.',
+  'deny-vote': 'That violated no invariant, but a suitable candidate missed your vote.',
+  'start-election': 'That violated no invariant, but a new term interrupts any leader or election.',
+  redirect: 'That violated no invariant, but it cost the client time.',
+  'set-timing': 'That violated no invariant, but such timers cause needless or late elections.',
   accept: 'Risky, but harmless this time: your false acknowledgement cost no committed entry.',
   'truncate-and-accept': 'Risky, but harmless this time: no committed entry depended on your log.',
   'grant-vote': 'Risky, but harmless this time: your vote produced no second or outdated leader.',
@@ -63,6 +63,7 @@ export const english = {
     committedLost: 'committed, then lost',
     setTimers: 'Change the election timeout and the heartbeat interval',
     title: (role: RaftRole, term: number): string => `${ROLES[role]}, term ${term}`,
+    legend: (term: number): string => `T${term} = term ${term}`,
     term: (term: number): string => `T${term}`,
     command(command: Command): string {
       if (command === null) return 'no-op'
@@ -74,6 +75,7 @@ export const english = {
   },
   summary: {
     unknown: 'log unknown',
+    votedFor: (node: string): string => `You voted for ${node}.`,
     empty: 'no entries here',
     entry: (index: number, term: number): string => `entry ${index} of term ${term}`,
     commitIndex: (index: number): string => `The commit index is ${index}.`,
@@ -90,7 +92,7 @@ export const english = {
     appendEntries: (node: string, term: number, first: number, last: number): string =>
       `${node}, leader of term ${term}, sends ${formatEntries(first, last)}.`,
     appendRule: 'Accept if its term is current and you have the same **previous entry**.',
-    truncateRule: 'Reject an old term or a different **previous entry**. Truncate only where terms differ.',
+    truncateRule: 'Reject an old term or a different **previous entry**. Otherwise, truncate only where terms differ.',
     accept: 'Accept',
     reject: 'Reject',
     truncate: 'Truncate and accept',
@@ -102,7 +104,7 @@ export const english = {
     deny: 'Deny vote',
     replicated: (term: number, index: number, replicas: number, nodes: number): string =>
       `You lead term ${term}. Entry ${index} is on ${replicas} of ${nodes} nodes.`,
-    commitRule: 'Commit an entry **of your term** once a **majority** has it. Earlier entries follow.',
+    commitRule: 'Commit an entry **of your term** once a **majority** has it. That includes earlier entries.',
     commit: (index: number): string => `Commit ${index}`,
     noLeader: 'You know no leader.',
     silentLeader: (node: string): string => `Leader ${node} is silent.`,
@@ -176,7 +178,7 @@ export const english = {
     otherViolation: 'An invariant was then violated.',
     sound: 'A correct Raft node could have done the same.',
     mistakes,
-    otherMistake: 'That departed from Raft, but broke no invariant.',
+    otherMistake: 'That departed from Raft, but violated no invariant.',
     majorityHadIt: 'It did no harm only because a majority happened to have the entry already.',
     candidateWasComplete: (node: string): string =>
       `It did no harm only because ${node} happened to have every committed entry.`,

@@ -25,6 +25,7 @@ export const spanish: PlayText = {
     committedLost: 'confirmada y perdida',
     setTimers: 'Cambiar el tiempo de espera y el intervalo de latidos',
     title: (role, term) => `${ROLES[role]}, mandato ${term}`,
+    legend: term => `M${term} = mandato ${term}`,
     term: term => `M${term}`,
     command(command) {
       if (command === null) return 'no-op'
@@ -36,6 +37,7 @@ export const spanish: PlayText = {
   },
   summary: {
     unknown: 'registro desconocido',
+    votedFor: node => `Votaste por ${node}.`,
     empty: 'sin entradas aquí',
     entry: (index, term) => `entrada ${index} del mandato ${term}`,
     commitIndex: index => `El índice de confirmación es ${index}.`,
@@ -52,7 +54,7 @@ export const spanish: PlayText = {
     appendEntries: (node, term, first, last) =>
       `${node}, líder del mandato ${term}, envía ${formatEntries(first, last)}.`,
     appendRule: 'Acepta si su mandato es actual y tienes la misma **entrada anterior**.',
-    truncateRule: 'Rechaza un mandato viejo u otra **entrada anterior**. Trunca solo donde difieran los mandatos.',
+    truncateRule: 'Rechaza un mandato viejo u otra **entrada anterior**. Si no, trunca solo donde difieran mandatos.',
     accept: 'Aceptar',
     reject: 'Rechazar',
     truncate: 'Truncar y aceptar',

@@ -111,8 +111,16 @@ function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { de
   }
 }
 
+/** Returns the leader after a majority has acknowledged the entry at `index`, and it has committed that entry. */
+function afterCommitting(self: Self, index: number): Self {
+  const matchIndex = { ...self.memory.matchIndex }
+  const furthest = self.peers.toSorted((a, b) => (matchIndex[b] ?? 0) - (matchIndex[a] ?? 0))
+  for (const peer of furthest.slice(0, majority(self) - 1)) matchIndex[peer] = Math.max(index, matchIndex[peer] ?? 0)
+  return { ...self, memory: { ...self.memory, matchIndex, commitIndex: index } }
+}
+
 function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayText): Review {
-  const { disk, memory } = self
+  const { disk } = self
   const majorityIndex = majorityMatchIndex(self)
   const chosen = action !== 'nothing' && action.kind === 'commit' ? action.index : null
   const index = chosen ?? Math.max(majorityIndex, commitCandidates(self)[0] ?? 0)
@@ -120,7 +128,6 @@ function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayTex
   const replicas = actualReplicaCount(truth, entry)
   const wasSafe = replicas >= majority(self) && entry.term === disk.term
   const reasonToWait = index > majorityIndex ? 'await-majority' : 'await-own-term'
-  const commitIndex = mayCommit(self, majorityIndex) ? majorityIndex : memory.commitIndex
   return {
     decision: chosen === null ? undefined : t.committed(entry),
     harmless: chosen !== null && wasSafe ? t.majorityHadIt : undefined,
@@ -128,7 +135,7 @@ function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayTex
     truth: t.truth.replicas(index, replicas, truth.nodes.length),
     index,
     advice: mayCommit(self, index) ? 'commit' : reasonToWait,
-    after: { ...self, memory: { ...memory, commitIndex } },
+    after: afterCommitting(self, mayCommit(self, index) || entry.term === disk.term ? index : disk.log.length),
   }
 }
 

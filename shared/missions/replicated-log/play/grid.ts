@@ -9,6 +9,7 @@ import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   arrow,
   centredRect,
+  circle,
   mark,
   nodeMark,
   nodeRadius,
@@ -37,6 +38,8 @@ export interface Row {
   id: NodeId
   style: NodeStyle
   isLeader: boolean
+  /** Set for the candidate that has the student's vote. */
+  hasOwnVote?: boolean
   /** Returns null if the log has no entry at this index. */
   cellAt(index: number): Cell | 'unknown' | null
   /** Written across a row of which no entry is known. */
@@ -152,8 +155,21 @@ const crown = (radius: number): Shape =>
     { fill: 'ink', stroke: 'stage', strokeWidth: 1 },
   )
 
+/** Returns the sign of a vote: a tick in a circle. */
+const ballot = (radius: number): Shape[] => [
+  circle([0, 0], radius, { fill: 'accent' }),
+  polyline(
+    [
+      [-radius / 2, 0],
+      [-radius / 8, radius / 2.5],
+      [radius / 2, -radius / 2.5],
+    ],
+    { stroke: 'on-accent' },
+  ),
+]
+
 function rowMarks(
-  { id, style, isLeader, cellAt, note }: Row,
+  { id, style, isLeader, hasOwnVote, cellAt, note }: Row,
   row: number,
   layout: Layout,
   context: Pick<BoardContext, 'size' | 'names'>,
@@ -167,8 +183,13 @@ function rowMarks(
     const key = `entry ${id} ${index}`
     const x = xOf(index)
     if (cell === null)
-      return mark(key, [x, y], [centredRect(cellWidth, height, { stroke: 'line', strokeWidth: 1 }, pad)])
-    if (cell === 'unknown') return mark(key, [x, y], [centredRect(cellWidth, height, { fill: 'dots' }, pad)])
+      return mark(key, [x, y], [centredRect(cellWidth, height, { stroke: 'edge', strokeWidth: 1, opacity: 0.5 }, pad)])
+    if (cell === 'unknown')
+      return mark(
+        key,
+        [x, y],
+        [centredRect(cellWidth, height, { fill: 'dots', stroke: 'ink-3', dash: 'dotted', opacity: 0.6 }, pad)],
+      )
     const handle = cell.handle && { ...cell.handle, size: [cellWidth, height] as const }
     const entry = mark(key, [x, y], cellShapes(cell, row, layout, t), handle)
     if (cell.isIncoming !== true) return entry
@@ -181,6 +202,7 @@ function rowMarks(
     ...(note === undefined ? [] : [mark(`note ${id}`, [(left + right) / 2, y], tag(note, strong(size.fontPxMin)))]),
     nodeMark(id, [nodeX, y], context, { ...style, nameSide: 'left' }),
     ...(isLeader ? [mark(`crown ${id}`, [nodeX, y - radius + 2], [crown(radius)])] : []),
+    ...(hasOwnVote === true ? [mark('own vote', [nodeX + 0.8 * radius, y - 0.7 * radius], ballot(0.55 * radius))] : []),
   ]
 }
 
@@ -292,6 +314,7 @@ export function drawGrid(grid: LogGrid, context: Pick<BoardContext, 'size' | 'na
     summary: [
       `${grid.title}.`,
       ...grid.rows.map(row => describeRow(row, layout.indexes, t)),
+      ...grid.rows.filter(row => row.hasOwnVote).map(({ id }) => t.summary.votedFor(id)),
       t.summary.commitIndex(grid.commitIndex),
     ].join(' '),
     marks: [
