@@ -105,13 +105,15 @@ function commitSituation(self: Self, t: CardText): LogSituation[] {
   if (first === undefined) return []
   const { disk, memory } = self
   const deadlines = self.requests.filter(request => isInLog(self, request)).map(({ deadlineAtMs }) => deadlineAtMs)
+  const deadlineMs = deadlines.length === 0 ? null : Math.min(...deadlines)
   return [
     {
       key: `commit ${disk.term} ${memory.commitIndex}`,
-      revision: `${replicaCount(self, first)} ${majorityMatchIndex(self)}`,
+      // The card returns after an acknowledgement, when it has a new option, and when a client has given up.
+      revision: [replicaCount(self, first), majorityMatchIndex(self), indexes.at(-1), deadlineMs].join(),
       event: { on: 'timer', name: 'commit', dueMs: memory.majorityMatchAdvancedAtMs },
       sinceMs: memory.commitAdvancedAtMs,
-      deadlineMs: deadlines.length === 0 ? null : Math.min(...deadlines),
+      deadlineMs,
       facts: t.replicated(disk.term, first, replicaCount(self, first), self.peers.length + 1),
       rule: t.commitRule,
       options: [
