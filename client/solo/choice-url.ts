@@ -2,6 +2,7 @@
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 
@@ -9,6 +10,18 @@ const SEED_MAX = 999_999
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)
 export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MAX
 export const ROUND_LENGTHS_MINUTES: readonly number[] = [2, 3, 5, 10]
+
+/** Returns the settings that depend on the mission. None carries over from another mission. */
+export const defaultsForMission = (
+  mission: Mission,
+  level: Level = mission.setup.defaultLevel ?? 'L2',
+): Pick<SoloChoice, 'mission' | 'level' | 'nodes' | 'role' | 'position'> => ({
+  mission,
+  level,
+  nodes: mission.setup.nodes.defaultCount,
+  role: undefined,
+  position: undefined,
+})
 
 /** Parses a query string such as `?mission=heartbeat&seed=7`. Omits missing and invalid values. */
 export function parseSoloChoice(search: string, missions: { readonly [id: string]: Mission }): Partial<SoloChoice> {

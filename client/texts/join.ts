@@ -29,6 +29,7 @@ export const english = {
   teach: 'I teach: open a class',
   lab: 'The lab',
   privacy: 'Privacy',
+  noCode: 'No code?',
   solo: 'Practise alone',
   teachTitle: 'What do you call your class?',
   teachHint: 'For example: Distributed systems, day 1',

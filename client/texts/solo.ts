@@ -5,7 +5,15 @@ import type { Translation } from './language.ts'
 export const english = {
   pageTitle: 'Netsplit: practise alone',
   title: 'Practise alone',
-  lead: 'You are one node, bots are the others. The simulation runs in this page: it needs no class, and no network.',
+  standing: { first: 'Begin here', next: 'Next mission', played: 'Play again', ahead: 'Not played yet' },
+  options: 'More options',
+  briefing: {
+    back: 'Back',
+    bots: 'Bots play the other nodes.',
+    turnSoundOn: 'Turn sound on',
+    turnSoundOff: 'Turn sound off',
+    go: 'Go',
+  },
   mission: 'Mission',
   recommendedLevel: (level: string) => `This mission is made for ${level}.`,
   level: 'How much you do',

@@ -25,8 +25,8 @@ export interface CourseMapProps {
   progress: CourseProgress
   /** The id of the selected mission. */
   selectedId: string
-  /** Returns the duration, in minutes, to display for a mission. */
-  minutesOf: (entry: CourseEntry) => number
+  /** Returns the duration, in minutes, to display for a mission. Absent in solo play, which shows stars. */
+  minutesOf?: (entry: CourseEntry) => number
   onChoose: (entry: CourseEntry) => void
 }
 
@@ -82,7 +82,6 @@ function MapTile({
   const status = getMissionStatus(entry, progress)
   const number = missionsInCourse(courseEntries, progress.course).indexOf(entry) + 1
   const { name, question } = getCourseEntryText(entry)
-  const stars = progress.bestStars?.get(entry.id) ?? null
   return (
     <label class={`course-stop is-${status}${entry.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
       <input
@@ -97,12 +96,9 @@ function MapTile({
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
           {number > 0 && <i>{number}</i>}{' '}
-          {stars !== null ? (
-            <Stars stars={stars} />
-          ) : (
-            status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />
-          )}
-          {status === 'played' ? texts.played : texts.minutes(minutesOf(entry))}
+          {progress.bestStars !== undefined && <Stars stars={progress.bestStars.get(entry.id) ?? 0} />}
+          {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
+          {status === 'played' ? texts.played : minutesOf && texts.minutes(minutesOf(entry))}
         </small>{' '}
         <small class="course-unseen">
           {status === 'next' && texts.isNext} {texts.parts[entry.part]}. {describePrerequisites(entry, progress)}

@@ -6,6 +6,7 @@ import { deserializeRound, serializeRound } from '../../solo/saved-round.ts'
 import { startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/homework.ts'
+import { SoloBriefing } from '../solo/solo-briefing.tsx'
 import { SoloRound } from '../solo/solo-round.tsx'
 import { HomeworkWorkspace } from './workspace.tsx'
 import type { Homework } from './homework.ts'
@@ -18,6 +19,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
   const choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
   const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', choice))
+  const [isBriefing, setBriefing] = useState(false)
   const [hasPlayed, setPlayed] = useState(false)
   const isOver = solo?.isOver.value === true
   const lastSaved = useRef(homework.stored.peek().round)
@@ -38,10 +40,13 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
     return () => clearInterval(timer)
   }, [solo, isOver])
 
+  const go = (): void => {
+    setBriefing(false)
+    setSolo(startSolo(choice))
+  }
+  if (isBriefing) return <SoloBriefing choice={choice} onGo={go} onBack={() => setBriefing(false)} />
   if (solo === null)
-    return (
-      <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
-    )
+    return <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setBriefing(true)} />
   const leaveRound = (): void => {
     homework.choose(homework.saveAttempt(solo))
     homework.save({ round: null })

@@ -303,15 +303,18 @@ export function JoinPage({ code }: { code: string }) {
         <h1>{texts.joinTitle}</h1>
         <p class="join-lead">{texts.joinLead}</p>
         {isInstructor ? <OpenClassForm /> : <StudentForm start={code} />}
+        {!isInstructor && (
+          <a class="button join-solo" href={pathTo('/solo')}>
+            <span>{texts.noCode}</span> <b>{texts.solo}</b>
+            <Icon name="right" />
+          </a>
+        )}
         <p class="join-foot">
           <button type="button" class="link" onClick={() => setIsInstructor(!isInstructor)}>
             {isInstructor ? texts.student : texts.teach}
           </button>{' '}
           <a class="link" href={pathTo('/solo#tutorial')}>
             {texts.practise}
-          </a>{' '}
-          <a class="link" href={pathTo('/solo')}>
-            {texts.solo}
           </a>{' '}
           <a class="link" href={pathTo('/lab')}>
             {texts.lab}

@@ -2,4 +2,5 @@
 
 export { allMissions } from '../../localized/all-missions.ts'
 export { deleteSavedRound, resumeRound } from '../../solo/saved-round.ts'
+export { SoloBriefing } from './solo-briefing.tsx'
 export { SoloRound } from './solo-round.tsx'

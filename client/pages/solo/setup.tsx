@@ -1,103 +1,98 @@
-import { useRef, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { Wordmark } from '../../components/stage/brand.tsx'
-import { MissionCardLinks } from '../../components/cards/card-links.tsx'
-import { Button, SegmentedControl } from '../../components/controls.tsx'
-import { CourseMap, SelectedMissionSummary } from '../../components/course/course-map.tsx'
-import { selectCourse } from '../../components/course/selected-course.ts'
-import { findCourseEntry } from '../../localized/course.ts'
-import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
-import { COURSES } from '../../model/course/built-in-courses.ts'
-import { isSeed, parseSoloChoice, randomSeed, ROUND_LENGTHS_MINUTES } from '../../solo/choice-url.ts'
-import type { SoloChoice } from '../../solo/solo-game.ts'
-import { texts as common } from '../../texts/common.ts'
-import { texts as courseTexts } from '../../texts/course.ts'
-import { texts } from '../../texts/solo.ts'
-import { texts as playTexts } from '../../texts/play.ts'
-import { pathTo } from '../../link/page/paths.ts'
-import { localProgress } from './load.ts'
-import './setup.css'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
-import { PositionField } from '../../components/position/position-field.tsx'
+import { MissionCardLinks } from '../../components/cards/card-links.tsx'
+import { Button } from '../../components/controls.tsx'
+import { CourseMap } from '../../components/course/course-map.tsx'
+import { getMissionStatus, MissionIcon } from '../../components/course/mission-icon.tsx'
+import { Wordmark } from '../../components/stage/brand.tsx'
+import { pathTo } from '../../link/page/paths.ts'
+import { courseEntries, findCourseEntry, getCourseEntryText } from '../../localized/course.ts'
+import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
+import { nextMission } from '../../model/course/built-in-courses.ts'
+import type { CourseProgress } from '../../model/course/built-in-courses.ts'
+import { defaultsForMission, isSeed, parseSoloChoice, randomSeed } from '../../solo/choice-url.ts'
+import type { SoloChoice } from '../../solo/solo-game.ts'
+import { texts } from '../../texts/solo.ts'
+import { localProgress } from './load.ts'
+import { RolePicker, RoundOptions, selectedRole } from './round-options.tsx'
+import './setup.css'
 
-type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>
+/** The help level that the player has chosen for each mission since the page loaded, by mission id. */
+const chosenLevels = new Map<string, Level>()
 
-/** Returns the selected role, or else the mission's first (most common) one. Undefined if the mission has no roles. */
-export function selectedRole({ mission, role }: RoleSelection): string | undefined {
-  const roles = Object.keys(mission.lesson.roles ?? {})
-  return roles.find(candidate => candidate === role) ?? roles[0]
+const initialChoice = (mission: Mission): SoloChoice => ({
+  ...defaultsForMission(mission),
+  minutes: 3,
+  seed: randomSeed(),
+  chaos: true,
+  hidden: false,
+  ...parseSoloChoice(location.search, { [mission.id]: mission }),
+})
+
+/** Returns the few words above the selected mission's name, which say where it stands in the player's course. */
+function describeStanding(entry: CourseEntry, progress: CourseProgress): string {
+  const status = getMissionStatus(entry, progress)
+  return texts.standing[status === 'next' && progress.played.size === 0 ? 'first' : status]
 }
 
-/** Selects the role to practise and describes it. */
-export function RolePicker({ choice, onChange }: { choice: RoleSelection; onChange: (role: string) => void }) {
-  const { roles = {} } = choice.mission.lesson
-  const role = selectedRole(choice)
-  if (role === undefined) return null
+/** The selected mission and the button that starts it. */
+function SelectedMission({ choice, progress }: { choice: SoloChoice; progress: CourseProgress }) {
+  const entry = findCourseEntry(choice.mission.id)
+  if (entry === undefined) return null
+  const { name, question } = getCourseEntryText(entry)
   return (
-    <div class="solo-short">
-      <span>{texts.role}</span>
-      <SegmentedControl
-        label={texts.role}
-        value={role}
-        onChange={onChange}
-        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
-      />
-      <small>{roles[role]?.description}</small>
-    </div>
+    <section class="solo-selected">
+      <MissionIcon entry={entry} status={getMissionStatus(entry, progress)} />
+      <div aria-live="polite">
+        <small>{describeStanding(entry, progress)}</small>
+        <h2>{name}</h2>
+      </div>
+      <p>{findStartPosition(choice.mission, choice.position)?.title ?? question}</p>
+      <Button kind="primary" type="submit" icon="play">
+        {texts.start}
+      </Button>
+    </section>
   )
 }
 
-/** The setup form for a solo round: mission, help level, faults and whether a peer has a hidden misconception. */
-export function SoloSetup({
-  defaultMission,
-  previousChoice,
-  onStart,
-  onTutorial,
-}: {
+interface SoloSetupProps {
   defaultMission: Mission
   previousChoice: SoloChoice | null
+  /** Whether to move on from `previousChoice` to the next mission that has not been played. */
+  selectsNext: boolean
   onStart: (choice: SoloChoice) => void
-  onTutorial: () => void
-}) {
+}
+
+/** The mission map with the player's stars, one button to start, and the settings folded away. */
+export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart }: SoloSetupProps) {
   const progress = localProgress()
-  const [choice, setChoice] = useState<SoloChoice>(
-    () =>
-      previousChoice ?? {
-        mission: defaultMission,
-        level: defaultMission.setup.defaultLevel ?? 'L2',
-        nodes: defaultMission.setup.nodes.defaultCount,
-        minutes: 3,
-        seed: randomSeed(),
-        chaos: true,
-        hidden: false,
-        ...parseSoloChoice(location.search, { [defaultMission.id]: defaultMission }),
-      },
-  )
+  const [choice, setChoice] = useState(() => previousChoice ?? initialChoice(defaultMission))
   const [seedText, setSeedText] = useState(String(choice.seed))
-  const seed = Number(seedText)
-  const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
-  const { mission } = choice
-  const entry = findCourseEntry(mission.id)
-  const position = findStartPosition(mission, choice.position)
-  const sizes = Array.from(
-    { length: mission.setup.nodes.max - mission.setup.nodes.min + 1 },
-    (_, index) => mission.setup.nodes.min + index,
-  )
-  const requestedId = useRef(mission.id)
+  const [areOptionsOpen, setOptionsOpen] = useState(false)
+  const requestedId = useRef(choice.mission.id)
+  const change = (next: Partial<SoloChoice>): void => {
+    if (next.level !== undefined) chosenLevels.set(choice.mission.id, next.level)
+    setChoice({ ...choice, ...next })
+  }
   const selectMission = async (id: string): Promise<void> => {
     requestedId.current = id
     await waitForMission(id)
-    const next = getMissionIfLoaded(id)
-    if (next === null || requestedId.current !== id) return
-    setChoice(current => ({
-      ...current,
-      mission: next,
-      position: undefined,
-      level: next.setup.defaultLevel ?? current.level,
-      nodes: Math.max(next.setup.nodes.min, Math.min(next.setup.nodes.max, current.nodes)),
-    }))
+    const mission = getMissionIfLoaded(id)
+    if (mission === null || requestedId.current !== id) return
+    setChoice(current => ({ ...current, ...defaultsForMission(mission, chosenLevels.get(id)) }))
+  }
+  useEffect(() => {
+    const next = selectsNext ? nextMission(courseEntries, progress) : null
+    if (next !== null) void selectMission(next.id)
+  }, [])
+  const start = (event: Event): void => {
+    event.preventDefault()
+    const seed = Number(seedText)
+    if (isSeed(seed)) onStart({ ...choice, seed, role: selectedRole(choice) })
+    else setOptionsOpen(true)
   }
   return (
     <div class="solo">
@@ -115,118 +110,22 @@ export function SoloSetup({
         </div>
       </header>
       <main>
-        <form
-          class="solo-choice"
-          onSubmit={event => {
-            event.preventDefault()
-            if (isSeed(seed)) onStart({ ...choice, seed, role: selectedRole(choice) })
-          }}
-        >
+        <form class="solo-choice" onSubmit={start}>
+          <SelectedMission choice={choice} progress={progress} />
           <section class="solo-course" aria-label={texts.mission}>
-            <div class="solo-course-head">
-              <p class="solo-lead">{texts.lead}</p>
-              <SegmentedControl
-                label={courseTexts.ready}
-                value={progress.course}
-                onChange={selectCourse}
-                options={COURSES.map(value => ({ value, label: courseTexts.courses[value].name }))}
-              />
-            </div>
             <CourseMap
               progress={progress}
-              selectedId={mission.id}
-              minutesOf={() => choice.minutes}
+              selectedId={choice.mission.id}
               onChoose={({ id }) => void selectMission(id)}
             />
-            <div class="solo-brief">
-              {entry !== undefined && <SelectedMissionSummary entry={entry} progress={progress} />}
-              <p class="quiet">{(position ?? mission.lesson).brief}</p>
-              <MissionCardLinks mission={mission.id} />
-            </div>
           </section>
-          <section class="solo-dials">
-            <PositionField
-              class="solo-short"
-              mission={mission}
-              value={choice.position}
-              labels={texts.position}
-              onChange={(id, next) =>
-                change({ position: id, ...(next && { nodes: next.nodes, minutes: next.minutes, hidden: false }) })
-              }
-            />
+          <section class="solo-options">
             <RolePicker choice={choice} onChange={role => change({ role })} />
-            <div>
-              <span>{texts.level}</span>
-              <SegmentedControl
-                label={texts.level}
-                value={choice.level}
-                onChange={(level: Level) => change({ level })}
-                options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
-              />
-              <small>
-                {choice.mission.setup.defaultLevel === choice.level && <b>{texts.recommendedLevel(choice.level)} </b>}
-                {playTexts.levels[choice.level]}
-              </small>
-            </div>
-            <div class="solo-short">
-              <span>{texts.size}</span>
-              {position === undefined ? (
-                <SegmentedControl
-                  label={texts.size}
-                  value={choice.nodes}
-                  onChange={nodes => change({ nodes })}
-                  options={sizes.map(value => ({ value, label: String(value) }))}
-                />
-              ) : (
-                <p>{texts.seatAt(position.seats[0] ?? '', position.nodes)}</p>
-              )}
-            </div>
-            <div class="solo-short">
-              <span>{texts.minutes}</span>
-              <SegmentedControl
-                label={texts.minutes}
-                value={choice.minutes}
-                onChange={minutes => change({ minutes })}
-                options={ROUND_LENGTHS_MINUTES.map(value => ({ value, label: texts.minutesOf(value) }))}
-              />
-            </div>
-            {position === undefined && (
-              <label class="solo-tick">
-                <input
-                  type="checkbox"
-                  checked={choice.hidden}
-                  onChange={event => change({ hidden: event.currentTarget.checked })}
-                />
-                <b>{texts.hidden}</b>
-                <small>{texts.hiddenNote}</small>
-              </label>
-            )}
-            <label class="solo-tick">
-              <input
-                type="checkbox"
-                checked={choice.chaos}
-                onChange={event => change({ chaos: event.currentTarget.checked })}
-              />
-              <b>{texts.chaos}</b>
-              <small>{texts.chaosNote}</small>
-            </label>
-            <label class="solo-seed">
-              <span>{texts.seed}</span>
-              <input
-                class="field mono"
-                inputMode="numeric"
-                value={seedText}
-                aria-invalid={!isSeed(seed)}
-                onInput={event => setSeedText(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
-              />
-              <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : texts.seedWrong}</small>
-            </label>
-            <div class="solo-go">
-              <Button kind="primary" type="submit" icon="play">
-                {texts.start}
-              </Button>
-              <Button onClick={onTutorial}>{texts.tryFirst}</Button>
-            </div>
+            <details open={areOptionsOpen} onToggle={event => setOptionsOpen(event.currentTarget.open)}>
+              <summary>{texts.options}</summary>
+              <RoundOptions choice={choice} onChange={change} seedText={seedText} onSeedInput={setSeedText} />
+            </details>
+            <MissionCardLinks mission={choice.mission.id} />
           </section>
         </form>
       </main>

@@ -14,7 +14,8 @@ import { replaceUrl } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
 type Screen =
-  | { kind: 'choose'; hasDealFailed?: true; pendingChoice?: SoloChoice }
+  | { kind: 'choose'; hasDealFailed?: true; pendingChoice?: SoloChoice; selectsNext?: true }
+  | { kind: 'briefing'; choice: SoloChoice }
   | { kind: 'practice' }
   | { kind: 'solo'; solo: SoloGame }
 
@@ -36,13 +37,14 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
     const { nowMs, settings } = finished.link.sim.world
     addPractisedMission(finished.choice.mission.id, nowMs >= settings.durationMs ? finished.result().stars : null)
   }, [finished])
+  /** Opens the briefing, or starts the round at once if the player has just played its mission. */
   const play = (requested: SoloChoice): void => {
     if (module === null) return setScreen({ kind: 'choose', pendingChoice: requested })
     const next = findPlayableChoice(requested)
     setChoice(next ?? requested)
     if (next === null) return setScreen({ kind: 'choose', hasDealFailed: true })
     replaceUrl(location.pathname + formatSoloChoice(next))
-    setScreen({ kind: 'solo', solo: startSolo(next) })
+    setScreen(screen.kind === 'solo' ? { kind: 'solo', solo: startSolo(next) } : { kind: 'briefing', choice: next })
   }
   useEffect(() => {
     if (module !== null && screen.kind === 'choose' && screen.pendingChoice !== undefined) play(screen.pendingChoice)
@@ -52,7 +54,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
   const showSetup = (): void => {
     if (location.hash !== '') replaceUrl(location.pathname + location.search)
     module?.deleteSavedRound()
-    setScreen({ kind: 'choose' })
+    setScreen({ kind: 'choose', selectsNext: true })
   }
   switch (screen.kind) {
     case 'choose':
@@ -61,8 +63,8 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
           <SoloSetup
             defaultMission={defaultMission}
             previousChoice={choice}
+            selectsNext={screen.selectsNext === true}
             onStart={requested => play({ ...requested, previousStars: undefined })}
-            onTutorial={() => setScreen({ kind: 'practice' })}
           />
           {screen.hasDealFailed === true && (
             <div class="play-banner">
@@ -73,6 +75,14 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
       )
     case 'practice':
       return <Tutorial name={texts.you} onClose={showSetup} />
+    case 'briefing':
+      return module === null ? null : (
+        <module.SoloBriefing
+          choice={screen.choice}
+          onGo={() => setScreen({ kind: 'solo', solo: startSolo(screen.choice) })}
+          onBack={() => setScreen({ kind: 'choose' })}
+        />
+      )
     case 'solo':
       return module === null ? null : (
         <module.SoloRound

@@ -28,6 +28,7 @@ export const texts: Translation<typeof english> = {
   teach: 'Doy clase: abrir una clase',
   lab: 'El laboratorio',
   privacy: 'Privacidad',
+  noCode: '¿No tienes código?',
   solo: 'Practicar a solas',
   teachTitle: '¿Cómo se llama tu clase?',
   teachHint: 'Por ejemplo: Sistemas distribuidos, día 1',

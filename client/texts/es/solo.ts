@@ -4,7 +4,15 @@ import type { Translation } from '../language.ts'
 export const texts: Translation<typeof english> = {
   pageTitle: 'Netsplit: practicar a solas',
   title: 'Practicar a solas',
-  lead: 'Eres un nodo y los demás son bots. La simulación se ejecuta en esta página: no hace falta clase ni red.',
+  standing: { first: 'Empieza aquí', next: 'Siguiente misión', played: 'Juega otra vez', ahead: 'Aún sin jugar' },
+  options: 'Más opciones',
+  briefing: {
+    back: 'Volver',
+    bots: 'Los demás nodos son bots.',
+    turnSoundOn: 'Activar el sonido',
+    turnSoundOff: 'Quitar el sonido',
+    go: 'Adelante',
+  },
   mission: 'Misión',
   recommendedLevel: level => `Esta misión está pensada para ${level}.`,
   level: 'Cuánto haces tú',

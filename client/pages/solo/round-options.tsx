@@ -1,0 +1,145 @@
+import { LEVELS } from '#shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { SegmentedControl } from '../../components/controls.tsx'
+import { selectCourse, selectedCourse } from '../../components/course/selected-course.ts'
+import { PositionField } from '../../components/position/position-field.tsx'
+import { COURSES } from '../../model/course/built-in-courses.ts'
+import { isSeed, ROUND_LENGTHS_MINUTES } from '../../solo/choice-url.ts'
+import type { SoloChoice } from '../../solo/solo-game.ts'
+import { texts as common } from '../../texts/common.ts'
+import { texts as courseTexts } from '../../texts/course.ts'
+import { texts as playTexts } from '../../texts/play.ts'
+import { texts } from '../../texts/solo.ts'
+
+type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>
+
+/** Returns the selected role, or else the mission's first (most common) one. Undefined if the mission has no roles. */
+export function selectedRole({ mission, role }: RoleSelection): string | undefined {
+  const roles = Object.keys(mission.lesson.roles ?? {})
+  return roles.find(candidate => candidate === role) ?? roles[0]
+}
+
+/** Selects the role to practise and describes it. */
+export function RolePicker({ choice, onChange }: { choice: RoleSelection; onChange: (role: string) => void }) {
+  const { roles = {} } = choice.mission.lesson
+  const role = selectedRole(choice)
+  if (role === undefined) return null
+  return (
+    <div class="solo-short">
+      <span>{texts.role}</span>
+      <SegmentedControl
+        label={texts.role}
+        value={role}
+        onChange={onChange}
+        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+      />
+      <small>{roles[role]?.description}</small>
+    </div>
+  )
+}
+
+interface RoundOptionsProps {
+  choice: SoloChoice
+  onChange: (change: Partial<SoloChoice>) => void
+  /** The seed as typed, which may be invalid. */
+  seedText: string
+  onSeedInput: (text: string) => void
+}
+
+/** The settings of a solo round that most players never change. */
+export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundOptionsProps) {
+  const { mission } = choice
+  const position = findStartPosition(mission, choice.position)
+  const { min, max } = mission.setup.nodes
+  const sizes = Array.from({ length: max - min + 1 }, (_, index) => min + index)
+  const isSeedValid = isSeed(Number(seedText))
+  return (
+    <div class="solo-dials">
+      <PositionField
+        class="solo-short"
+        mission={mission}
+        value={choice.position}
+        labels={texts.position}
+        onChange={(id, next) =>
+          onChange({ position: id, ...(next && { nodes: next.nodes, minutes: next.minutes, hidden: false }) })
+        }
+      />
+      <div>
+        <span>{texts.level}</span>
+        <SegmentedControl
+          label={texts.level}
+          value={choice.level}
+          onChange={(level: Level) => onChange({ level })}
+          options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
+        />
+        <small>
+          {mission.setup.defaultLevel === choice.level && <b>{texts.recommendedLevel(choice.level)} </b>}
+          {playTexts.levels[choice.level]}
+        </small>
+      </div>
+      <div class="solo-short">
+        <span>{texts.size}</span>
+        {position === undefined ? (
+          <SegmentedControl
+            label={texts.size}
+            value={choice.nodes}
+            onChange={nodes => onChange({ nodes })}
+            options={sizes.map(value => ({ value, label: String(value) }))}
+          />
+        ) : (
+          <p>{texts.seatAt(position.seats[0] ?? '', position.nodes)}</p>
+        )}
+      </div>
+      <div class="solo-short">
+        <span>{texts.minutes}</span>
+        <SegmentedControl
+          label={texts.minutes}
+          value={choice.minutes}
+          onChange={minutes => onChange({ minutes })}
+          options={ROUND_LENGTHS_MINUTES.map(value => ({ value, label: texts.minutesOf(value) }))}
+        />
+      </div>
+      {position === undefined && (
+        <label class="solo-tick">
+          <input
+            type="checkbox"
+            checked={choice.hidden}
+            onChange={event => onChange({ hidden: event.currentTarget.checked })}
+          />
+          <b>{texts.hidden}</b>
+          <small>{texts.hiddenNote}</small>
+        </label>
+      )}
+      <label class="solo-tick">
+        <input
+          type="checkbox"
+          checked={choice.chaos}
+          onChange={event => onChange({ chaos: event.currentTarget.checked })}
+        />
+        <b>{texts.chaos}</b>
+        <small>{texts.chaosNote}</small>
+      </label>
+      <label class="solo-seed">
+        <span>{texts.seed}</span>
+        <input
+          class="field mono"
+          inputMode="numeric"
+          value={seedText}
+          aria-invalid={!isSeedValid}
+          onInput={event => onSeedInput(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
+        />
+        <small role={isSeedValid ? undefined : 'alert'}>{isSeedValid ? texts.seedNote : texts.seedWrong}</small>
+      </label>
+      <div>
+        <span>{courseTexts.ready}</span>
+        <SegmentedControl
+          label={courseTexts.ready}
+          value={selectedCourse.value}
+          onChange={selectCourse}
+          options={COURSES.map(value => ({ value, label: courseTexts.courses[value].name }))}
+        />
+      </div>
+    </div>
+  )
+}

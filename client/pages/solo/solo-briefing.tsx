@@ -1,0 +1,79 @@
+import { useEffect, useRef } from 'preact/hooks'
+import { clusterInfoOf } from '#shared/sim/create-world.ts'
+import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { Button } from '../../components/controls.tsx'
+import { Icon } from '../../components/icon.tsx'
+import { FogPanel } from '../../components/stage/fog-panel.tsx'
+import { NodeGlyph } from '../../components/stage/glyphs.tsx'
+import { createPracticeRound } from '../../solo/solo-game.ts'
+import type { SoloChoice } from '../../solo/solo-game.ts'
+import { soundOn, toggleSound } from '../../sound/index.ts'
+import { texts as playTexts } from '../../texts/play.ts'
+import { texts } from '../../texts/solo.ts'
+import './solo-briefing.css'
+
+const CLEARINGS = [{ x: 0.5, y: 0.5, radius: 1.1, clearFraction: 0.6 }] as const
+
+/** Returns the node that the student will play, and its role if the mission has roles. */
+export function studentPlaceOf(choice: SoloChoice): { node: string; role: string | undefined } {
+  const round = createPracticeRound(choice)
+  const { nodes, roles } = clusterInfoOf(choice.mission, round)
+  const node = nodes[round.settings.playedBy.indexOf('student')] ?? ''
+  return { node, role: roles?.[node] }
+}
+
+interface SoloBriefingProps {
+  choice: SoloChoice
+  /** Starts the round, which does not exist until then. */
+  onGo: () => void
+  onBack: () => void
+}
+
+/** The screen before a solo or homework round: the goal, the brief, the student's role and an offer of sound. */
+export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
+  const { mission, level, hidden } = choice
+  const position = findStartPosition(mission, choice.position)
+  const { node, role } = studentPlaceOf(choice)
+  const { title } = position ?? mission
+  const goButton = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    scrollTo(0, 0)
+    goButton.current?.focus({ preventScroll: true })
+  }, [])
+  return (
+    <div class="solo-briefing">
+      <FogPanel clearings={CLEARINGS}>
+        <main>
+          <button type="button" class="link" onClick={onBack}>
+            {texts.briefing.back}
+          </button>
+          <p class="solo-briefing-mission">{title}</p>
+          <h1>{mission.play?.goal ?? title}</h1>
+          <p id="solo-briefing-text">{(position ?? mission.lesson).brief}</p>
+          <div class="solo-briefing-role">
+            <NodeGlyph glyph={node} isOwn sizePx={72} />
+            <p>
+              <b>{playTexts.youAre(node)}</b> {mission.lesson.roles?.[role ?? '']?.description ?? texts.briefing.bots}{' '}
+              {level !== 'L2' && playTexts.levels[level]} {hidden && `${texts.hidden}. ${texts.hiddenNote}`}
+            </p>
+          </div>
+          <div class="solo-briefing-buttons">
+            <Button icon={soundOn.value ? 'sound' : 'mute'} onClick={toggleSound}>
+              {soundOn.value ? texts.briefing.turnSoundOff : texts.briefing.turnSoundOn}
+            </Button>
+            <button
+              type="button"
+              class="button button-primary"
+              ref={goButton}
+              aria-describedby="solo-briefing-text"
+              onClick={onGo}
+            >
+              <Icon name="play" />
+              <span>{texts.briefing.go}</span>
+            </button>
+          </div>
+        </main>
+      </FogPanel>
+    </div>
+  )
+}
