@@ -37,7 +37,6 @@ export const english = {
   teachShorten: (max: number): string => `Shorten it to ${max} characters.`,
   teachNeedsTitle: 'Give the class a name first.',
   student: 'I am a student: join a class',
-  practise: 'Play the tutorial',
   ownRounds: 'Your rounds',
 }
 

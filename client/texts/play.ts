@@ -56,10 +56,6 @@ export const english = {
     clock: ['Your clock', 'The only one you see. It may be wrong.'],
     inbox: ['Inbox', 'What arrives, when it arrives. If it arrives.'],
   },
-  practise: {
-    again: 'Replay the tutorial',
-    note: 'Three nodes, by hand: send, wait, suspect, answer. The class does not wait for you.',
-  },
   threeTitle: 'Three things to know',
   threeNote: 'Read them while the others arrive. Nothing counts yet.',
   three: [

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
 
-/** Text of solo practice (`/solo`) and of the tutorial. */
+/** Text of solo practice (`/solo`). */
 export const english = {
   pageTitle: 'Netsplit: practise alone',
   title: 'Practise alone',
@@ -23,7 +23,6 @@ export const english = {
   seedNote: 'The same seed gives the same network again.',
   seedWrong: 'A whole number from 1 to 999,999.',
   start: 'Start',
-  tryFirst: 'First time? Play the tutorial',
   toJoin: 'Join a class',
   cluster: 'Practice',
   you: 'You',
@@ -61,56 +60,6 @@ export const english = {
   tooLarge: 'This browser cannot store a recording of this size. Save it, and open the file on the replay page.',
   noNetwork:
     'You are offline, so the replay page cannot load. Save the recording, and open the file on the replay page later.',
-  // The tutorial
-  tutorial: {
-    stepOf: (n: number, all: number) => `${n} of ${all}`,
-    skip: 'Leave',
-    back: 'Done',
-    to: (node: string) => `to ${node}`,
-    doneTitle: 'That is the whole game.',
-    done: 'Messages, waiting, and suspicion. In the round the same happens, with more at stake.',
-    steps: {
-      send: ['You are A. Say hello to somebody.', 'Press 1, or click the button below.'],
-      wait: ['Your message is in flight.', 'You cannot see it land. Wait for the answer.'],
-      other: ['The answer came: so your message did land.', 'Now say hello to the other one.'],
-      silence: ['No answer yet. Dead, slow or partitioned?', 'Nobody can tell you. The ring shows how long you wait.'],
-      doubt: ['Your timeout has expired. Decide.', 'Suspect the silent node. You may be wrong.'],
-      late: ['You suspect it now.', 'Keep looking at your inbox.'],
-      trust: ['It was alive all the time, and only slow.', 'The suspicion was false: trust it again.'],
-      asked: ['Others wait for you, too.', 'Look at your inbox, on the left.'],
-      answer: ['A card waits for you.', 'Answer it, before somebody suspects you.'],
-      done: ['You sent, waited, suspected and answered.', ''],
-    },
-    mission: {
-      title: 'Tutorial',
-      heard: 'heard from',
-      doubted: 'suspected',
-      nobody: 'nobody',
-      wait: (node: string) => `suspect ${node}`,
-      panel: 'What you know of them',
-      peer: 'Peer',
-      state: 'State',
-      isDoubted: 'suspected',
-      awaitingReply: 'asked, no answer',
-      isUnknown: 'never heard',
-      hasReplied: 'heard',
-      answer: 'Answer',
-      trust: 'Trust again',
-      again: (node: string) => `stop suspecting ${node}`,
-      hello: 'Say hello',
-      doubt: 'Suspect',
-      tooLong: (node: string) => `${node}, silent for too long`,
-      owes: (node: string) => `${node} owes you an answer`,
-      notGreeted: (nodes: string) => `Not greeted yet: ${nodes}`,
-      answerRule: 'Answer every hello.',
-      greets: (node: string) => `${node} says hello.`,
-      answers: (node: string) => `${node} answers your hello.`,
-      rules: [
-        { strong: 'Say hello', rest: 'and wait for an answer.' },
-        { strong: 'Silence', rest: 'tells you little.' },
-      ],
-    },
-  },
 }
 
 export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/solo.ts')).texts

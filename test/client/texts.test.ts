@@ -23,6 +23,8 @@ import { texts as spanishSheet } from '#client/texts/es/sheet.ts'
 import { english as englishPrivacy } from '#client/texts/privacy.ts'
 import { english as englishProjector } from '#client/texts/projector.ts'
 import { english as englishSurvey } from '#client/texts/survey.ts'
+import { english as englishCoach } from '#client/texts/coach.ts'
+import { texts as spanishCoach } from '#client/texts/es/coach.ts'
 import { english as englishVote } from '#client/texts/vote.ts'
 import { texts as spanishSurvey } from '#client/texts/es/survey.ts'
 import { texts as spanishVote } from '#client/texts/es/vote.ts'
@@ -117,6 +119,7 @@ describe.each([
   ['common', englishCommon, spanishCommon],
   ['course', englishCourse, spanishCourse],
   ['solo', englishSolo, spanishSolo],
+  ['coach', englishCoach, spanishCoach],
   ['join', englishJoin, spanishJoin],
   ['homework', englishHomework, spanishHomework],
   ['the tab of homework', englishHomeworkTab, spanishHomeworkTab],

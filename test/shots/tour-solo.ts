@@ -16,29 +16,22 @@ const SEED = 12
 /** Selector for anything that awaits the student's answer or decision. */
 const NEEDS_ACTION = '.slip-hot, .ticket-hot, .view-panel .is-marked, .policy-metrics'
 
-/** Tours solo practice: the setup, the tutorial, rounds of several missions and levels, and the debrief. */
+/** Tours solo practice: the setup, the coach, rounds of several missions and levels, and the debrief. */
 export async function tourSolo({ capture, visit }: TourContext): Promise<void> {
   const choose = await visit('/solo')
   await choose.getByRole('button', { name: 'Start' }).waitFor()
   await capture('solo-choose', choose)
   await choose.close()
-  const practice = await visit('/solo#tutorial')
-  const step = (n: number) => practice.locator('.coach').getByText(`${n} of 10`, { exact: true }).waitFor()
-  await step(1)
-  await capture('tutorial-send', practice, true)
-  for (const until of [3, 5]) {
-    await practice.getByRole('button', { name: 'Say hello' }).click()
-    await step(until)
-  }
-  await capture('tutorial-doubt', practice, true)
-  await practice.getByRole('button', { name: 'Suspect' }).click()
-  await step(7)
-  await practice.getByRole('button', { name: 'Trust again' }).click()
-  await step(9)
-  await capture('tutorial-answer', practice, true)
-  await practice.getByRole('button', { name: 'Answer' }).click()
-  await step(10)
-  await capture('tutorial-done', practice, true)
+  const practice = await visit('/solo?mission=quorum-store')
+  await practice.getByRole('button', { name: 'Start' }).click()
+  const pick = (id: string) => practice.locator(`[data-ready] [data-option="${id}"]`).click()
+  await practice.getByText('Practice 1 of 3').waitFor()
+  await capture('coach-situation', practice, true)
+  await pick('reply-value')
+  await capture('coach-wrong-pick', practice, true)
+  await pick('wait')
+  await practice.getByRole('button', { name: 'Next' }).waitFor()
+  await capture('coach-right-pick', practice, true)
   await practice.close()
   for (let from = 0; from < ROUNDS.length; from += CONCURRENT_PAGES) {
     const pages = await Promise.all(

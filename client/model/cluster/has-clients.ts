@@ -2,7 +2,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
-/** Returns whether clients send requests to this node. Some roles never receive any, and the tutorial has none. */
+/** Returns whether clients send requests to this node. Some roles never receive any. */
 export const nodeHasClients = (
   mission: Pick<Mission, 'workload'>,
   nodeCount: number,

@@ -1,13 +1,18 @@
-import type { VisibleFact } from '#shared/seat/visibility.ts'
+import type { MissionTypes, NodeId } from '#shared/sim/model/types.ts'
 import { DEPART_ANIMATION_MS } from '../../stage/packet-motion.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { SeatState } from './student-types.ts'
 
 export const ANIMATED_PACKETS_MAX = 48
 
+type PacketEvent = { body: MissionTypes['message'] } & (
+  | { kind: 'sent'; to: NodeId }
+  | { kind: 'delivered'; from: NodeId }
+)
+
 /** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
 export interface PacketAnimations {
-  add(seat: SeatState, item: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>, atMs: number): void
+  add(seat: Pick<SeatState, 'mission' | 'self'>, item: PacketEvent, atMs: number): void
   at(nowMs: number): StagePacket[]
   clear(): void
 }

@@ -79,7 +79,7 @@ export async function loadExercise(
     const mission = await loadMission(exercise.mission)
     if (mission === null) return { ok: false, reason: texts.unopened.mission }
     await Promise.all([
-      import('../../stage/mount.ts'),
+      import('../../stage/board/mount-board.ts'),
       mission.debrief.counterfactual?.load(),
       // Browsers fetch a font only on first use, so preload them all. If web fonts are blocked, fallback fonts are
       // used.

@@ -307,9 +307,6 @@ export function JoinPage({ code }: { code: string }) {
           <button type="button" class="link" onClick={() => setIsInstructor(!isInstructor)}>
             {isInstructor ? texts.student : texts.teach}
           </button>{' '}
-          <a class="link" href={pathTo('/solo#tutorial')}>
-            {texts.practise}
-          </a>{' '}
           <a class="link" href={pathTo('/solo')}>
             {texts.solo}
           </a>{' '}

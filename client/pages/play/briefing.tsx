@@ -5,6 +5,8 @@ import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './round/glossary-text.tsx'
 import { usePreloadStage } from './lobby.tsx'
+import { CoachButton } from './coach/use-coach.tsx'
+import type { CoachControl } from './coach/use-coach.tsx'
 import { ClusterRoster } from './cluster-roster.tsx'
 import { ScreenGuide, RuleList } from './round/rule-card.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
@@ -24,7 +26,7 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
 }
 
 /** The screen before a round: the mission's summary, its rules and how to use the controls. */
-export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
   usePreloadStage()
   const place = game.seating.value
   const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
@@ -66,6 +68,7 @@ export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyVi
           )}
         </section>
         <section class="briefing-rules">
+          <CoachButton coach={coach} />
           <h2>{mission?.lesson.ruleCard.title}</h2>
           {mission && (
             <>

@@ -1,21 +1,20 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect } from 'preact/hooks'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { formatClassCode } from '../../components/class/code-boxes.tsx'
-import { Button } from '../../components/controls.tsx'
 import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { PartitionGlyph } from '../../components/stage/partition-glyph.tsx'
 import type { IconName } from '../../components/icon.tsx'
-import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { ClusterRoster } from './cluster-roster.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { OwnHomework, OwnRounds, useOwnWork } from './own-rounds.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
-import type { Tutorial } from './tutorial.tsx'
+import { CoachButton } from './coach/use-coach.tsx'
+import type { CoachControl } from './coach/use-coach.tsx'
 
 const STAGE_PRELOAD_DELAY_MS = 1_500
 
@@ -24,7 +23,7 @@ export function usePreloadStage(): void {
   useEffect(() => {
     // Ignore a failure: the stage retries when it is needed and reports its own errors.
     const timer = setTimeout(() => {
-      import('../../stage/mount.ts').catch(() => undefined)
+      import('../../stage/board/mount-board.ts').catch(() => undefined)
     }, STAGE_PRELOAD_DELAY_MS)
     return () => clearTimeout(timer)
   }, [])
@@ -74,48 +73,6 @@ const pictures = [
   ),
 ]
 
-export type TutorialComponent = typeof Tutorial
-
-const TUTORIAL_DONE_KEY = 'netsplit-practised'
-function hasCompletedTutorial(): boolean {
-  try {
-    return localStorage.getItem(TUTORIAL_DONE_KEY) !== null
-  } catch {
-    return false
-  }
-}
-export function recordTutorialCompleted(): void {
-  try {
-    localStorage.setItem(TUTORIAL_DONE_KEY, '1')
-  } catch {
-    /* Without storage, the tutorial is simply offered again. */
-  }
-}
-
-/** Button that lazily loads the tutorial. */
-export function TutorialButton({ onLoaded }: { onLoaded: (module: TutorialComponent) => void }) {
-  const [failed, setFailed] = useState(false)
-  const isRepeat = hasCompletedTutorial()
-  const load = (): void => {
-    // Do not chain `then` directly: Vite would move it inside its preload wrapper, whose rejection would be unhandled.
-    const loading = import('./tutorial.tsx')
-    loading.then(
-      module => onLoaded(module.Tutorial),
-      () => setFailed(true),
-    )
-  }
-  return (
-    <div class="practise">
-      <Button kind={isRepeat ? 'plain' : 'primary'} icon="play" onClick={load}>
-        {isRepeat ? texts.practise.again : joinTexts.practise}
-      </Button>
-      <p role="status" class={failed ? undefined : 'practise-note'}>
-        {failed ? texts.goneShort : texts.practise.note}
-      </p>
-    </div>
-  )
-}
-
 function KeyIdeas() {
   return (
     <>
@@ -137,23 +94,12 @@ function KeyIdeas() {
 }
 
 /**
- * The waiting screen: the tutorial, an introduction to the student's node, and three key ideas or the rounds played so
+ * The waiting screen: the coach's button, an introduction to the student's node, and three key ideas or the rounds played so
  * far.
  */
-export function Lobby({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
   usePreloadStage()
-  const [tutorial, setTutorial] = useState<{ Tutorial: TutorialComponent } | null>(null)
   const work = useOwnWork(game)
-  if (tutorial !== null)
-    return (
-      <tutorial.Tutorial
-        name={game.name.value}
-        onClose={done => {
-          if (done) recordTutorialCompleted()
-          setTutorial(null)
-        }}
-      />
-    )
   const place = game.seating.value
   const mission = getMissionIfLoaded(lobby.missionId)
   return (
@@ -189,7 +135,7 @@ export function Lobby({ game, lobby }: { game: StudentSession; lobby: LobbyView 
         </section>
         <section class="three">
           <OwnHomework work={work} />
-          <TutorialButton onLoaded={Tutorial => setTutorial({ Tutorial })} />
+          <CoachButton coach={coach} />
           {lobby.round === 0 ? (
             <KeyIdeas />
           ) : (

@@ -4,9 +4,11 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { texts as common } from '../../texts/common.ts'
-import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import { Briefing } from './briefing.tsx'
+import { useCoach } from './coach/use-coach.tsx'
+import type { CoachControl, CoachMode } from './coach/use-coach.tsx'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { Debrief } from './debrief.tsx'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { Lobby } from './lobby.tsx'
@@ -55,14 +57,7 @@ function JoinRefused({ game }: { game: StudentSession }) {
             {texts.toStart}
           </Button>
         )}
-        {reason === 'full' && (
-          <>
-            <a class="link" href={pathTo('/solo#tutorial')} target="_blank" rel="noopener">
-              {joinTexts.practise}
-            </a>
-            <SoloLink />
-          </>
-        )}
+        {reason === 'full' && <SoloLink />}
       </main>
     </FogPanel>
   )
@@ -98,6 +93,19 @@ export function PlayPage({ game }: { game: StudentSession }) {
   )
 }
 
+/** The coach opens by itself in a briefing, and on request while a student waits. Any other phase closes it. */
+function useClassCoach(game: StudentSession): CoachControl {
+  const lobby = game.link.lobby.value
+  const place = game.seating.value
+  const isWaiting = lobby?.phase === 'lobby' || (lobby?.phase === 'round' && place === null)
+  const modeOutsideBriefing: CoachMode = isWaiting ? 'on-request' : 'never'
+  return useCoach(
+    lobby && getMissionIfLoaded(lobby.missionId),
+    place?.seats.find(({ node }) => node === place.node)?.role,
+    lobby?.phase === 'briefing' ? 'first-time' : modeOutsideBriefing,
+  )
+}
+
 /** Selects the student's screen for the current phase. */
 function PhaseScreen({ game }: { game: StudentSession }) {
   const lobby = game.link.lobby.value
@@ -110,6 +118,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
     if (isPlaying && !sawBriefing.current) game.student.notify(texts.joinedLate, 'info')
   }, [isPlaying])
   usePreloadDebrief(isPlaying ? seat.mission : null)
+  const coach = useClassCoach(game)
   if (game.link.state.value === 'refused') return <JoinRefused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
   if ((lobby.phase === 'lobby' || lobby.phase === 'briefing') && game.student.question.value !== null)
@@ -123,18 +132,25 @@ function PhaseScreen({ game }: { game: StudentSession }) {
         <DisconnectedBanner game={game} />
       </div>
     )
+  if (coach.screen !== null)
+    return (
+      <>
+        {coach.screen}
+        <DisconnectedBanner game={game} />
+      </>
+    )
   switch (lobby.phase) {
     // The fog is painted once in the theme's colours, so remount when the theme changes.
     case 'lobby':
-      return <Lobby key={game.theme.value} game={game} lobby={lobby} />
+      return <Lobby key={game.theme.value} game={game} lobby={lobby} coach={coach} />
     case 'briefing':
-      return <Briefing game={game} lobby={lobby} />
+      return <Briefing game={game} lobby={lobby} coach={coach} />
     case 'round':
       if (lobby.loadState !== '') return <Waiting game={game} text={common.loadState[lobby.loadState]} />
       return seat !== null && isPlaying ? (
         <RoundScreen game={game} lobby={lobby} seat={seat} />
       ) : game.seating.value === null && game.student.studentId.value !== null ? (
-        <NoSeatScreen game={game} />
+        <NoSeatScreen game={game} coach={coach} />
       ) : (
         <Waiting game={game} text={texts.connecting} />
       )

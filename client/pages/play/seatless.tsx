@@ -1,10 +1,10 @@
-import { useState } from 'preact/hooks'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { TutorialButton, recordTutorialCompleted, usePreloadStage } from './lobby.tsx'
-import type { TutorialComponent } from './lobby.tsx'
+import { CoachButton } from './coach/use-coach.tsx'
+import type { CoachControl } from './coach/use-coach.tsx'
+import { usePreloadStage } from './lobby.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 
@@ -23,19 +23,8 @@ export function SoloLink() {
 }
 
 /** The screen for a student when all seats of the round are taken. Offers practice until the next round. */
-export function NoSeatScreen({ game }: { game: StudentSession }) {
+export function NoSeatScreen({ game, coach }: { game: StudentSession; coach: CoachControl }) {
   usePreloadStage()
-  const [tutorial, setTutorial] = useState<{ Tutorial: TutorialComponent } | null>(null)
-  if (tutorial !== null)
-    return (
-      <tutorial.Tutorial
-        name={game.name.value}
-        onClose={done => {
-          if (done) recordTutorialCompleted()
-          setTutorial(null)
-        }}
-      />
-    )
   return (
     <div class="play">
       <PlayTopBar game={game} />
@@ -43,7 +32,7 @@ export function NoSeatScreen({ game }: { game: StudentSession }) {
         <main class="play-refused">
           <h1>{texts.noSeatNow}</h1>
           <p>{texts.meanwhile}</p>
-          <TutorialButton onLoaded={Tutorial => setTutorial({ Tutorial })} />
+          <CoachButton coach={coach} />
           <SoloLink />
         </main>
       </FogPanel>

@@ -11,4 +11,6 @@ document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
 mount(<SoloPage defaultMission={await loadInitialMission()} />)
 // Preload everything a round needs during setup, so that the page then works offline.
-Promise.all([loadRoundModule(), import('../../stage/mount.ts')]).catch(() => undefined)
+Promise.all([loadRoundModule(), import('../../stage/board/mount-board.ts'), import('../play/coach/coach.tsx')]).catch(
+  () => undefined,
+)

@@ -54,12 +54,10 @@ export function SoloSetup({
   defaultMission,
   previousChoice,
   onStart,
-  onTutorial,
 }: {
   defaultMission: Mission
   previousChoice: SoloChoice | null
   onStart: (choice: SoloChoice) => void
-  onTutorial: () => void
 }) {
   const progress = localProgress()
   const [choice, setChoice] = useState<SoloChoice>(
@@ -225,7 +223,6 @@ export function SoloSetup({
               <Button kind="primary" type="submit" icon="play">
                 {texts.start}
               </Button>
-              <Button onClick={onTutorial}>{texts.tryFirst}</Button>
             </div>
           </section>
         </form>

@@ -5,7 +5,6 @@ import { randomSeed, formatSoloChoice } from '../../solo/choice-url.ts'
 import { findPlayableChoice, startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
-import { Tutorial } from '../play/tutorial.tsx'
 import { SoloSetup } from './setup.tsx'
 import { roundModule } from './load.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
@@ -13,13 +12,9 @@ import { addPractisedMission } from '../../link/storage/course.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
-type Screen =
-  | { kind: 'choose'; hasDealFailed?: true; pendingChoice?: SoloChoice }
-  | { kind: 'practice' }
-  | { kind: 'solo'; solo: SoloGame }
+type Screen = { kind: 'choose'; hasDealFailed?: true; pendingChoice?: SoloChoice } | { kind: 'solo'; solo: SoloGame }
 
 function initialScreen(): Screen {
-  if (location.hash === '#tutorial') return { kind: 'practice' }
   const solo = roundModule.value?.resumeRound(location.search, roundModule.value.allMissions) ?? null
   return solo === null ? { kind: 'choose' } : { kind: 'solo', solo }
 }
@@ -50,7 +45,6 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
   const playAnother = (previous: SoloChoice): void =>
     play({ ...previous, previousStars: undefined, seed: randomSeed() })
   const showSetup = (): void => {
-    if (location.hash !== '') replaceUrl(location.pathname + location.search)
     module?.deleteSavedRound()
     setScreen({ kind: 'choose' })
   }
@@ -62,7 +56,6 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
             defaultMission={defaultMission}
             previousChoice={choice}
             onStart={requested => play({ ...requested, previousStars: undefined })}
-            onTutorial={() => setScreen({ kind: 'practice' })}
           />
           {screen.hasDealFailed === true && (
             <div class="play-banner">
@@ -71,8 +64,6 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
           )}
         </>
       )
-    case 'practice':
-      return <Tutorial name={texts.you} onClose={showSetup} />
     case 'solo':
       return module === null ? null : (
         <module.SoloRound

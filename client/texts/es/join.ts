@@ -36,6 +36,5 @@ export const texts: Translation<typeof english> = {
   teachShorten: max => `Acórtalo a ${max} caracteres.`,
   teachNeedsTitle: 'Pon primero un nombre a la clase.',
   student: 'Soy estudiante: entrar en una clase',
-  practise: 'Juega el tutorial',
   ownRounds: 'Tus rondas',
 }

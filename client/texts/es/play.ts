@@ -54,10 +54,6 @@ export const texts: Translation<typeof english> = {
     clock: ['Tu reloj', 'El único que ves. Puede ir mal.'],
     inbox: ['Buzón', 'Lo que llega, cuando llega. Si llega.'],
   },
-  practise: {
-    again: 'Juega otra vez el tutorial',
-    note: 'Tres nodos, a mano: enviar, esperar, sospechar, responder. La clase no te espera.',
-  },
   threeTitle: 'Tres cosas que saber',
   threeNote: 'Léelas mientras llegan los demás. Aún no cuenta nada.',
   three: [

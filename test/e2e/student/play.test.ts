@@ -178,13 +178,13 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await page.getByText('Every seat of this round is taken.').waitFor()
     await fits(page)
     expect(await page.getByRole('link', { name: 'Practise alone' }).getAttribute('href')).toBe('/solo')
-    await page.getByRole('button', { name: 'Play the tutorial' }).click()
-    await page.getByText('1 of 10').waitFor()
+    await page.getByRole('button', { name: 'Practise three situations' }).click()
+    await page.getByText('Practice 1 of 3').waitFor()
     const late = await app.laptop()
     await late.goto(`${app.served.url}/play?code=${code}#name=Late`)
     await late.getByText('This class is full').waitFor()
-    expect(await late.getByRole('link', { name: 'Play the tutorial' }).getAttribute('href')).toBe('/solo#tutorial')
-    // The tutorial closes when the class moves on.
+    expect(await late.getByRole('link', { name: 'Practise alone' }).getAttribute('href')).toBe('/solo')
+    // The coach closes when the class moves on.
     await expectOk(instructor.command({ kind: 'end' }))
     await page.getByText('The round is over.').waitFor()
   })

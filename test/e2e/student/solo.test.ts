@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
-import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
@@ -17,8 +16,9 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     const browser = await launchBrowser()
     onTestFinished(() => browser.close())
     const page = await browser.newPage()
-    await page.goto(`${app.served.url}/solo?renderer=webgl#tutorial`)
-    const canvases = page.locator('.stage-container canvas')
+    await page.goto(`${app.served.url}/solo?mission=quorum-store&renderer=webgl`)
+    await page.getByRole('button', { name: 'Start' }).click()
+    const canvases = page.locator('.live-board-canvas canvas')
     await canvases.evaluate((canvas: HTMLCanvasElement) =>
       canvas.getContext('webgl')!.getExtension('WEBGL_lose_context')!.loseContext(),
     )
@@ -29,32 +29,6 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
         return pixels !== undefined && new Set(new Uint32Array(pixels.buffer)).size > 2
       })
     await expect.poll(() => canvases.evaluateAll(isDrawn), { timeout: 10_000 }).toEqual([true])
-  })
-
-  test('completes the tutorial by mouse within ninety seconds', async () => {
-    const page = await app.visit('/solo#tutorial')
-    const coach = page.locator('.coach')
-    const step = (n: number) => coach.getByText(`${n} of 10`, { exact: true }).waitFor()
-    const startedAtMs = Date.now()
-    await step(1)
-    await page.getByRole('button', { name: 'Say hello' }).click()
-    await step(2)
-    await step(3)
-    await page.getByRole('button', { name: 'Say hello' }).click()
-    await step(4)
-    // Suspecting is not offered before the timeout has expired.
-    expect(await page.getByRole('button', { name: 'Suspect' }).count()).toBe(0)
-    await step(5)
-    await page.getByRole('button', { name: 'Suspect' }).click()
-    await step(7)
-    await page.getByRole('button', { name: 'Trust again' }).click()
-    await step(9)
-    expect(await findAxeViolations(page)).toEqual([])
-    await page.getByRole('button', { name: 'Answer' }).click()
-    await step(10)
-    expect(Date.now() - startedAtMs).toBeLessThan(90_000)
-    await page.getByRole('button', { name: 'Done' }).click()
-    await page.getByRole('heading', { name: 'Practise alone' }).waitFor()
   })
 
   test('plays a round with a hidden misconception offline, and opens its replay once online', async () => {
@@ -125,24 +99,5 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
       await expect.poll(clippedPx).toBe(0)
     }
     expect(await findAxeViolations(page)).toEqual([])
-  })
-
-  test('offers the tutorial in the lobby, and leaves it when the class moves on', async () => {
-    const { code, secret } = await openClassAt(app.served.url, 'A class')
-    const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret })
-    const page = await app.visit(`/?code=${code}`)
-    await page.getByRole('button', { name: 'Join the class' }).click()
-    await page.getByRole('button', { name: 'Play the tutorial' }).click()
-    await page.getByText('1 of 10').waitFor()
-    await page.getByRole('button', { name: 'Leave' }).click()
-    await page.getByText('Three things to know').waitFor()
-    await page.getByRole('button', { name: 'Play the tutorial' }).click()
-    await page.locator('.coach').waitFor()
-    await page.getByRole('button', { name: 'Say hello' }).waitFor()
-    await page.keyboard.press('1')
-    await page.getByText('2 of 10').waitFor()
-    await expectOk(instructor.command({ kind: 'brief' }))
-    await page.getByText('Your mission').waitFor()
-    expect(await page.locator('.coach').count()).toBe(0)
   })
 })

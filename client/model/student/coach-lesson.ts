@@ -1,0 +1,123 @@
+// One lesson of the coach, without its screen: the situation, the student's attempts, and what the board shows.
+
+import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import type { ScriptedNode } from '#shared/analysis/scripted-node.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Board, BoardMark, Handle, PartialAction } from '#shared/sim/model/view/board.ts'
+import type { BoardContext, CardOption, CoachLesson, ScriptStep, Situation } from '#shared/sim/model/view/play.ts'
+
+/** How long the board shows a step that sends or delivers something, and any other step. */
+const MESSAGE_STEP_MS = 800
+const QUIET_STEP_MS = 250
+
+/** A lesson whose script has run up to its situation. */
+export interface PreparedLesson {
+  mission: Mission
+  lesson: CoachLesson
+  node: ScriptedNode
+  situation: Situation
+  /** The node after the right option, and after each step of the sequel. */
+  frames: readonly { node: ScriptedNode; durationMs: number }[]
+}
+
+export interface LessonProgress {
+  /** The options that were picked and undone, with the latest last. */
+  undoneIds: readonly string[]
+  /** The frame of the sequel that is shown. Null before the right pick, and the number of frames after the last. */
+  frameIndex: number | null
+}
+
+export const NO_PROGRESS: LessonProgress = { undoneIds: [], frameIndex: null }
+
+/** Returns the step that performs an option, or none for waiting. Of nested options it prefers an allowed one. */
+function stepsOf(mission: Mission, { self }: ScriptedNode, { event, options }: Situation, id: string): ScriptStep[] {
+  const actions = actionsOf(options.filter(option => option.id === id))
+  const act =
+    actions.find(action => mission.protocol.allows(self, event, completeAction(mission, self, action))) ?? actions[0]
+  return act === undefined ? [] : [{ act }]
+}
+
+/** Runs a lesson's script, and computes what follows the right option. */
+export function prepareLesson(mission: Mission, role: string | undefined, lesson: CoachLesson): PreparedLesson {
+  const node = runScript(mission, createScriptedNode(mission, role), lesson.script)
+  const situation = situationsOf(mission, COACH_LEVEL, node.self)[0] ?? fail('a lesson leads to a situation')
+  let latest = node
+  const frames = [stepsOf(mission, node, situation, lesson.rightOption), ...lesson.sequel.map(step => [step])].map(
+    steps => {
+      latest = runScript(mission, latest, steps)
+      return { node: latest, durationMs: latest.events.length > 0 ? MESSAGE_STEP_MS : QUIET_STEP_MS }
+    },
+  )
+  return { mission, lesson, node, situation, frames }
+}
+
+/** Returns the progress after the student has picked an option. */
+export function pickOption({ lesson }: PreparedLesson, progress: LessonProgress, id: string): LessonProgress {
+  if (progress.frameIndex !== null || progress.undoneIds.includes(id)) return progress
+  return id === lesson.rightOption
+    ? { ...progress, frameIndex: 0 }
+    : { ...progress, undoneIds: [...progress.undoneIds, id] }
+}
+
+/** Returns the option that a handle's action is a shortcut for, if the card has one. */
+export const optionOf = ({ options }: Situation, action: PartialAction): CardOption | undefined =>
+  options.find(option => actionsOf([option]).some(offered => isSameMove(offered, action)))
+
+/** Returns a handle without the actions that are not offered, or undefined if nothing is left of it. */
+function restrictHandle(handle: Handle, isOffered: (action: PartialAction) => boolean): Handle | undefined {
+  switch (handle.kind) {
+    case 'explore':
+      return handle
+    case 'act':
+      return isOffered(handle.action) ? handle : undefined
+    case 'slide': {
+      const { sets, ...exploring } = handle
+      return sets !== undefined && isOffered(sets.action) ? handle : exploring
+    }
+    case 'drag': {
+      const targets = handle.targets.filter(({ action }) => isOffered(action))
+      return targets.length === 0 ? undefined : { ...handle, targets }
+    }
+  }
+}
+
+function drawUnrestricted(
+  { mission, lesson, node, situation, frames }: PreparedLesson,
+  { undoneIds, frameIndex }: LessonProgress,
+  view: Pick<BoardContext, 'size' | 'explored'>,
+): Board {
+  const drawNode = ({ self }: ScriptedNode): Board => {
+    const situations = situationsOf(mission, COACH_LEVEL, self)
+    const current = situations.find(({ key }) => key === situation.key) ?? situations[0] ?? null
+    return (mission.play ?? fail('a lesson has a board')).board(self, { ...view, situation: current, names: {} })
+  }
+  if (frameIndex !== null) return drawNode(frames[Math.min(frameIndex, frames.length - 1)]?.node ?? node)
+  const undoneId = undoneIds.at(-1)
+  if (undoneId === undefined) return drawNode(node)
+  if (lesson.otherOptions[undoneId]?.isDetour)
+    return drawNode(runScript(mission, node, stepsOf(mission, node, situation, undoneId)))
+  return lesson.drawRisk(node.self, { ...view, situation, names: {} }, undoneId)
+}
+
+/**
+ * Returns the board of a lesson: the situation, the risk of a wrong option, the effect of a detour, or the sequel. Its
+ * handles can explore, but they perform only options that are still open, since the lesson explains no other action.
+ */
+export function drawLesson(
+  prepared: PreparedLesson,
+  progress: LessonProgress,
+  view: Pick<BoardContext, 'size' | 'explored'>,
+): Board {
+  const board = drawUnrestricted(prepared, progress, view)
+  const isOffered = (action: PartialAction): boolean => {
+    const option = optionOf(prepared.situation, action)
+    return option !== undefined && pickOption(prepared, progress, option.id) !== progress
+  }
+  const marks = board.marks.map(({ handle, ...mark }): BoardMark => {
+    const restricted = handle && restrictHandle(handle, isOffered)
+    return restricted === undefined ? mark : { ...mark, handle: restricted }
+  })
+  return { ...board, marks }
+}
