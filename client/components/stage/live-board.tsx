@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Board, BoardSize, PartialAction } from '#shared/sim/model/view/board.ts'
 import { fitBoard } from '../../stage/board/motion.ts'
 import type { BoardScene } from '../../stage/board/mount-board.ts'
@@ -30,9 +30,9 @@ export interface LiveBoardProps {
   onAction(action: PartialAction): void
 }
 
-/** Returns the clear area of the fog, which reaches almost to the edges. A compact board needs all of its width. */
+/** Returns the clear area of the fog, which reaches almost to the edges. It is larger if a compact board fills it. */
 function clearingsOf(width: number, height: number, { isCompact }: BoardSize) {
-  const reach = isCompact ? 0.58 : 0.51
+  const reach = isCompact && width < 2 * height ? 0.56 : 0.51
   const radiusY = (reach + 0.04) * height
   const radius = radiusY / Math.min(width, height)
   return [{ x: 0.5, y: 0.5, radius, clearFraction: 0.84, stretch: (reach * width) / radiusY, isRectangular: true }]
@@ -59,7 +59,8 @@ function BoardCanvas({ scene }: { scene: BoardScene }) {
       .catch(() => undefined)
     return () => renderer.current?.destroy()
   }, [])
-  useLayoutEffect(() => renderer.current?.redraw())
+  // Not a layout effect: painting many textures would hold back the frame that shows the pressed button.
+  useEffect(() => renderer.current?.redraw())
   return (
     <div class="live-board-picture" aria-hidden="true">
       <div ref={container} class="live-board-canvas" />

@@ -26,12 +26,16 @@ export function makeTexture(
   height: number,
   paint: Paint,
 ): void {
-  const texture = phaserScene.textures.createCanvas(key, Math.ceil(width * pixelScale), Math.ceil(height * pixelScale))
-  if (!texture) return
-  const context = texture.getContext()
+  const canvas = document.createElement('canvas')
+  canvas.width = Math.ceil(width * pixelScale)
+  canvas.height = Math.ceil(height * pixelScale)
+  // This option keeps the canvas off the GPU, where many small canvases are slow to create.
+  const context = canvas.getContext('2d', { willReadFrequently: true })
+  if (!context) return
   context.scale(pixelScale, pixelScale)
   paint(context)
-  texture.refresh()
+  // Phaser's own canvas textures copy all their pixels when they are created, which doubles the time.
+  phaserScene.textures.create(key, canvas)?.add('__BASE', 0, 0, 0, canvas.width, canvas.height)
 }
 
 /** Shows a sprite whose texture is painted once per key, with the origin at its centre. Reuses `image` if given. */

@@ -280,6 +280,7 @@ export function requestInFocus(self: Self, situation: Context['situation']): Act
 function writeBackHandle(
   { request, coordination }: ActiveRequest,
   replicas: readonly Replica[],
+  size: BoardSize,
   t: PlayText,
 ): Handle | undefined {
   if (request.operation.kind !== 'read' || coordination.phase !== 'query') return undefined
@@ -291,7 +292,9 @@ function writeBackHandle(
         replicas.some(other => other.copy !== null && isNewerVersion(other.copy.version, copy.version)),
     )
     .map(({ id }) => ({ key: `middle ${id}`, label: t.board.writeBackTo(id), action }))
-  return targets.length === 0 ? undefined : { kind: 'drag', label: t.board.newestValue, size: [56, 120], targets }
+  if (targets.length === 0) return undefined
+  const { radius, top, layer } = layoutOf(size, replicas.length)
+  return { kind: 'drag', label: t.board.newestValue, size: [2.2 * radius, top + (LAYERS_MAX + 1) * layer], targets }
 }
 
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
@@ -338,7 +341,7 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
     step: 1,
     pxPerStep,
   }
-  const newestHandle = active && writeBackHandle(active, replicas, t)
+  const newestHandle = active && writeBackHandle(active, replicas, context.size, t)
   const quorums = [own, { first, count, label, color: 'ink', isArbitrary: true, handle } as const]
   return drawQuorums({ ownId: self.id, replicas, quorums, ...(newestHandle && { newestHandle }) }, context, t)
 }
