@@ -38,8 +38,11 @@ function clearingsOf(width: number, height: number, { isCompact }: BoardSize) {
   return [{ x: 0.5, y: 0.5, radius, clearFraction: 0.84, stretch: (reach * width) / radiusY, isRectangular: true }]
 }
 
-/** Draws a board with Phaser, which is loaded lazily. Until it has started, or if it fails, the board is an SVG. */
-function BoardCanvas({ scene }: { scene: BoardScene }) {
+/**
+ * Draws a board with Phaser, which is loaded lazily. Until it has started, or if it fails, the board is an SVG. Phaser
+ * polls the scene, and draws it at once when one of `inputs` changes.
+ */
+function BoardCanvas({ scene, inputs }: { scene: BoardScene; inputs: readonly unknown[] }) {
   const container = useRef<HTMLDivElement>(null)
   const renderer = useRef<Renderer | null>(null)
   const latest = useRef(scene)
@@ -60,7 +63,7 @@ function BoardCanvas({ scene }: { scene: BoardScene }) {
     return () => renderer.current?.destroy()
   }, [])
   // Not a layout effect: painting many textures would hold back the frame that shows the pressed button.
-  useEffect(() => renderer.current?.redraw())
+  useEffect(() => renderer.current?.redraw(), inputs)
   return (
     <div class="live-board-picture" aria-hidden="true">
       <div ref={container} class="live-board-canvas" />
@@ -97,7 +100,11 @@ export function LiveBoard(props: LiveBoardProps) {
         }}
       >
         <p class="sr-only">{board.summary}</p>
-        <BoardCanvas key={theme} scene={{ board, size, scale, packets: props.packets, nowMs: props.nowMs }} />
+        <BoardCanvas
+          key={theme}
+          inputs={[props, explored, scale]}
+          scene={{ board, size, scale, packets: props.packets, nowMs: props.nowMs }}
+        />
         {!isDisabled && (
           <BoardHandles
             board={board}
