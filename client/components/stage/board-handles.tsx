@@ -4,6 +4,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Board, BoardMark, BoardSize, Handle, PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Point } from '#shared/sim/model/view/drawing.ts'
+import { readKey } from '../../model/read-key.ts'
 import { rangeOf, targetAt, touchSize, valueAfterDrag, valueAfterKey } from '../../stage/board/gestures.ts'
 import type { Slider } from '../../stage/board/gestures.ts'
 import { BoardPicture } from './board-picture.tsx'
@@ -138,7 +139,7 @@ function SliderHandle({ mark, handle, scale, explored, isSelected, ...props }: H
         aria-valuenow={value}
         {...drag}
         onKeyDown={event => {
-          const next = valueAfterKey(handle, typedValue.current ?? value, event.key)
+          const next = valueAfterKey(handle, typedValue.current ?? value, readKey(event))
           if (next === null) return
           event.preventDefault()
           event.stopPropagation()
@@ -221,7 +222,7 @@ function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, on
               button.current?.focus()
               finish(target.action)
             }}
-            onKeyDown={({ key }) => key === 'Escape' && button.current?.focus()}
+            onKeyDown={event => readKey(event) === 'Escape' && button.current?.focus()}
           />
         ))}
       {ghostAt !== null && (
@@ -271,7 +272,7 @@ export function BoardHandles(props: BoardHandlesProps) {
       class="board-handles"
       onClick={({ target, currentTarget }) => target === currentTarget && setSelectedKey(null)}
       onKeyDown={event => {
-        if (event.key !== 'Escape' || (!hasSelection && Object.keys(explored).length === 0)) return
+        if (readKey(event) !== 'Escape' || (!hasSelection && Object.keys(explored).length === 0)) return
         event.stopPropagation()
         if (hasSelection) setSelectedKey(null)
         else onExplore(() => ({}))

@@ -94,8 +94,8 @@ function KeyIdeas() {
 }
 
 /**
- * The waiting screen: the coach's button, an introduction to the student's node, and three key ideas or the rounds played so
- * far.
+ * The waiting screen: the coach's button, an introduction to the student's node, and three key ideas or the rounds
+ * played so far.
  */
 export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
   usePreloadStage()
