@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
+import { expectOk } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { startRoundWithStudents } from './seated.ts'
 import { metricRow, expectSlidersFit, metricValue, statePanelValue } from './locators.ts'
@@ -10,6 +11,7 @@ describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
 
   test('heartbeat: sets the interval and a per-peer value by keyboard, and disables sliders offline', async () => {
     const {
+      instructor,
       pages: [ada, bo],
     } = await startRoundWithStudents(app, ['Ada', 'Bo'], {
       missionId: 'heartbeat',
@@ -17,6 +19,8 @@ describe.skipIf(isMissing('chromium'))('tuning parameters at L3', () => {
       clusterSize: 5,
       minutes: 10,
     })
+    // At ten times the speed, two pages need more processor time than a busy test machine has.
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     const interval = ada.getByRole('slider', { name: 'Send interval' })
     expect(await interval.getAttribute('aria-valuetext')).toBe('6 s')
     // A metric has a previous value only if it existed when the parameter was set.
