@@ -128,7 +128,7 @@ export class Questions {
   async answer(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    response: { question: number | null; option: number; confidence: number | null },
+    response: Answer & { question: number | null },
   ): Promise<ServerError | null> {
     const context = this.#context
     const before = context.log.priorAppend(requestId.author, requestId.seq)
@@ -195,7 +195,7 @@ export class Questions {
   async #recordCrashPrediction(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    response: { option: number; confidence: number | null },
+    response: Answer,
   ): Promise<ServerError | null> {
     const { round, record } = this.#context
     const place = seatOf(record, id)

@@ -1,3 +1,4 @@
+import type { Answer } from '../classroom/questions/question.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
 import type { StatePanelValue } from '../sim/model/view/screen.ts'
@@ -45,7 +46,7 @@ export function toCrashPredictionInput(
   { mission, sim }: { mission: Mission; sim: Simulation },
   seat: number,
   lastState: Self,
-  { option, confidence }: { option: number; confidence: number | null },
+  { option, confidence }: Answer,
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.isUp) return null

@@ -5,6 +5,7 @@ import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
+import type { Answer } from '#shared/classroom/questions/question.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
@@ -238,7 +239,7 @@ export function createLocalConnection(
   }
 
   /** Answers the only question of a local round: the prediction about the node's own crash. */
-  const answer = (choice: { option: number; confidence: number | null }): RequestResult => {
+  const answer = (choice: Answer): RequestResult => {
     run()
     const input =
       view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, choice)

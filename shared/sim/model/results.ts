@@ -13,12 +13,23 @@ export interface MoveCounts {
   late: number
 }
 
+/** The reasons why a round may miss a star. */
+export const SHORTFALLS = [
+  'none-served',
+  'few-served',
+  'many-late',
+  'absent',
+  'violation',
+  'wrong-move',
+  'objective',
+] as const
+
 /** The result of a cluster's round. See docs/decisions/24-three-stars.md. */
 export interface RoundResult {
   /** One for serving clients, a second for violating no invariant, a third for making no wrong move. */
   stars: 0 | 1 | 2 | 3
   /** Why the next star was not earned. Null with three stars. */
-  shortfall: 'none-served' | 'few-served' | 'many-late' | 'absent' | 'violation' | 'wrong-move' | 'objective' | null
+  shortfall: (typeof SHORTFALLS)[number] | null
   /** `ended` counts all requests that were served, refused, timed out or reached no node. */
   availability: { served: number; ended: number }
   /**

@@ -3,6 +3,7 @@ import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import { SHORTFALLS } from '#shared/sim/model/results.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { tryOr } from '../../../link/storage/safe-storage.ts'
@@ -24,9 +25,7 @@ config({ jitless: true })
 const movesSchema = z.object({ right: z.int(), wrong: z.int(), late: z.int() })
 const resultSchema = z.object({
   stars: z.literal([0, 1, 2, 3]),
-  shortfall: z
-    .enum(['none-served', 'few-served', 'many-late', 'absent', 'violation', 'wrong-move', 'objective'])
-    .nullable(),
+  shortfall: z.enum(SHORTFALLS).nullable(),
   availability: z.object({ served: z.int(), ended: z.int() }),
   safety: z.object({ causes: z.int(), violations: z.int(), isExercised: z.boolean() }),
   moves: movesSchema,
