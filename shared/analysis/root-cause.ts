@@ -159,8 +159,8 @@ export class RootCauseFinder {
 
   /**
    * Returns the fault that did most to expose a decision: one that the witness cites, or else one that was active
-   * between the decision and its effect and hit a node that is involved. Later faults are closer to the effect, so they
-   * come first.
+   * between the decision and its effect and hit a node that is involved. Of several such faults, it prefers the
+   * latest.
    */
   #findFault(blame: Blame, effect: Violation): FactOf<'fault-started'> | null {
     const witness = this.#witnessOf(effect)

@@ -1,6 +1,6 @@
 import type { Answer, Disclosure, CorrectAnswer } from '../classroom/questions/question.ts'
 
-/** For each option, the number of votes and the mean in percent of the confidences that were chosen, if any. */
+/** For each option, the number of votes and their mean confidence in percent, which is null if no voter chose one. */
 export type Votes = readonly { count: number; confidence: number | null }[]
 
 /** A question to the class, limited to what the receiving page may see. It can be answered while it is open. */

@@ -127,7 +127,7 @@ export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
     scoring: {
       invariants,
       metrics,
-      // A reply without a result is wrong in any network.
+      // Telling a client that an unfinished job is done violates the invariant without any fault.
       couldExpose: (_fault, { invariant }) => invariant !== 'at-least-once',
     },
     buttons: createButtons(t.buttons),

@@ -87,7 +87,7 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
       invariants,
       metrics,
       couldCause,
-      // A queue grows because its node is slow, not because the network is.
+      // Only a fault at a node, not one in the network, can explain a queue that is too long.
       couldExpose: ({ nodes }, { invariant }) => invariant !== 'short-line' || nodes.length > 0,
       objective: 'p99',
     },

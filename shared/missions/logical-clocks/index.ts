@@ -81,7 +81,7 @@ export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes>
     scoring: {
       invariants,
       metrics,
-      // A wrong timestamp or answer is wrong in any network. Only the order of delivery depends on faults.
+      // A wrong timestamp or answer violates these invariants without any fault.
       couldExpose: (_fault, { invariant }) =>
         !['clock-condition', 'vector-exactness', 'right-answer'].includes(invariant),
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },

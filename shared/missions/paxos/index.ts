@@ -80,7 +80,7 @@ export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
     scoring: {
       invariants,
       metrics,
-      // A value that no client requested is invalid in any network.
+      // Proposing a value that no client requested violates validity without any fault.
       couldExpose: (_fault, { invariant }) => invariant !== 'validity',
     },
     buttons: createButtons(t),

@@ -91,7 +91,7 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
     scoring: {
       invariants,
       metrics,
-      // Clocks matter only to a version that was taken from a clock, and they explain that mistake best.
+      // If the wrong move used the clock as a version, name only clock faults. Otherwise, name only other faults.
       couldExpose: (fault, _violation, move) =>
         fault.type.startsWith('clock-') === (move?.action.kind === 'store-with-timestamp'),
       replicationProgress: {

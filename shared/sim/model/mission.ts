@@ -242,8 +242,8 @@ export interface Workload<S extends MissionTypes> {
   history?: HistorySpec<S>
   /**
    * What clients can rely on, which the mission's contract tests check. `linearizable` is checked on the `history`.
-   * Anything weaker gives its standard name, such as `causal consistency`, and the invariants that check it on the
-   * replies that clients receive.
+   * Anything weaker gives its standard name, such as `causal consistency`, and the invariants that check it. At least
+   * one of them must check the replies that clients receive.
    */
   guarantee?: 'linearizable' | { name: string; invariants: readonly string[] }
 }
