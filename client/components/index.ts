@@ -6,7 +6,7 @@ export { Logo, Wordmark } from './stage/brand.tsx'
 export { MiniTopology, NodeGlyph, PacketGlyph } from './stage/glyphs.tsx'
 export type { NodeGlyphProps } from './stage/glyphs.tsx'
 export { Button, ShortcutButton, SegmentedControl, Slider } from './controls.tsx'
-export { ViolationItem, InboxCard, Notice, RequestTicket } from './inbox-cards.tsx'
+export { ViolationItem, InboxCard, Notice } from './inbox-cards.tsx'
 export {
   ClockDigits,
   FaultChip,

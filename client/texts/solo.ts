@@ -29,16 +29,14 @@ export const english = {
   you: 'You',
   alone: 'Runs in this page',
   aloneNote: 'Nothing is sent anywhere: your network does not matter here.',
-  pause: 'Pause',
-  goOn: 'Resume',
-  end: 'End',
+  end: 'End the round',
   skip: 'Skip the rest',
   skipNote: 'The round runs to its end at once, and you do nothing in it.',
   knowIt: 'I know who',
-  stopped: 'The round is paused. Nothing is lost.',
   // After the round
   over: 'The round is over.',
   botLogs: {
+    drawer: 'Bot logs',
     title: 'Bot logs of your peers',
     empty: 'Nothing yet. One peer will break a rule.',
     clues: 'These lines showed it',

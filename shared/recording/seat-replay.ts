@@ -1,6 +1,8 @@
 import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
 import { ReplaySeeker } from './seek.ts'
+import { addToTally, EMPTY_TALLY } from '../seat/client-tally.ts'
+import type { ClientTally } from '../seat/client-tally.ts'
 import { RECENT_FACTS_MAX, SeatView } from '../seat/seat-view.ts'
 import type { SeatUpdateSink } from '../seat/seat-view.ts'
 import { adjustClock, clockAt, createClock } from '../sim/engine/clock.ts'
@@ -102,9 +104,9 @@ export class SeatReplay {
   #reset(fromMs: SimMs, page: TimedPage): SeatView {
     const { header } = this.#replayed.recording
     const sim = fromMs < 0 ? this.#seeker.rewind() : this.#seeker.seek(fromMs)
-    const { past, clockMinMs } = this.#historyUntil(fromMs)
+    const { past, clockMinMs, tally } = this.#historyUntil(fromMs)
     const visible = past.map(entry => entry.fact)
-    const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, visible)
+    const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, visible, tally)
     page.setTime(Math.max(0, fromMs))
     // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
     view.sendSnapshot({
@@ -122,9 +124,9 @@ export class SeatReplay {
 
   /**
    * Returns the facts that the student's page held at `ms`: those since the node's last restart, and those in the
-   * snapshot sent at that restart. Also returns the highest value that the clock showed before any jump.
+   * snapshot sent at that restart. Also returns the tally, and the highest value that the clock showed before any jump.
    */
-  #historyUntil(ms: SimMs): { past: TimedFact[]; clockMinMs: ClockMs } {
+  #historyUntil(ms: SimMs): { past: TimedFact[]; clockMinMs: ClockMs; tally: ClientTally } {
     const {
       facts,
       recording: { header },
@@ -132,6 +134,7 @@ export class SeatReplay {
     const clock = createClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
     const past: TimedFact[] = []
     let clockMinMs = 0
+    let tally = EMPTY_TALLY
     let stoppedAtMs: SimMs | null = null
     let restartedAtMs: SimMs | null = null
     for (const n of this.#ownFacts) {
@@ -150,6 +153,7 @@ export class SeatReplay {
         hiddenFields: missionOf(header).protocol.hiddenFields,
       })
       if (visible === null) continue
+      tally = addToTally(missionOf(header), tally, visible)
       past.push({ fact: visible, atMs: fact.atMs })
       if (visible.kind === 'restarted') restartedAtMs = fact.atMs
       // The snapshot also includes what the node did at the moment of its restart.
@@ -158,7 +162,7 @@ export class SeatReplay {
       // The restart sent a new snapshot, so the page rendered all these facts with the node's state at that time.
       for (const entry of past) entry.atMs = fact.atMs
     }
-    return { past, clockMinMs }
+    return { past, clockMinMs, tally }
   }
 
   /** Returns the node's state at the arrival of each request that is open, or finished and still on screen. */

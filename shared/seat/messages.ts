@@ -1,5 +1,6 @@
 import type { Operation } from 'fast-json-patch'
 import type { Level, Self, MissionTypes } from '../sim/model/types.ts'
+import type { ClientTally } from './client-tally.ts'
 import type { VisibleFact } from './visibility.ts'
 
 export interface SelfSnapshot {
@@ -9,6 +10,8 @@ export interface SelfSnapshot {
   self: Self
   /** The most recent facts at this node, oldest first. */
   visibleFacts: VisibleFact[]
+  /** What has become of the node's clients since the round began. */
+  tally: ClientTally
   frozen: boolean
   /**
    * Present while the node is paused: the simulated time since the pause began, and the student's queued actions. A

@@ -9,6 +9,8 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
+import { addToTally, EMPTY_TALLY } from './client-tally.ts'
+import type { ClientTally } from './client-tally.ts'
 import { diffJson } from './json-patch.ts'
 import { visibleTo, withoutHiddenFields } from './visibility.ts'
 import type { VisibleFact } from './visibility.ts'
@@ -38,6 +40,7 @@ export class SeatView {
   readonly #cluster: LiveCluster
   readonly #seat: number
   #visibleFacts: VisibleFact[] = []
+  #tally: ClientTally
   #unsent: VisibleFact[] = []
   /** Whether the node has taken a step since the last flush. */
   #stepped = false
@@ -47,10 +50,11 @@ export class SeatView {
   #sentFrozen = false
   #sentDown = false
 
-  /** `visibleFacts` holds the node's earlier facts, for a view that is created in the middle of a round. */
-  constructor(cluster: LiveCluster, seat: number, visibleFacts: readonly VisibleFact[] = []) {
+  /** `visibleFacts` and `tally` hold the node's past, for a view that is created in the middle of a round. */
+  constructor(cluster: LiveCluster, seat: number, visibleFacts: readonly VisibleFact[] = [], tally = EMPTY_TALLY) {
     this.#cluster = cluster
     this.#seat = seat
+    this.#tally = tally
     this.#visibleFacts = visibleFacts.slice(-RECENT_FACTS_MAX)
   }
 
@@ -76,6 +80,7 @@ export class SeatView {
     const { hiddenFields } = this.#cluster.mission.protocol
     const visibleFacts = visibleTo(fact, { kind: 'student', node: node.self.id, clock: node.clock, hiddenFields })
     if (visibleFacts === null) return
+    this.#tally = addToTally(this.#cluster.mission, this.#tally, visibleFacts)
     this.#unsent.push(visibleFacts)
     this.#visibleFacts.push(visibleFacts)
     if (this.#visibleFacts.length > RECENT_FACTS_MAX * 2)
@@ -155,6 +160,7 @@ export class SeatView {
       level: node.level,
       self: this.#selfNow(),
       visibleFacts: this.#visibleFacts.slice(-RECENT_FACTS_MAX),
+      tally: this.#tally,
       frozen: node.pausedAtMs !== null,
       ...(node.pausedAtMs === null
         ? {}

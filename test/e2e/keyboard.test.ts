@@ -5,7 +5,7 @@ import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
 import type { TestApp } from './browser.ts'
 import { newStrictPage } from './page-pool.ts'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 
 /** Opens a page that records any pointer press, so that a test can assert that it used only the keyboard. */
 
@@ -125,7 +125,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
       await page.getByText('Your instructor asks').waitFor()
       await page.locator('.now', { hasText: 'Answer your instructor.' }).waitFor()
-      await page.waitForTimeout(SHORTCUT_GUARD_MS)
+      await page.waitForTimeout(PRESS_GUARD_MS)
       await page.keyboard.press('2')
       await page.getByText('Answered.').waitFor()
       await page.locator('.now', { hasText: 'The round is paused until your instructor resumes it.' }).waitFor()

@@ -1,6 +1,6 @@
 import { expectOk, until } from '../server/harness/classroom.ts'
 import type { ClassTourContext } from './tour-context.ts'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 
 /**
  * Two peers start an election in the same term and the student votes for both: an active card, a warning and a
@@ -97,7 +97,7 @@ export async function tourStudentQuestions({
   await instructorView.getByRole('button', { name: 'Freeze and ask the class' }).click()
   await student.getByText('Press its number, or click.').waitFor()
   await capture('round-question', student, true)
-  await student.waitForTimeout(SHORTCUT_GUARD_MS)
+  await student.waitForTimeout(PRESS_GUARD_MS)
   await student.keyboard.press('2')
   await student.getByText('Answered.').waitFor()
   await capture('round-answered', student, true)

@@ -11,7 +11,7 @@ import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
-import type { Seed, Settings } from '#shared/sim/model/types.ts'
+import type { Seed, Self, Settings } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -58,10 +58,14 @@ export interface LocalConnection extends RoomConnection {
   submit(input: UntimedInput): void
   pause(on: boolean): void
   end(): void
+  /** Skips ahead until `isDue` holds for the state of the student's node, the node stops, or the round ends. */
+  skipUntil(isDue: (self: Self) => boolean): void
   /** Simulates the rest of the round at once, with no further actions by the student. */
   runToEnd(): void
 }
 
+/** While skipping ahead, the node's state is checked at this interval of simulated time. */
+const SKIP_STEP_MS = 250
 const TIMER_MS_MAX = 1_000
 /** Shortest wall-clock interval between metrics messages. */
 const METRICS_INTERVAL_MS = 500
@@ -308,6 +312,18 @@ export function createLocalConnection(
     },
     end() {
       submit({ kind: 'end' })
+    },
+    skipUntil(isDue) {
+      const isRunning = (node = sim.world.nodes[seat]): boolean => node?.isUp === true && node.pausedAtMs === null
+      run()
+      while (!sim.world.ended && isRunning() && !isDue(sim.self(seat))) {
+        clock.set(sim.world.nowMs + SKIP_STEP_MS, now())
+        run()
+      }
+      // A snapshot instead of steps, so that the page does not animate all the skipped messages at once.
+      view.sendSnapshot(page)
+      pump()
+      publishLobby()
     },
     runToEnd() {
       run()

@@ -1,5 +1,8 @@
 /** A press is ignored for this long after the buttons change, because the student was aiming for the old ones. */
 export const PRESS_GUARD_MS = 400
+/** Time window for the second press that confirms a warning. The minimum stops a double click from confirming. */
+export const CONFIRM_MS_MIN = 250
+export const CONFIRM_MS_MAX = 8_000
 
 /** Decides whether a press was meant for the buttons that are on screen now. Times are on the page's clock. */
 export interface PressGuard {

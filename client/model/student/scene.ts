@@ -1,7 +1,6 @@
 import type { StudentView } from '#shared/sim/model/view/screen.ts'
 import type { ClockMs, NodeId } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
-import type { RunningTimer } from './timers.ts'
 import { texts } from '../../texts/play.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
@@ -13,11 +12,7 @@ export interface StudentSceneState {
   packets: StagePacket[]
   frozen: boolean
   crashed: boolean
-  selectedPeer: NodeId | null
-  timers: readonly RunningTimer[]
   isBot(id: NodeId): boolean
-  /** Whether the mission's own drawing occupies the centre of the stage, which leaves less room for labels. */
-  isFramed?: boolean
 }
 
 function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState): StageNode {
@@ -26,7 +21,7 @@ function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState):
     id,
     shape: sceneState.isBot(id) ? ('square' as const) : ('circle' as const),
     own: false,
-    selected: sceneState.selectedPeer === id,
+    selected: false,
     badge: null,
   }
   // A crashed node knows nothing about its peers.
@@ -40,10 +35,7 @@ function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState):
       state: 'silent',
       ring: null,
       freshness: 0,
-      labelLines:
-        sceneState.isFramed === true && peer !== undefined && peer.note !== null
-          ? [peer.note, texts.notHeard]
-          : [texts.notHeard, texts.nothingSince],
+      labelLines: [texts.notHeard, texts.nothingSince],
     }
   }
   const silentMs = sceneState.clockMs - peer.lastHeardAtMs
@@ -67,10 +59,6 @@ function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState):
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
           texts.lastHeard(formatSecondsWithUnit(silentMs, 'running')),
         ]
-  // Around the mission's drawing, a stage with little height fits only a label's first line. For a responsive peer, its
-  // note is more useful there than "alive".
-  const framedLines = (note: string): string[] =>
-    silentMs > peer.suspectAfterMs ? [...statusLines.slice(0, 1), note] : [note, ...statusLines.slice(0, 1)]
   return {
     ...base,
     fill: peer.fill,
@@ -78,16 +66,18 @@ function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState):
     state: 'ok',
     ring: { fraction: freshness },
     freshness,
-    labelLines:
-      peer.note === null
-        ? statusLines
-        : sceneState.isFramed === true
-          ? framedLines(peer.note)
-          : [...statusLines, peer.note],
+    labelLines: peer.note === null ? statusLines : [...statusLines, peer.note],
   }
 }
 
-/** Builds the student's scene: their node in the centre, and its peers as the node believes them to be. */
+function describeCountdown({ countdown, role }: StudentView, leftMs: number): string {
+  if (countdown === null) return role
+  return leftMs > 0
+    ? texts.ringIn(countdown.label, formatSecondsWithUnit(leftMs, 'running'))
+    : texts.ringNow(countdown.label)
+}
+
+/** Builds the instructor's view of what one node knows: the node in the centre, and its peers as the node believes them to be. */
 export function buildStudentScene(
   own: NodeId,
   peers: readonly NodeId[],
@@ -110,21 +100,7 @@ export function buildStudentScene(
       countdown === null || sceneState.crashed
         ? null
         : { fraction: clampedRatio(leftMs, countdown.dueMs - countdown.fromMs) },
-    timers: sceneState.crashed ? [] : sceneState.timers.map(timer => timer.fraction),
-    labelLines: sceneState.crashed
-      ? []
-      : [
-          ...(countdown === null
-            ? [view.role]
-            : [
-                leftMs > 0
-                  ? texts.ringIn(countdown.label, formatSecondsWithUnit(leftMs, 'running'))
-                  : texts.ringNow(countdown.label),
-              ]),
-          ...sceneState.timers.map(timer =>
-            texts.ringIn(timer.label, formatSecondsWithUnit(timer.remainingMs, 'running')),
-          ),
-        ].slice(0, sceneState.isFramed === true ? 2 : undefined),
+    labelLines: sceneState.crashed ? [] : [describeCountdown(view, leftMs)],
   }
   return {
     viewport: 'student',
@@ -132,7 +108,6 @@ export function buildStudentScene(
     partitions: [],
     dark: sceneState.crashed,
     frozen: sceneState.frozen,
-    hasDrawing: sceneState.isFramed === true,
     nodes: [self, ...peers.map(id => peerNode(id, view, sceneState))],
     packets: sceneState.crashed ? [] : sceneState.packets,
   }

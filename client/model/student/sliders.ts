@@ -5,13 +5,38 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
-import type { Action, InputController, Slider } from './action-panel.ts'
+import type { PartialAction } from '#shared/sim/model/view/board.ts'
+import type { ActionQueue } from './action-queue.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value is sent once its slider has not moved for this long. */
 export const SLIDER_DEBOUNCE_MS = 300
-/** Most sliders on screen at once; the same limit as for buttons. */
+/** Most sliders on screen at once. */
 const SLIDERS_MAX = 6
+
+/** A numeric parameter of the node, shown as a slider. */
+export interface Slider {
+  /** Composed of the action, its target peer and the field name. */
+  id: string
+  /** Sliders of the same action are sent together. */
+  group: string
+  name: string
+  label: string
+  note: string | null
+  min: number
+  /** The highest value that the action does not refuse. */
+  max: number
+  step: number
+  unit: string
+  value: number
+  /** The action that sets it, with the current values of all its fields. */
+  action: PartialAction
+  /**
+   * Actions that return control to the rule that also sets this value. Empty while the rule has control; null if there
+   * is no such rule.
+   */
+  restoreActions: readonly PartialAction[] | null
+}
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 type Integer = Extract<Field, { type: 'integer' }>
@@ -38,7 +63,13 @@ export function tunableScope(mission: Mission): 'nothing' | 'numbers' | 'peers t
 }
 
 /** Returns the highest value of a field that the action does not refuse, with the other fields unchanged. */
-function maxAllowedValue(spec: Spec, self: Self, action: Action, name: string, { min, max, step }: Integer): number {
+function maxAllowedValue(
+  spec: Spec,
+  self: Self,
+  action: PartialAction,
+  name: string,
+  { min, max, step }: Integer,
+): number {
   let value = max
   while (value > min && (spec.refusal?.(self, { ...action, [name]: value }) ?? null) !== null) value -= step
   return value
@@ -60,13 +91,13 @@ export function buildSliders(mission: Mission, self: Self, target: NodeId | null
       const values = Object.fromEntries(
         numbers.map(([name, field]) => [name, currentValues[name] ?? field.defaultValue]),
       )
-      const action: Action = {
+      const action: PartialAction = {
         kind,
         ...values,
         ...(peerField === null || selectedPeer === null ? {} : { [peerField]: selectedPeer }),
       }
       const group = peerField === null ? kind : `${kind} ${selectedPeer}`
-      const restoreActions = (spec.resetToAuto?.(self, selectedPeer) ?? null) as readonly Action[] | null
+      const restoreActions = (spec.resetToAuto?.(self, selectedPeer) ?? null) as readonly PartialAction[] | null
       return numbers.map(([name, field]) => ({
         id: `${group} ${name}`,
         group,
@@ -104,38 +135,37 @@ export interface SliderController {
 }
 
 export interface SliderDependencies {
-  controller: Pick<InputController, 'perform' | 'sending' | 'queued' | 'queuedActions'>
+  actions: Pick<ActionQueue, 'perform' | 'sending' | 'queued' | 'queuedActions'>
   isLive(): boolean
   warn(text: string): void
   metrics(): MetricsUpdate['values'] | null
 }
 
 /** Creates the controller. Values are debounced, and those of one action are sent together. */
-export function createSliderController({ controller, isLive, warn, metrics }: SliderDependencies): SliderController {
+export function createSliderController({ actions, isLive, warn, metrics }: SliderDependencies): SliderController {
   const localValues = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
   const metricsBeforeChange = signal<MetricsUpdate['values'] | null>(null)
   const debounceTimers = new Map<string, ReturnType<typeof setTimeout>>()
 
-  const isPending = (group: string): boolean =>
-    controller.sending.value.has(group) || controller.queued.value.has(group)
+  const isPending = (group: string): boolean => actions.sending.value.has(group) || actions.queued.value.has(group)
   const localValuesOf = (group: string): { readonly [name: string]: number } => {
     const values = localValues.value[group] ?? {}
     return debounceTimers.has(group) || isPending(group) ? values : {}
   }
 
   /** Returns a slider's action that is still queued at the node. After a reload, only the server knows its values. */
-  const pendingOf = (action: Action): Action | undefined =>
-    controller
+  const pendingOf = (action: PartialAction): PartialAction | undefined =>
+    actions
       .queuedActions()
       .findLast(queuedAction =>
         Object.entries(action).every(([name, value]) => typeof value === 'number' || queuedAction[name] === value),
       )
 
-  const send = (group: string, action: Action): void => {
+  const send = (group: string, action: PartialAction): void => {
     const values = localValuesOf(group)
     debounceTimers.delete(group)
     metricsBeforeChange.value = metrics()
-    controller.perform(group, { ...action, ...pendingOf(action), ...values })
+    actions.perform(group, { ...action, ...pendingOf(action), ...values })
     // Trigger a re-render, so that the slider snaps back if nothing was sent.
     localValues.value = { ...localValues.value, [group]: values }
   }
@@ -146,7 +176,7 @@ export function createSliderController({ controller, isLive, warn, metrics }: Sl
       localValuesOf(slider.group)[slider.name] ?? Number(pendingOf(slider.action)?.[slider.name] ?? slider.value),
     state({ group, name }) {
       if (localValuesOf(group)[name] === undefined) return 'still'
-      return debounceTimers.has(group) ? 'moving' : controller.sending.value.has(group) ? 'sending' : 'under way'
+      return debounceTimers.has(group) ? 'moving' : actions.sending.value.has(group) ? 'sending' : 'under way'
     },
     move({ group, name, action }, value) {
       if (!isLive()) return warn(texts.goneShort)
@@ -160,7 +190,7 @@ export function createSliderController({ controller, isLive, warn, metrics }: Sl
     },
     restoreRule({ group, restoreActions }) {
       metricsBeforeChange.value = metrics()
-      for (const action of restoreActions ?? []) controller.perform(`${group} back`, action)
+      for (const action of restoreActions ?? []) actions.perform(`${group} back`, action)
     },
   }
 }

@@ -23,8 +23,10 @@ import { waitForMission } from '../../localized/missions.ts'
 import { describeRequestFailure } from '../../localized/refusals.ts'
 import { createSliderController } from './sliders.ts'
 import type { SliderController } from './sliders.ts'
-import { createInputController } from './input-controller.ts'
-import type { InputController } from './action-panel.ts'
+import { createActionQueue } from './action-queue.ts'
+import type { ActionQueue } from './action-queue.ts'
+import { createCardController } from './card-controller.ts'
+import type { CardController } from './card-controller.ts'
 import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student-types.ts'
 import { texts } from '../../texts/play.ts'
@@ -43,7 +45,8 @@ export interface StudentSession {
   readonly code: string
   readonly link: RoomConnection
   readonly student: StudentModel
-  readonly controller: InputController
+  readonly actions: ActionQueue
+  readonly cards: CardController
   readonly sliders: SliderController
   /**
    * Answers an open question, or the crash prediction if `question` is null. Resolves to null, or to the reason for a
@@ -104,20 +107,19 @@ export function createStudentSession({
       isListed.value = isOnList
       onWelcome(welcomeToken, isOnList)
     },
-    outcome => controller.handleOutcome(outcome),
+    outcome => {
+      actions.handleOutcome(outcome)
+      cards.handleOutcome(outcome)
+    },
     missionOf,
   )
   const link = connectLink(student.handlers)
   const isLive = (): boolean => link.state.value === 'live'
   const warn = (text: string): void => student.notify(text, 'warning')
-  const controller: InputController = createInputController({
-    now,
-    isLive,
-    isPaused: () => student.isPaused.value,
-    warn,
-    act: action => link.request('act', { action }),
-  })
-  const sliders = createSliderController({ controller, isLive, warn, metrics: () => student.recentMetrics.value })
+  const actions: ActionQueue = createActionQueue({ isLive, warn, act: action => link.request('act', { action }) })
+  // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
+  const cards: CardController = createCardController({ now, actions, onActivity: () => void link.request('play', {}) })
+  const sliders = createSliderController({ actions, isLive, warn, metrics: () => student.recentMetrics.value })
   const theme = signal(loadTheme())
   const seating = computed<OwnSeating | null>(() => {
     const id = student.studentId.value
@@ -138,11 +140,6 @@ export function createStudentSession({
       seating.value?.seats.find(seat => seat.student === student.studentId.value)?.playedBy === 'bot',
   )
   const disposers = [
-    // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
-    effect(() => {
-      if (isSolo !== true && (controller.confirmingId.value ?? controller.editingId.value) !== null)
-        void link.request('play', {})
-    }),
     effect(() => {
       const lobby = link.lobby.value
       student.setSpeed(lobby === null || lobby.phase !== 'round' || lobby.paused ? 0 : lobby.speed)
@@ -156,7 +153,8 @@ export function createStudentSession({
     code,
     link,
     student,
-    controller,
+    actions,
+    cards,
     sliders,
     answer,
     theme,

@@ -2,6 +2,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
+import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
@@ -48,6 +49,8 @@ export type ActionOutcome =
 export interface StudentModel {
   readonly seat: ReadonlySignal<SeatState | null>
   readonly outcomes: ReadonlySignal<readonly RequestOutcome[]>
+  /** What has become of the node's clients since the round began. */
+  readonly tally: ReadonlySignal<ClientTally>
   /** The label of the button that the student pressed for each message, by message number. */
   readonly answerLabels: ReadonlyMap<number, string>
   readonly isPaused: ReadonlySignal<boolean>

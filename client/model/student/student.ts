@@ -7,6 +7,7 @@ import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
+import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
@@ -43,6 +44,7 @@ export function createStudentModel(
 ): StudentModel {
   const seat = signal<SeatState | null>(null)
   const outcomes = signal<readonly RequestOutcome[]>([])
+  const tally = signal(EMPTY_TALLY)
   const isPaused = signal(false)
   const crash = signal<CrashState | null>(null)
   const recording = signal<{ round: number; mission: string; name: string; id: string } | null>(null)
@@ -95,6 +97,7 @@ export function createStudentModel(
 
   /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */
   function applyFact(current: SeatState, item: VisibleFact, isLive: boolean): void {
+    if (isLive) tally.value = addToTally(current.mission, tally.value, item)
     switch (item.kind) {
       case 'requested': {
         const { command } = current.mission.view.describeRequest(current.self, {
@@ -152,6 +155,7 @@ export function createStudentModel(
     answerLabels.clear()
     packets.clear()
     outcomes.value = []
+    tally.value = snapshot.tally
     onActionOutcome(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
     const current: SeatState = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
     for (const item of snapshot.visibleFacts)
@@ -239,6 +243,7 @@ export function createStudentModel(
   return {
     seat,
     outcomes,
+    tally,
     answerLabels,
     isPaused,
     lastResume,

@@ -7,7 +7,7 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { Json, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
-import type { StudentFilledField } from '../student/action-panel.ts'
+import type { StudentFilledField } from '../student/missing-fields.ts'
 import { formatValueWithUnit } from '../student/sliders.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 

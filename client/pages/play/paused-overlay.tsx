@@ -5,6 +5,8 @@ import { useEffect, useState } from 'preact/hooks'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { ShortcutButton } from '../../components/controls.tsx'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
+import { readKey } from '../../model/read-key.ts'
 import { setTabItem, getTabItem } from '../../link/storage/tab-storage.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
@@ -16,17 +18,7 @@ export const PAUSE_OVERLAY_DELAY_MS = 2_000
 const GUESSES = ['nothing', 'clock', 'peers'] as const
 type Guess = (typeof GUESSES)[number]
 const storedGuess = (): Guess | undefined => GUESSES.find(option => option === getTabItem('guess'))
-export const GUESS_SHORTCUTS = 'XYZ'
-
-/**
- * If `key` is one of `GUESS_SHORTCUTS`, clicks the matching answer of the paused overlay's question or of the bet card,
- * whichever is visible.
- */
-export function pressGuessShortcut(key: string): void {
-  document
-    .querySelectorAll<HTMLElement>('.asleep .key, .bet .key')
-    [GUESS_SHORTCUTS.split('').indexOf(key.toUpperCase())]?.click()
-}
+const GUESS_SHORTCUTS = ['X', 'Y', 'Z']
 
 /**
  * Overlay for a paused node. It reveals neither the cause of the pause nor when it will end. The answers use letter
@@ -42,7 +34,7 @@ export function PausedOverlay({
   pausedForMs: number
 }) {
   const [guess, setGuess] = useState(storedGuess)
-  const { student, controller } = game
+  const { student, actions } = game
   const { id } = seat.self
   const t = texts.asleep
   useEffect(() => {
@@ -60,8 +52,16 @@ export function PausedOverlay({
       )
     }
   }, [student, id])
+  const choose = (option: Guess): void => {
+    setTabItem('guess', option)
+    setGuess(option)
+  }
+  useShortcutKeys(event => {
+    const option = GUESSES[GUESS_SHORTCUTS.indexOf(readKey(event).toUpperCase())]
+    if (option !== undefined) choose(option)
+  })
   const pendingLabels = new Set(
-    controller.queuedActions().flatMap(({ kind }) => seat.mission.protocol.actions[kind]?.label(seat.self) ?? []),
+    actions.queuedActions().flatMap(({ kind }) => seat.mission.protocol.actions[kind]?.label(seat.self) ?? []),
   )
   return (
     <section class="asleep" aria-labelledby="asleep-title">
@@ -85,14 +85,11 @@ export function PausedOverlay({
         {GUESSES.map((option, index) => (
           <ShortcutButton
             key={option}
-            shortcut={GUESS_SHORTCUTS.charAt(index)}
+            shortcut={GUESS_SHORTCUTS[index] ?? null}
             label={t.answers[option]}
             consequence={option === guess ? texts.yourAnswer : null}
             state={guess === undefined ? 'hot' : option === guess ? 'pressed' : 'rest'}
-            onPress={() => {
-              setTabItem('guess', option)
-              setGuess(option)
-            }}
+            onPress={() => choose(option)}
           />
         ))}
       </fieldset>

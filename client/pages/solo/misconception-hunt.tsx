@@ -6,8 +6,7 @@ import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
 import type { HiddenMisconception } from '../../solo/hidden-misconception.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-
-const LATEST_ENTRIES_MAX = 3
+import type { SoloControls } from '../play/round/round.tsx'
 
 function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
   return (
@@ -21,15 +20,14 @@ function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
   )
 }
 
-/** Shows the peers' latest bot log entries during the round, newest first. */
-export function LatestBotLogs({ entries }: { entries: readonly BotLogEntry[] }) {
-  return (
-    <section class="bet">
-      <h3>{texts.botLogs.title}</h3>
-      {entries.length === 0 && <p>{texts.botLogs.empty}</p>}
-      <BotLogList entries={entries.slice(-LATEST_ENTRIES_MAX).toReversed()} />
-    </section>
-  )
+/** Presents the peers' bot logs during the round, newest first. */
+export function describeBotLogs(entries: readonly BotLogEntry[]): SoloControls['botLogs'] {
+  const last = entries.at(-1)
+  return {
+    title: texts.botLogs.drawer,
+    content: last === undefined ? <p>{texts.botLogs.empty}</p> : <BotLogList entries={entries.toReversed()} />,
+    latest: last === undefined ? texts.botLogs.empty : `**${last.node}:** ${last.text}`,
+  }
 }
 
 /** Before the debrief, asks which peer had which misconception, beside the full bot logs. */

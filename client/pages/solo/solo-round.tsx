@@ -3,8 +3,8 @@ import { texts } from '../../texts/solo.ts'
 import { RoundScreen } from '../play/round/round.tsx'
 import { SoloDebrief } from './solo-debrief.tsx'
 import type { SoloDebriefProps } from './solo-debrief.tsx'
-import { Button } from '../../components/controls.tsx'
-import { LatestBotLogs } from './misconception-hunt.tsx'
+import type { MenuItem } from '../play/round/menu.tsx'
+import { describeBotLogs } from './misconception-hunt.tsx'
 import { saveRound } from '../../solo/saved-round.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
 import './solo.css'
@@ -36,37 +36,16 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
   }, [solo])
   if (solo.isOver.value) return <SoloDebrief solo={solo} {...debriefProps} />
   if (seat === null) return null
+  const end: MenuItem = requiresFullRound
+    ? { icon: 'step', label: texts.skip, note: texts.skipNote, onPress: () => link.runToEnd() }
+    : { icon: 'cross', label: solo.hidden === null ? texts.end : texts.knowIt, onPress: () => link.end() }
+  const botLogs = solo.hidden === null ? undefined : describeBotLogs(solo.botLogs)
   return (
     <RoundScreen
       game={game}
       lobby={lobby}
       seat={seat}
-      aside={() => (solo.hidden === null ? null : <LatestBotLogs entries={solo.botLogs} />)}
-      tools={
-        <>
-          <Button
-            kind={lobby.paused ? 'light' : 'quiet'}
-            icon={lobby.paused ? 'play' : 'pause'}
-            onClick={() => link.pause(!lobby.paused)}
-          >
-            {lobby.paused ? texts.goOn : texts.pause}
-          </Button>
-          {requiresFullRound ? (
-            <Button kind="quiet" icon="step" title={texts.skipNote} onClick={() => link.runToEnd()}>
-              {texts.skip}
-            </Button>
-          ) : (
-            <Button kind="quiet" icon="cross" onClick={() => link.end()}>
-              {solo.hidden === null ? texts.end : texts.knowIt}
-            </Button>
-          )}
-          {lobby.paused && (
-            <span class="stopped" role="status">
-              {texts.stopped}
-            </span>
-          )}
-        </>
-      }
+      solo={{ pause: link.pause, skipUntil: link.skipUntil, end, botLogs }}
     />
   )
 }

@@ -3,81 +3,36 @@ import {
   InboxCard,
   FaultChip,
   Icon,
-  ShortcutButton,
   Notice,
-  RequestTicket,
   PartitionGlyph,
   TallyChart,
 } from '../../components/index.ts'
 
 const noop = () => undefined
 
-/** Samples of inbox cards, requests, faults and violations. */
+/** Samples of inbox cards, faults and violations. */
 export function CardSamples() {
   return (
     <>
       <section data-part="inbox">
         <h3>Inbox</h3>
         <InboxCard
-          state="hot"
           packet={{ family: 'ask', glyph: 'R' }}
           sentence="D asks for your vote in term 3"
-          explanation="You are in term 2. You have not voted in term 3."
+          explanation="You: Grant."
           kind="REQUEST_VOTE"
-          age="0.4 s ago"
-        >
-          <ShortcutButton shortcut={1} label="Grant" state="hot" onPress={noop} />
-          <ShortcutButton shortcut={2} label="Deny" state="hot" onPress={noop} />
-        </InboxCard>
+          age="1 s ago"
+        />
         <InboxCard
-          state="new"
           packet={{ family: 'beat', glyph: 'H' }}
           sentence="A says it leads term 2"
           kind="HEARTBEAT"
-          age="1.1 s ago"
-        />
-        <InboxCard
-          state="done"
-          packet={{ family: 'answer', glyph: 'Y' }}
-          sentence="D votes for you in term 1"
-          explanation="Term 1 is over."
-          kind="VOTE"
-          age="4.2 s ago"
-        />
-        <InboxCard
-          state="old"
-          packet={{ family: 'beat', glyph: 'H' }}
-          sentence="A says it leads term 2"
-          kind="HEARTBEAT"
-          age="7.2 s ago"
+          age="7 s ago"
         />
         <Notice>D wants your vote.</Notice>
         <Notice kind="error">Your network is gone. A bot plays C until you are back.</Notice>
       </section>
-      <section data-part="requests">
-        <h3>Requests</h3>
-        <RequestTicket
-          isActive
-          command="get color"
-          secondsLeft={6}
-          secondsTotal={18}
-          localState={
-            <>
-              You hold <code>blue</code>. You believe A leads.
-            </>
-          }
-        >
-          <ShortcutButton shortcut={3} label="Answer" consequence="blue" state="hot" onPress={noop} />
-          <ShortcutButton shortcut={4} label="Redirect" consequence="to A" state="hot" onPress={noop} />
-        </RequestTicket>
-        <RequestTicket
-          isActive={false}
-          command="put color=red"
-          secondsLeft={4}
-          secondsTotal={18}
-          localState="Next in the queue."
-          onPick={noop}
-        />
+      <section data-part="faults">
         <h3>Faults</h3>
         <FaultChip
           icon="delay"

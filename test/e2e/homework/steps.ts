@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
+import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'

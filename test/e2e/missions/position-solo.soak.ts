@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import { setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
@@ -26,7 +26,7 @@ test('a student who committed the old entry in Figure 8 truncates it, and the de
   await resumeSoloRound(page, mission, recording, truncatedAtMs - 1)
   await page.getByRole('button', { name: 'Resume' }).click()
   await truncate.waitFor()
-  await page.waitForTimeout(SHORTCUT_GUARD_MS)
+  await page.waitForTimeout(PRESS_GUARD_MS)
   await truncate.click()
   await truncate.waitFor({ state: 'detached' })
   await page.getByRole('button', { name: /^End/ }).click()

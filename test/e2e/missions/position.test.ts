@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
@@ -29,7 +29,7 @@ describe.skipIf(isMissing('chromium'))('a start position in a class', () => {
       if ((await commit.count()) > 0) await ada.keyboard.press('6')
       return (await commit.count()) === 0
     }
-    await expect.poll(isCommitted, { timeout: 30_000, interval: SHORTCUT_GUARD_MS }).toBe(true)
+    await expect.poll(isCommitted, { timeout: 30_000, interval: PRESS_GUARD_MS }).toBe(true)
     await expectOk(instructor.command({ kind: 'end' }))
     for (const page of [ada, instructorView]) {
       await page.getByRole('heading', { name: /Is it committed\?/ }).waitFor()

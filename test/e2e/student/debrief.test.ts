@@ -4,7 +4,7 @@ import { expectOk } from '../../server/harness/classroom.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { setUpFlakyStudent } from './flaky-student.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 import { resumeSoloRound } from './resume-solo.ts'
@@ -22,7 +22,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await page.locator('.bet').getByText('Crashed, slow or partitioned?').waitFor()
     await expectOk(instructor.command({ kind: 'pause' }))
-    await page.waitForTimeout(SHORTCUT_GUARD_MS)
+    await page.waitForTimeout(PRESS_GUARD_MS)
     await page.keyboard.press('z')
     await page.getByText('Your bet: “Partitioned”.').waitFor()
     await page.reload()

@@ -48,8 +48,7 @@ export const nodeClockMs = (
     : Math.max(0, nowMs + CLOCK_START_MS + cluster.observer.offsetMs(node, nowMs))
 
 /**
- * Builds the stage as the node's student sees it, from the same state and with the same function, including the node's
- * outgoing and delivered messages.
+ * Builds the stage from the state that the node's student has, including the node's outgoing and delivered messages.
  */
 export function buildNodeScene(
   cluster: ObservedCluster,
@@ -69,8 +68,6 @@ export function buildNodeScene(
     packets,
     frozen,
     crashed,
-    selectedPeer: null,
-    timers: [],
     isBot,
   })
 }

@@ -22,7 +22,7 @@ import { BeliefMap } from './belief-map.tsx'
 import type { Recording } from '#shared/recording/format.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import { SHORTCUT_GUARD_MS } from '../../../model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '../../../model/student/press-guard.ts'
 import { selectKeyMoments } from '#shared/debrief/key-moments.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
@@ -287,7 +287,7 @@ export function RoundSummary({ mission, recording, debrief, metrics, previousSta
     },
   ]
   const press = (index: number): void => {
-    if (performance.now() - mountedAtMs >= SHORTCUT_GUARD_MS) nextSteps[index]?.run()
+    if (performance.now() - mountedAtMs >= PRESS_GUARD_MS) nextSteps[index]?.run()
   }
   useShortcutKeys(event => (isLifting ? setLifting(false) : press((digitOf(event) ?? 0) - 1)))
   return (

@@ -1,15 +1,16 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
-import { SegmentedControl } from '../../../components/controls.tsx'
+import { Icon } from '../../../components/icon.tsx'
 import type { CrashState, SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { ConfidencePicker } from './question.tsx'
+import { DecisionCard } from './decision-card.tsx'
+import { confidences } from './question.tsx'
 import type { Confidence } from './question.tsx'
 import { useTick } from '../../../components/hooks/use-tick.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 
-/** Stage overlay for a crashed node, with a countdown to its restart. */
+/** Replaces the board of a crashed node, and counts down to its restart. */
 export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: number }) {
   useTick(250)
   const remainingMs = useRestartCountdown(game.student.crash.value, speed, game.now())
@@ -18,7 +19,7 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
   return (
     <section class="crashed">
       <div>
-        <h1>{texts.crashed}</h1>
+        <h2 role="alert">{texts.crashed}</h2>
         <p>{texts.crashedNote}</p>
       </div>
       {remainingMs === null || isRestartUnconfirmed ? (
@@ -35,10 +36,18 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
 }
 
 /**
- * Asks the student to predict what the node will remember after its restart. Gives feedback on unmount, when the node
- * restarts.
+ * Asks the student to predict what the node will remember after its restart, and then how sure they are. Gives feedback
+ * on unmount, when the node restarts.
  */
-export function RestartPredictionForm({ game, seat }: { game: StudentSession; seat: SeatState }) {
+export function RestartPredictionCard({
+  game,
+  seat,
+  hasKeys,
+}: {
+  game: StudentSession
+  seat: SeatState
+  hasKeys: boolean
+}) {
   const [question] = useState(() => crashQuestionOf(seat.mission.view.student(seat.self).statePanel))
   const [guess, setGuess] = useState('')
   const [confidence, setConfidence] = useState<Confidence | null>(null)
@@ -58,32 +67,40 @@ export function RestartPredictionForm({ game, seat }: { game: StudentSession; se
     },
     [],
   )
-  if (question === null) return null
-  const questionText = question.target === 'kept' ? texts.predictDurable : texts.predictGone
+  const common = { glyph: <Icon name="disk" sizePx={24} />, hasKeys }
+  if (question === null)
+    return (
+      <DecisionCard {...common} cardKey="crashed" facts={texts.clientsDown} options={[]} onPress={() => undefined} />
+    )
   // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
   const predict = (nextGuess: string, nextConfidence: Confidence | null): void => {
     setGuess(nextGuess)
     setConfidence(nextConfidence)
     void game.answer(null, question.options.indexOf(nextGuess), nextConfidence)
   }
-  return (
-    <div class="prediction">
-      <b>{questionText}</b>
-      <SegmentedControl
-        label={questionText}
-        value={guess}
-        onChange={next => predict(next, confidence)}
-        options={question.options.map(value => ({ value, label: value }))}
+  if (guess === '')
+    return (
+      <DecisionCard
+        {...common}
+        cardKey="prediction"
+        facts={question.target === 'kept' ? texts.predictDurable : texts.predictGone}
+        options={question.options.map(label => ({ id: label, label }))}
+        onPress={id => predict(id, null)}
       />
-      {guess !== '' && (
-        <>
-          <ConfidencePicker value={confidence} onChange={next => predict(guess, next)} />
-          <span class="quiet" role="status">
-            {texts.predicted}
-          </span>
-        </>
-      )}
-    </div>
+    )
+  return (
+    <DecisionCard
+      {...common}
+      cardKey="confidence"
+      facts={texts.howSure}
+      feedback={{ kind: 'done', text: `${texts.card.youChose(guess)} ${texts.predicted}` }}
+      options={confidences.map(value => ({
+        id: String(value),
+        label: texts.confidence[value],
+        state: value === confidence ? 'spent' : 'rest',
+      }))}
+      onPress={id => predict(guess, confidences.find(value => String(value) === id) ?? null)}
+    />
   )
 }
 

@@ -99,7 +99,7 @@ function usePressGuard(buttons: string) {
 /** Shows one decision: its deadline, the facts, one rule, and options that look alike. Its size never changes. */
 export function DecisionCard(props: DecisionCardProps) {
   const { cardKey, facts, rule, feedback = null, deadline = null, options, onPress, hasKeys = true } = props
-  const { guard, isReady } = usePressGuard(JSON.stringify([cardKey, ...options.map(({ id }) => id)]))
+  const { guard, isReady } = usePressGuard(JSON.stringify([cardKey, hasKeys, ...options.map(({ id }) => id)]))
   const press = (option: DecisionOption, input: 'key' | 'touch'): void => {
     if (guard.accepts(input, performance.now()) && isPressable(option)) onPress(option.id)
   }

@@ -1,51 +1,52 @@
-import type { ComponentChildren } from 'preact'
+import { useRef, useState } from 'preact/hooks'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { RECENT_WINDOW_MS } from '#shared/analysis/recent-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
-import { InlineSlider } from '../../../components/controls.tsx'
+import { InlineSlider, SegmentedControl } from '../../../components/controls.tsx'
+import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { ObjectiveVerdict } from '../../../components/verdict.tsx'
 import { ViewPanels } from '../../../components/view-panels.tsx'
-import type { ActionPanel } from '../../../model/student/action-panel.ts'
-import { tunableScope, formatValueWithUnit } from '../../../model/student/sliders.ts'
+import { digitOf } from '../../../model/read-key.ts'
+import { buildSliders, tunableScope, formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { RuleCard } from './rule-card.tsx'
 
-/**
- * Returns the student's task at help level L3, where the rules run automatically and the student tunes their
- * parameters. The result has lines to display and text for screen readers.
- */
-export function policyPrompt({ mission }: SeatState): { visible: string[]; spoken: string } {
-  const settableKind = tunableScope(mission)
-  const lines =
-    settableKind === 'nothing'
-      ? [texts.nothingToSet]
-      : [mission.view.chart?.task ?? texts.setNow(RECENT_WINDOW_MS / 60_000)]
-  if (settableKind === 'peers too') lines.push(texts.pickPeer)
-  return { visible: lines, spoken: lines.join(' ') }
-}
+/** Returns the student's task at help level L3, where the rules run automatically and the student tunes them. */
+const describeTask = (mission: Mission): string =>
+  tunableScope(mission) === 'nothing'
+    ? texts.nothingToSet
+    : (mission.view.chart?.task ?? texts.setNow(RECENT_WINDOW_MS / 60_000))
 
-/** The controls at help level L3: sliders for the parameters, and the resulting metrics. */
-export function PolicyPanel({
-  game,
-  controls,
-  seat,
-}: {
-  game: StudentSession
-  controls: ActionPanel
-  seat: SeatState
-}) {
+/** Takes the card's place at help level L3: sliders for the parameters, and the cluster's metrics. */
+export function PolicyCard({ game, seat, hasKeys }: { game: StudentSession; seat: SeatState; hasKeys: boolean }) {
   const { sliders, link, student } = game
   const isDisconnected = link.state.value !== 'live'
-  const isQuestionOpen = student.question.value?.open === true
+  const { mission, self } = seat
+  const [peer, setPeer] = useState(self.peers[0] ?? null)
+  const dials = buildSliders(mission, self, peer)
+  const element = useRef<HTMLElement>(null)
+  useShortcutKeys(event => {
+    if (hasKeys) element.current?.querySelector<HTMLElement>(`[aria-keyshortcuts="${digitOf(event)}"]`)?.focus()
+  })
   return (
-    <div class="policy">
-      {controls.sliders.length > 0 && (
-        <div class="dials" role="group" aria-label={texts.numbers}>
-          {controls.sliders.map((dial, index) => {
+    <section class="policy" ref={element} aria-label={texts.numbers}>
+      <header>
+        <h2>{describeTask(mission)}</h2>
+        {tunableScope(mission) === 'peers too' && (
+          <SegmentedControl
+            label={texts.pickPeer}
+            options={self.peers.map(id => ({ value: id, label: id }))}
+            value={peer}
+            onChange={setPeer}
+          />
+        )}
+      </header>
+      {dials.length > 0 && (
+        <div class="dials">
+          {dials.map((dial, index) => {
             const value = sliders.valueOf(dial)
             const state = sliders.state(dial)
             // A paused node's screen does not update, not even this status.
@@ -74,7 +75,7 @@ export function PolicyPanel({
                 step={dial.step}
                 value={value}
                 text={formatValueWithUnit(value, dial.unit)}
-                shortcut={isQuestionOpen ? null : index + 1}
+                shortcut={hasKeys ? index + 1 : null}
                 note={isDisconnected ? texts.goneShort : dial.note}
                 statusText={statusText}
                 reset={giveBack}
@@ -85,69 +86,22 @@ export function PolicyPanel({
           })}
         </div>
       )}
-      {!hasMetricsAside(seat) && <RecentMetrics game={game} seat={seat} />}
-    </div>
+      <div class="policy-results" tabIndex={0} role="group" aria-label={texts.clusterMetrics}>
+        <MissionMetrics
+          mission={mission}
+          values={student.recentMetrics.value}
+          before={sliders.metricsBeforeChange.value}
+        />
+      </div>
+    </section>
   )
 }
 
-const RecentMetrics = ({ game: { student, sliders }, seat }: { game: StudentSession; seat: SeatState }) => (
-  <MissionMetrics
-    mission={seat.mission}
-    values={student.recentMetrics.value}
-    before={sliders.metricsBeforeChange.value}
-  />
-)
-
-/**
- * Whether the L3 metrics go beside the stage, which is the case when a mission's drawing needs the stage's full height.
- */
-export const hasMetricsAside = ({ mission, level }: SeatState): boolean =>
-  level === 'L3' && mission.view.drawing !== undefined
-
-/** Side panel with the metrics, in place of the client requests. */
-export const MetricsAside = ({
-  game,
-  seat,
-  children,
-}: {
-  game: StudentSession
-  seat: SeatState
-  children: ComponentChildren
-}) => (
-  <section class="side side-right" aria-label={texts.clusterMetrics}>
-    <h2 class="side-head">{texts.clusterMetrics}</h2>
-    <RecentMetrics game={game} seat={seat} />
-    {children}
-  </section>
-)
-
-/**
- * Side panel with the settings that the cluster has used before. Replaces the inbox at L3 in a mission with a chart.
- */
-export function PastSettingsAside({
-  game,
-  mission,
-  onRules,
-}: {
-  game: StudentSession
-  mission: Mission
-  onRules: () => void
-}) {
-  const chartData = game.student.chart.value
-  return (
-    <section class="side side-left" aria-label={texts.triedSettings}>
-      <h2 class="side-head">
-        {texts.triedSettings}
-        <span>{texts.newestFirst}</span>
-      </h2>
-      <div class="side-list" tabIndex={0} role="group" aria-label={texts.triedSettings}>
-        {chartData !== undefined && mission.view.chart !== undefined && (
-          <ViewPanels panels={[mission.view.chart.historyPanel(chartData)]} />
-        )}
-      </div>
-      <RuleCard mission={mission} level="L3" onOpen={onRules} />
-    </section>
-  )
+/** Lists the settings that the cluster has tried, with their results. */
+export function PastSettings({ game, mission }: { game: StudentSession; mission: Mission }) {
+  const data = game.student.chart.value
+  const { chart } = mission.view
+  return data === undefined || chart === undefined ? null : <ViewPanels panels={[chart.historyPanel(data)]} />
 }
 
 interface MissionMetricsProps {

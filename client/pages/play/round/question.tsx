@@ -7,7 +7,7 @@ import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { digitOf } from '../../../model/read-key.ts'
 
 /** The three selectable confidence levels, in percent. */
-const confidences = [50, 75, 95] as const
+export const confidences = [50, 75, 95] as const
 export type Confidence = (typeof confidences)[number]
 
 interface ConfidencePickerProps {
@@ -16,7 +16,7 @@ interface ConfidencePickerProps {
   onChange: (next: Confidence) => void
 }
 
-export function ConfidencePicker({ value, onChange }: ConfidencePickerProps) {
+function ConfidencePicker({ value, onChange }: ConfidencePickerProps) {
   return (
     <div class="question-sure">
       <span>{texts.howSure}</span>
@@ -68,7 +68,7 @@ let answerHandler: (digit: number) => void = () => undefined
 export const answerQuestionByDigit = (digit: number): void => answerHandler(digit)
 
 /**
- * Shows the instructor's question over the stage, with its options and a confidence picker, and afterwards the class's
+ * Shows the instructor's question over the board, with its options and a confidence picker, and afterwards the class's
  * votes.
  */
 export function QuestionSheet({ game }: { game: StudentSession }) {

@@ -1,395 +1,273 @@
+// The student's screen during a round, in a class, in solo play and in a replay.
+
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { formatDuration } from '#shared/i18n/format.ts'
+import { missionForRole } from '#shared/missions/resolve-text.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
+import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
+import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
+import { useTick } from '../../../components/hooks/use-tick.ts'
+import { Icon } from '../../../components/icon.tsx'
+import { LiveBoard } from '../../../components/stage/live-board.tsx'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { remainingMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { Icon } from '../../../components/icon.tsx'
-import { ClockDigits, StatePanel } from '../../../components/panels.tsx'
-import { Stage } from '../../../components/stage/stage.tsx'
-import { buildActionPanel, emptyActionPanel } from '../../../model/student/actions.ts'
-import type { ActionPanel } from '../../../model/student/action-panel.ts'
-import { createTimerTracker } from '../../../model/student/timers.ts'
-import { buildStudentScene } from '../../../model/student/scene.ts'
-import type { SeatState } from '../../../model/student/student-types.ts'
-import type { StageScene } from '../../../stage/scene.ts'
-import { texts } from '../../../texts/play.ts'
-import { CrashedOverlay } from './crashed.tsx'
-import { MissionDrawing } from '../../../components/stage/mission-drawing.tsx'
-import { ActionDock } from './dock.tsx'
-import type { StudentSession } from '../../../model/student/student-session.ts'
-import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './glossary-text.tsx'
-import { Inbox } from './inbox.tsx'
-import { answerQuestionByDigit, QuestionSheet } from './question.tsx'
-import { hasMetricsAside, MetricsAside, PastSettingsAside } from './policy.tsx'
-import { RequestsPanel } from './requests.tsx'
-import { RuleSheet } from './rule-card.tsx'
-import { ResultMeters } from './result-meters.tsx'
-import { playSound } from '../../../sound/index.ts'
-import type { ClockMs, Level } from '#shared/sim/model/types.ts'
-import { useTick } from '../../../components/hooks/use-tick.ts'
-import { Button } from '../../../components/controls.tsx'
-import { DisconnectedBanner, PlayTopBar } from './top-bar.tsx'
 import { nodeHasClients } from '../../../model/cluster/has-clients.ts'
-import { missionForRole } from '#shared/missions/resolve-text.ts'
-import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, pressGuessShortcut } from '../paused-overlay.tsx'
-import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { BetCard } from '../bet.tsx'
 import { digitOf, readKey } from '../../../model/read-key.ts'
+import type { CardView } from '../../../model/student/card-controller.ts'
+import { createPressGuard } from '../../../model/student/press-guard.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
+import type { SeatState } from '../../../model/student/student-types.ts'
+import { playSound } from '../../../sound/index.ts'
+import { texts } from '../../../texts/play.ts'
+import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from '../paused-overlay.tsx'
+import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
+import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
+import type { DrawerSpec } from './drawers.tsx'
+import { GlossaryTooltip } from './glossary-text.tsx'
+import { PlayMenu } from './menu.tsx'
+import type { MenuItem } from './menu.tsx'
+import { Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
+import { PlayLayout } from './play-layout.tsx'
+import { PastSettings, PolicyCard } from './policy.tsx'
+import { answerQuestionByDigit, QuestionSheet } from './question.tsx'
+import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
+import { SituationCard } from './situation-card.tsx'
+import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 
-/** A request plays one warning sound when it has less time left than this. */
+const REFRESH_MS = 200
+/** A situation plays one warning sound when it has less time left than this. */
 const DEADLINE_WARNING_MS = 5_000
+const RULES_DRAWER = 'rules'
+const EMPTY_BOARD: Board = { summary: '', marks: [] }
 
-/**
- * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At help level L3
- * only questions play a sound, since the node handles everything else automatically.
- */
-function useRoundSounds(
-  game: StudentSession,
-  controls: ActionPanel,
-  clockMs: ClockMs,
-  level: Level,
-  isEnabled: boolean,
-): void {
-  const { student } = game
-  const last = useRef({ lastMessageId: 0, lastOutcomeKey: 0, warnedRequests: new Set<number>(), questionId: 0 })
-  const lastMessageId = Math.max(0, ...controls.cards.map(card => card.message.n))
-  const lastOutcomeKey = student.outcomes.value[0]?.key ?? 0
-  const questionId = student.question.value?.n ?? 0
-  const urgentRequests = controls.tickets
-    .filter(({ request }) => request.deadlineAtMs - clockMs < DEADLINE_WARNING_MS)
-    .map(({ request }) => request.n)
-  useEffect(() => {
-    if (!isEnabled) return
-    const previous = last.current
-    const newlyUrgent = urgentRequests.filter(n => !previous.warnedRequests.has(n))
-    if (!student.isPaused.value && level !== 'L3') {
-      if (lastMessageId > previous.lastMessageId && previous.lastMessageId > 0) playSound('tick')
-      if (
-        lastOutcomeKey !== previous.lastOutcomeKey &&
-        student.outcomes.value[0]?.kind !== 'expired' &&
-        lastOutcomeKey !== 0
-      )
-        playSound('tock')
-      if (newlyUrgent.length > 0) playSound('knock')
-    }
-    if (questionId !== 0 && questionId !== previous.questionId) playSound('freeze')
-    last.current = {
-      lastMessageId: Math.max(lastMessageId, previous.lastMessageId),
-      lastOutcomeKey,
-      warnedRequests: new Set(urgentRequests),
-      questionId,
-    }
-  })
+/** What a student can do only in a round that runs in their own browser. */
+export interface SoloControls {
+  pause(isPaused: boolean): void
+  /** Advances the round until `isDue` holds for the node's state. */
+  skipUntil(isDue: (self: Self) => boolean): void
+  /** The menu item that ends the round. */
+  end: MenuItem
+  /** The bots' logs, if the student is looking for a misconception. `latest` is shown while there is no decision. */
+  botLogs?: { title: string; content: ComponentChildren; latest: string | undefined } | undefined
 }
 
-/**
- * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.
- */
-function StandInNotice({ game }: { game: StudentSession }) {
-  return (
-    <div class="stand-in" role="status">
-      {game.isBotPlaying.value && (
-        <p>
-          <Icon name="bot" />
-          <span>
-            <b>{texts.standIn.title}</b>
-            {texts.standIn.how}
-          </span>
-          <Button onClick={game.resumeControl}>{texts.standIn.button}</Button>
-        </p>
-      )}
-    </div>
-  )
-}
-
-const PANELS_REFRESH_MS = 250
-const CLOCK_REFRESH_MS = 100
-const TIMER_REFRESH_MS = 500
-const CLOCK_JUMP_NOTE_MS = 8_000
-
-function RoundTimer({ lobby, game }: { lobby: LobbyView; game: StudentSession }) {
-  useTick(TIMER_REFRESH_MS)
-  return (
-    <span class="round-timer">
-      <b>{formatDuration(remainingMsAt(lobby, game.now()))}</b> {texts.left}
-    </span>
-  )
-}
-
-function OwnClock({ game }: { game: StudentSession }) {
-  useTick(CLOCK_REFRESH_MS)
-  const resume = game.student.lastResume.value
-  const speed = game.link.lobby.value?.speed ?? 1
-  return (
-    <div class="own-clock">
-      <ClockDigits
-        valueMs={game.student.clockMs()}
-        note={
-          resume !== null && game.now() - resume.atMs < CLOCK_JUMP_NOTE_MS ? (
-            <>
-              <strong class="clock-leap">+{formatSecondsWithUnit(resume.pausedMs, 'whole')}</strong>{' '}
-              {texts.asleep.atOnce}
-            </>
-          ) : (
-            <>
-              {texts.yourClock}
-              <br />
-              {speed > 1 ? texts.clockFast(speed) : texts.clockNote}
-            </>
-          )
-        }
-      />
-    </div>
-  )
-}
-
-/**
- * Handles keyboard shortcuts: digits trigger actions, letters answer a bet or the paused overlay's question, Escape
- * cancels and `?` opens the rules.
- */
-function handleShortcut(
-  event: KeyboardEvent,
-  game: StudentSession,
-  controls: ActionPanel,
-  openRules: () => void,
-): void {
-  if (readKey(event) === 'Escape') return game.controller.cancel()
-  if (readKey(event) === '?') return openRules()
-  const digit = digitOf(event)
-  if (digit === null) return pressGuessShortcut(readKey(event))
-  // While a question is open, the simulation is paused and the digits answer the question.
-  if (game.student.question.value?.open === true) {
-    event.preventDefault()
-    if (game.controller.isShortcutStable(digit)) answerQuestionByDigit(digit)
-    return
-  }
-  event.preventDefault()
-  if (game.isBotPlaying.value) game.resumeControl()
-  if (controls.sliders.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${digit}"]`)?.focus()
-  else game.controller.pressNumber(controls, digit)
-}
-
-/** Shows a notice for long enough to read it. */
-function Toast({ game }: { game: StudentSession }) {
-  const notice = game.student.notice.value
-  const [dismissedKey, setDismissedKey] = useState<number | null>(null)
-  useEffect(() => {
-    if (notice === null) return
-    const timer = setTimeout(() => setDismissedKey(notice.key), 2_500 + notice.text.length * 60)
-    return () => clearTimeout(timer)
-  }, [notice])
-  const isVisible = notice !== null && notice.key !== dismissedKey
-  return (
-    <p class={isVisible ? `said said-${notice.kind}` : 'said'} role="status">
-      {isVisible && notice.text}
-    </p>
-  )
-}
-
-/** Shows the instructor's announcement until it is dismissed. */
-function Announcement({ game }: { game: StudentSession }) {
-  const { announcement } = game.student
-  return (
-    <div class="told" role="status">
-      {announcement.value !== null && (
-        <p>
-          <Icon name="people" />
-          <span>
-            <small>{texts.instructorMessage}</small>
-            {announcement.value.text}
-          </span>
-          <button
-            type="button"
-            class="sheet-close"
-            aria-label={texts.putAway}
-            onClick={() => {
-              announcement.value = null
-            }}
-          >
-            <Icon name="cross" />
-          </button>
-        </p>
-      )}
-    </div>
-  )
-}
-
-/**
- * `tools` are extra top-bar controls for solo play. `coach` is the tutorial's overlay on the stage. `isReadOnly`
- * disables sound and keyboard input, for replays.
- */
 interface RoundProps {
   game: StudentSession
   lobby: LobbyView
   seat: SeatState
-  tools?: ComponentChildren
-  coach?: ComponentChildren
-  /** Content that replaces the bet card. */
-  aside?: () => ComponentChildren
-  isReadOnly?: true
+  solo?: SoloControls
+  /** Disables sound and input, for replays. */
+  isReadOnly?: boolean
 }
 
-/**
- * The student's screen during a round: the inbox on the left, client requests on the right, the node's view of the
- * cluster in the middle and its own actions below.
- */
-export function RoundScreen({ game, lobby, seat, tools = null, coach = null, aside, isReadOnly }: RoundProps) {
-  useTick(PANELS_REFRESH_MS)
-  const [rulesOpen, setRulesOpen] = useState(false)
-  const { student, controller } = game
-  const self = { ...seat.self, clockMs: student.clockMs() }
-  const crashed = student.crash.value !== null
-  const controls = crashed
-    ? emptyActionPanel(seat.mission.view.student(seat.self))
-    : buildActionPanel(seat.mission, self, seat.level, controller.selection.value, controller.target.value)
+/** Plays sounds for a new situation, an answered client, an approaching deadline and an instructor's question. */
+function useRoundSounds({ student }: StudentSession, { self, level }: SeatState, card: CardView, isEnabled: boolean) {
+  const situations = card.situation === null ? card.queue : [card.situation, ...card.queue]
+  const isUrgent = ({ deadlineMs }: Situation) => deadlineMs !== null && deadlineMs - self.clockMs < DEADLINE_WARNING_MS
+  const { served, declined } = student.tally.value
+  const current = {
+    keys: situations.map(({ key }) => key),
+    urgentKeys: situations.filter(isUrgent).map(({ key }) => key),
+    answeredCount: served + declined,
+    question: student.question.value?.n,
+  }
+  const last = useRef(current)
+  useEffect(() => {
+    const previous = last.current
+    last.current = current
+    if (!isEnabled) return
+    if (current.question !== undefined && current.question !== previous.question) playSound('freeze')
+    if (student.isPaused.value || level === 'L3') return
+    if (current.keys.some(key => !previous.keys.includes(key))) playSound('tick')
+    if (current.answeredCount > previous.answeredCount) playSound('tock')
+    if (current.urgentKeys.some(key => !previous.urgentKeys.includes(key))) playSound('knock')
+  })
+}
+
+/** Tracks the open drawer. A solo round is paused while one is open, and afterwards runs only if it did before. */
+function useDrawer(isPaused: boolean, solo: SoloControls | undefined) {
+  const [openId, setOpenId] = useState<string | null>(null)
+  const shouldResume = useRef(false)
+  const open = (id: string | null): void => {
+    if (openId === null && id !== null) {
+      shouldResume.current = !isPaused
+      solo?.pause(true)
+    }
+    if (openId !== null && id === null && shouldResume.current) solo?.pause(false)
+    setOpenId(id)
+  }
+  return { openId, close: () => open(null), toggle: (id: string) => open(id === openId ? null : id) }
+}
+
+function listDrawers(game: StudentSession, seat: SeatState, solo: SoloControls | undefined): DrawerSpec[] {
+  const { level, self } = seat
+  const mission = missionForRole(seat.mission, self.role)
+  const drawers: DrawerSpec[] = [
+    level === 'L3' && mission.view.chart !== undefined
+      ? { id: 'history', icon: 'clock', title: texts.history, content: <PastSettings game={game} mission={mission} /> }
+      : { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
+    { id: RULES_DRAWER, icon: 'book', title: texts.rules, content: <RuleGuide mission={mission} level={level} /> },
+  ]
+  return solo?.botLogs === undefined ? drawers : [{ id: 'bot-logs', icon: 'bot', ...solo.botLogs }, ...drawers]
+}
+
+/** Returns the names of the students in the cluster, by node. */
+const playerNames = ({ seating, isSolo }: StudentSession): BoardContext['names'] =>
+  Object.fromEntries(
+    (seating.value?.seats ?? []).flatMap(({ node, name }) => (isSolo || name === '' ? [] : [[node, name]])),
+  )
+
+/** Shows a round as one node sees it: the mission's board, and one decision at a time on the card below. */
+export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
+  useTick(REFRESH_MS)
+  const { student, cards } = game
+  const seat = { ...lastStep, self: { ...lastStep.self, clockMs: student.clockMs() } }
+  const { mission, level, self } = seat
+  const isCrashed = student.crash.value !== null
+  const card = cards.update(seat, isCrashed)
+  const drawer = useDrawer(lobby.paused, solo)
+  useRoundSounds(game, seat, card, !isReadOnly)
+
   const question = student.question.value
-  // A layout effect, so that the controls are registered before any key can be pressed.
-  useLayoutEffect(() => controller.observe(controls, question?.open === true ? `question ${question.n}` : null))
-  // No pause overlay while the instructor's question must be readable, or in a replay, which shows only the node's
-  // screen.
-  const pausedMs = student.pausedForMs() ?? 0
-  const showsPauseOverlay = pausedMs >= PAUSE_OVERLAY_DELAY_MS && question === null && isReadOnly !== true
-  const timers = useMemo(createTimerTracker, [])
-  useRoundSounds(game, controls, self.clockMs, seat.level, isReadOnly !== true)
-  const { glossary } = seat.mission.lesson
-  const withGlossary = (text: string) => <GlossaryText text={text} glossary={glossary} />
-  const nodes = self.peers.length + 1
-  const hasClients = nodeHasClients(seat.mission, nodes, self.id, self.roles)
-  const roleMission = useMemo(() => missionForRole(seat.mission, self.role), [seat.mission, self.role])
-  const hasDrawing = seat.mission.view.drawing !== undefined
-  const metricsAside = hasMetricsAside(seat)
-  const openRules = useMemo(() => () => setRulesOpen(true), [])
+  const isQuestionOpen = question?.open === true
+  const questionGuard = useMemo(createPressGuard, [])
+  useLayoutEffect(() => questionGuard.show(String(isQuestionOpen && question.n), performance.now()))
   useShortcutKeys(event => {
-    if (isReadOnly !== true) handleShortcut(event, game, controls, openRules)
+    if (isReadOnly) return
+    const digit = digitOf(event)
+    if (readKey(event) === '?') drawer.toggle(RULES_DRAWER)
+    else if (readKey(event) === 'Escape') (drawer.openId === null ? cards.cancel : drawer.close)()
+    else if (digit !== null && isQuestionOpen) {
+      if (questionGuard.accepts('key', performance.now())) answerQuestionByDigit(digit)
+    } else if (digit !== null && game.isBotPlaying.value) game.resumeControl()
   })
 
-  const scene = (): StageScene => {
-    const clockMs = student.clockMs()
-    const currentSeat = student.seat.value ?? seat
-    return buildStudentScene(
-      currentSeat.self.id,
-      currentSeat.self.peers,
-      currentSeat.mission.view.student({ ...currentSeat.self, clockMs }),
-      {
-        clockMs,
-        displayTimeMs: student.displayTimeMs(),
-        packets: student.packets(),
-        frozen: student.isPaused.value,
-        crashed: student.crash.value !== null,
-        selectedPeer: controller.target.value,
-        timers: timers(currentSeat.mission, { ...currentSeat.self, clockMs }, clockMs),
-        isFramed: hasDrawing,
-        isBot: id => game.seating.value?.seats.find(seatInfo => seatInfo.node === id)?.playedBy === 'bot',
-      },
+  const names = playerNames(game)
+  const chart = level === 'L3' ? student.chart.value : undefined
+  const draw = (size: BoardSize, explored: BoardContext['explored']): Board =>
+    mission.play?.board(self, { size, situation: card.boardSituation, explored, names, chart }) ?? EMPTY_BOARD
+
+  const hasKeys = !isReadOnly && !isQuestionOpen
+  const pausedForMs = student.pausedForMs() ?? 0
+  const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
+  const canSkip = solo !== undefined && card.isQuiet && !isCrashed && !student.isPaused.value
+  const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
+  const drawers = listDrawers(game, seat, solo)
+  const openDrawer = drawers.find(({ id }) => id === drawer.openId)
+  const result = student.result.value
+  const pauseItem: MenuItem | undefined = solo && {
+    icon: lobby.paused ? 'play' : 'pause',
+    label: lobby.paused ? texts.resume : texts.pause,
+    onPress: () => solo.pause(!lobby.paused),
+  }
+
+  function renderCard() {
+    if (isCrashed) return <RestartPredictionCard game={game} seat={lastStep} hasKeys={hasKeys} />
+    if (level === 'L3' && card.prompt === null) return <PolicyCard game={game} seat={seat} hasKeys={hasKeys} />
+    return (
+      <SituationCard
+        game={game}
+        lobby={lobby}
+        seat={seat}
+        card={card}
+        hasKeys={hasKeys}
+        offersBets={!isReadOnly && solo?.botLogs === undefined}
+        idleNote={solo?.botLogs?.latest}
+        onSkip={skipAhead}
+      />
     )
   }
 
   return (
-    <div
-      class={
-        crashed ? 'play play-round is-crashed' : showsPauseOverlay ? 'play play-round is-asleep' : 'play play-round'
+    <PlayLayout
+      title={mission.title}
+      goal={mission.play?.goal}
+      isFrozen={isFrozen}
+      isCardWide={level === 'L3'}
+      centre={
+        <span class="round-timer" role="timer">
+          {formatDuration(remainingMsAt(lobby, game.now()))} <small>{lobby.paused ? texts.paused : texts.left}</small>
+        </span>
       }
-    >
-      <PlayTopBar game={game}>
-        <b>{seat.mission.title}</b>
-        {!game.isSolo && <span class="wide-only">{texts.round(lobby.round)}</span>}
-        {coach === null && <RoundTimer lobby={lobby} game={game} />}
-        {game.seating.value !== null && !game.isSolo && (
-          <span class="wide-only">{texts.cluster(game.seating.value.cluster)}</span>
-        )}
-        {student.result.value !== null && <ResultMeters result={student.result.value} />}
-        {lobby.paused && !game.isSolo && student.question.value === null && (
-          <span class="stopped" role="status">
-            {lobby.pauseReason === '' ? texts.stopped : texts.stoppedItself}
-          </span>
-        )}
-        {tools}
-      </PlayTopBar>
-      <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
-      {showsPauseOverlay && <PausedOverlay game={game} seat={seat} pausedForMs={pausedMs} />}
-      <div class="round">
-        {seat.level === 'L3' && roleMission.view.chart !== undefined ? (
-          <PastSettingsAside game={game} mission={roleMission} onRules={openRules} />
-        ) : (
-          <Inbox
-            game={game}
-            controls={controls}
-            mission={roleMission}
-            level={seat.level}
-            clockMs={self.clockMs}
-            onRules={openRules}
-          />
-        )}
-        <main class="centre">
-          <div class={hasDrawing ? 'world is-framed' : 'world'}>
-            <Stage
-              scene={scene}
-              theme={game.theme.value}
-              label={texts.stage(seat.self.id)}
-              onPick={id => {
-                if (id !== seat.self.id) controller.togglePeer(id)
-              }}
-            />
-            {hasDrawing && !crashed && (
-              <MissionDrawing
-                mission={seat.mission}
-                self={self}
-                request={controls.tickets.find(({ isActive }) => isActive)?.request ?? null}
-                message={controls.cards.find(({ state }) => state === 'hot')?.message}
-                chartData={seat.level === 'L3' ? student.chart.value : undefined}
-              />
-            )}
-            {crashed ? <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
-            <Toast game={game} />
-            <Announcement game={game} />
-            {isReadOnly !== true && <StandInNotice game={game} />}
-            <QuestionSheet game={game} />
-            {coach}
-          </div>
-          {!hasDrawing && (
-            <GlossaryRegion label={texts.youAre(seat.self.id)}>
-              <StatePanel
-                items={[
-                  { label: texts.youAreLabel, value: seat.self.id, note: game.name.value },
-                  ...controls.view.statePanel.map(({ label, value, note = '', where }) => ({
-                    label: withGlossary(label),
-                    value: withGlossary(value),
-                    note: note === '' ? null : withGlossary(note),
-                    storedIn: where,
-                  })),
-                ]}
-              />
-            </GlossaryRegion>
+      tools={
+        <>
+          {result !== null && (
+            <span class="live-stars" title={describeShortfall(result)}>
+              <Stars stars={result.stars} />
+            </span>
           )}
-          <ActionDock game={game} controls={controls} seat={seat} clockMs={self.clockMs} crashed={crashed} />
-        </main>
-        {metricsAside ? (
-          <MetricsAside game={game} seat={seat}>
-            {aside?.()}
-          </MetricsAside>
+          <ConnectionWarning game={game} />
+          {drawers.map(({ id, icon, title }) => (
+            <button
+              type="button"
+              class="play-tool"
+              aria-label={title}
+              aria-expanded={id === drawer.openId}
+              aria-keyshortcuts={id === RULES_DRAWER ? '?' : undefined}
+              onClick={() => drawer.toggle(id)}
+            >
+              <Icon name={icon} sizePx={20} />
+              <span class="play-tool-label">{title}</span>
+            </button>
+          ))}
+          {pauseItem !== undefined && (
+            <button type="button" class="play-tool play-pause" aria-label={pauseItem.label} onClick={pauseItem.onPress}>
+              <Icon name={pauseItem.icon} sizePx={20} />
+            </button>
+          )}
+          <PlayMenu theme={game.theme} items={solo && pauseItem ? [pauseItem, solo.end] : []} />
+        </>
+      }
+      board={
+        isCrashed ? (
+          <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} />
         ) : (
-          <RequestsPanel
-            game={game}
-            controls={controls}
-            clockMs={self.clockMs}
-            peers={seat.self.peers}
-            hasClients={hasClients}
-            glossary={glossary}
-          >
-            {aside?.() ?? (isReadOnly !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
-          </RequestsPanel>
-        )}
-      </div>
-      <DisconnectedBanner game={game} />
-      {rulesOpen && (
-        <RuleSheet
-          mission={roleMission}
-          level={seat.level}
-          hasClients={hasClients}
-          onClose={() => setRulesOpen(false)}
+          <LiveBoard
+            draw={draw}
+            resetKey={card.situation?.key ?? ''}
+            packets={student.packets}
+            nowMs={student.displayTimeMs}
+            theme={game.theme.value}
+            isDisabled={isReadOnly}
+            onAction={cards.act}
+          />
+        )
+      }
+      overlay={
+        <>
+          <p class="sr-only">{texts.youAre(self.id)}</p>
+          {isFrozen && question === null && <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />}
+          <div class="play-notices">
+            <DisconnectedBanner game={game} />
+            <Announcement game={game} />
+            {lobby.paused && question === null && openDrawer === undefined && (
+              <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
+            )}
+            {!isReadOnly && <StandInNotice game={game} />}
+          </div>
+          <Toast game={game} />
+          <QuestionSheet game={game} />
+          {openDrawer !== undefined && <Drawer key={openDrawer.id} drawer={openDrawer} onClose={drawer.close} />}
+          {!isReadOnly && <GlossaryTooltip />}
+        </>
+      }
+      left={
+        <SituationQueue
+          mission={mission}
+          queue={card.queue}
+          onNext={cards.showNext}
+          onSkip={card.situation === null ? undefined : skipAhead}
         />
-      )}
-      {isReadOnly !== true && <GlossaryTooltip />}
-    </div>
+      }
+      card={renderCard()}
+      right={
+        nodeHasClients(mission, self.peers.length + 1, self.id, self.roles) && (
+          <ClientTallyView tally={student.tally.value} isAnimated={!isReadOnly && !student.isPaused.value} />
+        )
+      }
+    />
   )
 }

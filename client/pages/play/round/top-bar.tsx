@@ -9,9 +9,26 @@ import type { StudentSession } from '../../../model/student/student-session.ts'
 
 const SLOW_RTT_MS = 400
 
+function connectionStateOf({ blocked, state, rttMs }: StudentSession['link']): 'blocked' | 'gone' | 'slow' | 'fine' {
+  if (blocked.value) return 'blocked'
+  if (state.value === 'lost') return 'gone'
+  return (rttMs.value ?? 0) > SLOW_RTT_MS ? 'slow' : 'fine'
+}
+
+/** Shows the state of the real connection, but only while it is bad. */
+export function ConnectionWarning({ game: { link } }: { game: StudentSession }) {
+  const state = connectionStateOf(link)
+  if (state === 'fine') return null
+  return (
+    <span class="connection-warning" title={texts.networkNote}>
+      <ConnectionBadge state={state} latencyMs={link.rttMs.value} />
+    </span>
+  )
+}
+
 /**
- * Top bar with the real connection's status and the sound and theme toggles. It appears in every phase and stays live
- * while the node is paused.
+ * Top bar with the real connection's status and the sound and theme toggles. It appears before and after a
+ * round.
  */
 export function PlayTopBar({
   game,
@@ -23,14 +40,6 @@ export function PlayTopBar({
   children?: ComponentChildren
 }) {
   const { link, theme } = game
-  const rttMs = link.rttMs.value
-  const state = link.blocked.value
-    ? 'blocked'
-    : link.state.value === 'lost'
-      ? 'gone'
-      : rttMs !== null && rttMs > SLOW_RTT_MS
-        ? 'slow'
-        : 'fine'
   const otherTheme = theme.value === 'dark' ? 'light' : 'dark'
   return (
     <TopBar
@@ -40,7 +49,7 @@ export function PlayTopBar({
           {buttons}
           {!game.isSolo && (
             <span title={texts.networkNote}>
-              <ConnectionBadge state={state} latencyMs={rttMs} />
+              <ConnectionBadge state={connectionStateOf(link)} latencyMs={link.rttMs.value} />
             </span>
           )}
           <button

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import type { Reply } from '#shared/missions/cap/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { isMissing } from '../../../needs.ts'
@@ -24,7 +24,7 @@ async function stepUntilRequested(instructor: TestPage, nodes: readonly string[]
 async function press(page: Page, label: RegExp): Promise<void> {
   await page.locator('.stopped').waitFor({ state: 'hidden' })
   const number = await page.locator('.ticket-hot .key').filter({ hasText: label }).locator('.key-cap').innerText()
-  await page.waitForTimeout(SHORTCUT_GUARD_MS)
+  await page.waitForTimeout(PRESS_GUARD_MS)
   await page.keyboard.press(number)
 }
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { isMissing } from '../../../needs.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import { setUpApp } from '../../browser.ts'
@@ -31,7 +31,7 @@ describe.skipIf(isMissing('chromium'))('exactly-once in a class', () => {
       await command({ kind: 'speed', speed: 4 })
       await page.getByText(pattern).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
-      await page.waitForTimeout(SHORTCUT_GUARD_MS)
+      await page.waitForTimeout(PRESS_GUARD_MS)
     }
     await command({ kind: 'resume' })
     await runTo(till, /timed out after 12 s/)

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { isMissing } from '../../../needs.ts'
@@ -32,7 +32,7 @@ describe.skipIf(isMissing('chromium'))('latency-budget in a class', () => {
 
   /** Runs at quarter speed during `pressKeys`, because actions are disabled while paused. */
   async function slowly(instructor: TestPage, pages: readonly Page[], pressKeys: () => Promise<void>): Promise<void> {
-    await pages[0]?.waitForTimeout(SHORTCUT_GUARD_MS)
+    await pages[0]?.waitForTimeout(PRESS_GUARD_MS)
     await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     await expectOk(instructor.command({ kind: 'resume' }))
     for (const page of pages) await page.locator('.stopped').waitFor({ state: 'detached' })

@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import type { setUpApp } from '../../browser.ts'
 
 /** Presses a key after the delay during which a new button ignores presses. */
 export async function press(page: Page, key: string): Promise<void> {
-  await page.waitForTimeout(SHORTCUT_GUARD_MS)
+  await page.waitForTimeout(PRESS_GUARD_MS)
   await page.keyboard.press(key)
 }
 

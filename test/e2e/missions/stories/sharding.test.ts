@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { isMissing } from '../../../needs.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../../server/harness/classroom.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
@@ -14,7 +14,7 @@ describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
       if ((await target.count()) === 0) await page.keyboard.press(digit)
       return (await target.count()) > 0
     }
-    await expect.poll(isVisible, { timeout: 60_000, interval: SHORTCUT_GUARD_MS }).toBe(true)
+    await expect.poll(isVisible, { timeout: 60_000, interval: PRESS_GUARD_MS }).toBe(true)
   }
 
   test('moves a shard from B to A, and the debrief shows what replication would have changed', async () => {

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN } from '#client/model/student/input-controller.ts'
+import { PRESS_GUARD_MS, CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { isMissing } from '../../../needs.ts'
 import { setUpApp } from '../../browser.ts'
@@ -175,7 +175,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       let coordinator = await playUntilOrderQuery()
       await slow()
       // A button ignores presses just after it appears.
-      await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
+      await coordinator.waitForTimeout(PRESS_GUARD_MS)
       expect(await answer(coordinator, true)).toMatch(/is (before|after)|are concurrent/)
       await instructor.waitForTimeout(500)
       expect(await countViolations()).toBe(0)
@@ -184,7 +184,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
       await instructor.getByRole('radio', { name: '4x' }).click()
       coordinator = await playUntilOrderQuery()
       await slow()
-      await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
+      await coordinator.waitForTimeout(PRESS_GUARD_MS)
       expect(await answer(coordinator, false)).toMatch(/is (before|after)|are concurrent/)
       await instructor.locator('.invariant-status-broken', { hasText: 'right-answer' }).waitFor()
       await expect.poll(countViolations).toBe(1)

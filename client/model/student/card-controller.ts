@@ -1,0 +1,329 @@
+// Decides which situation the decision card shows, and turns presses into actions. A card stays until it is settled or
+// the student chooses to wait, so that nothing changes under their finger. Everything here uses only what the node
+// knows. Times are in ms on the page's clock, unless they are the node's `ClockMs`.
+
+import { signal } from '@preact/signals'
+import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
+import type { Json, Self } from '#shared/sim/model/types.ts'
+import type { PartialAction } from '#shared/sim/model/view/board.ts'
+import type { CardOption, Situation } from '#shared/sim/model/view/play.ts'
+import { WAIT_KIND } from '#shared/sim/model/wait.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
+import { texts } from '../../texts/play.ts'
+import { includesFields } from './action-queue.ts'
+import type { ActionQueue } from './action-queue.ts'
+import { missingFields } from './missing-fields.ts'
+import type { StudentFilledField } from './missing-fields.ts'
+import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from './press-guard.ts'
+import type { ActionOutcome, SeatState } from './student-types.ts'
+
+/** A card that a press has settled stays for this long, so that the student sees the answer to the press. */
+export const LINGER_MS = 500
+/** The card says what the student did for this long after the node has done it. */
+export const FEEDBACK_MS = 1_500
+const REFUSAL_MS = 5_000
+/** Skipping ahead stops this long before the deadline of a situation that the student is waiting on. */
+export const SKIP_MARGIN_MS = 8_000
+const BACK_OPTION = 'back'
+
+export interface OptionView {
+  id: string
+  label: string
+  note?: string | undefined
+  state: 'rest' | 'spent' | 'warned'
+}
+
+/** A form for the numbers that an action lacks. */
+export interface ActionForm {
+  action: PartialAction
+  fields: readonly StudentFilledField[]
+}
+
+export interface CardView {
+  /** Null if nothing awaits the student. */
+  situation: Situation | null
+  /** The situation that the board should draw. It is null while the card still shows one that is settled. */
+  boardSituation: Situation | null
+  /** The question that nested options or a form answer. It replaces the rule. */
+  prompt: string | null
+  options: readonly OptionView[]
+  form: ActionForm | null
+  feedback: { kind: 'alert' | 'done'; text: string } | null
+  /** The other situations. */
+  queue: readonly Situation[]
+  /** Whether the student has chosen to wait in every situation, or there is none. */
+  isQuiet: boolean
+}
+
+export interface CardController {
+  /** Returns the card for the node's current state. The other methods act on the card that this returned last. */
+  update(seat: SeatState, isCrashed?: boolean): CardView
+  press(optionId: string): void
+  /** Handles a shortcut on the board, with the same checks as a press. */
+  act(action: PartialAction): void
+  submitForm(values: { readonly [name: string]: Json }): void
+  /** Closes nested options, a form or a warning. */
+  cancel(): void
+  /** Shows the next situation of the queue instead. */
+  showNext(): void
+  /** Returns a test for whether a later state of the node needs the student. */
+  watchForDecision(): (self: Self) => boolean
+  /** Notes the waits that the node reports, which a replay knows in no other way. */
+  handleOutcome(outcome: ActionOutcome): void
+}
+
+export interface CardDependencies {
+  now(): number
+  actions: Pick<ActionQueue, 'perform' | 'queuedActions' | 'queued'>
+  /** Called for a press that sends no action, such as one that opens a form. */
+  onActivity(): void
+}
+
+/** Further options or a form. `rootId` is the option that led there, or null for a shortcut on the board. */
+type Detour = { rootId: string | null; prompt: string } & ({ options: readonly CardOption[] } | { form: ActionForm })
+
+interface Press {
+  /** The card as it was, or null if the action was none of its options. */
+  card: { situation: Situation; options: readonly CardOption[]; optionId: string } | null
+  action: PartialAction
+  label: string
+  /** The last time at which the node had not performed the action yet. */
+  pendingAtMs: number
+}
+
+const waitIdOf = (situation: Situation): Json | undefined => waitActionFor(situation)['situation']
+
+/** Creates the controller of one student's card. */
+export function createCardController({ now, actions, onActivity }: CardDependencies): CardController {
+  /** Re-renders the card after a press. */
+  const version = signal(0)
+  let seat: SeatState | null = null
+  let situations: readonly Situation[] = []
+  let current: Situation | null = null
+  /** The revisions in which the student has chosen to wait, oldest first. */
+  let waitIds: (Json | undefined)[] = []
+  let detour: Detour | null = null
+  let warned: { action: PartialAction; atMs: number } | null = null
+  let refusal: { text: string; atMs: number } | null = null
+  let lastPress: Press | null = null
+  /** An option that was chosen and then left the current card. It keeps its slot, so that the others keep theirs. */
+  let vanished: { option: CardOption; index: number; slotCount: number } | null = null
+
+  const isWaitedOn = (situation: Situation): boolean => waitIds.includes(waitIdOf(situation))
+  const isQueued = (action: PartialAction): boolean =>
+    actions.queuedActions().some(queued => includesFields(queued, action))
+  const pressWithin = (ms: number): Press | null =>
+    lastPress !== null && now() - lastPress.pendingAtMs < ms ? lastPress : null
+
+  function show(situation: Situation | null): void {
+    if (situation?.key !== current?.key) {
+      vanished = refusal = warned = null
+      if (detour?.rootId !== null) detour = null
+    }
+    current = situation
+  }
+
+  function chooseSituation(): Situation | null {
+    const same = situations.find(({ key }) => key === current?.key)
+    if (detour !== null && (same !== undefined || detour.rootId === null)) return same ?? null
+    if (same !== undefined && !isWaitedOn(same)) return same
+    return situations.find(situation => !isWaitedOn(situation)) ?? same ?? situations[0] ?? null
+  }
+
+  /** Returns the card that was pressed last, if it is settled but should still be seen. */
+  function lingeringCard(): Press['card'] {
+    const card = pressWithin(LINGER_MS)?.card ?? null
+    const successor = situations.find(({ key }) => key === card?.situation.key)
+    return successor === undefined || isWaitedOn(successor) ? card : null
+  }
+
+  function slotsOf({ options }: Situation): readonly CardOption[] {
+    const gone = vanished
+    return gone !== null && options.length === gone.slotCount - 1 && options.every(({ id }) => id !== gone.option.id)
+      ? options.toSpliced(gone.index, 0, { ...gone.option, label: texts.card.done })
+      : options
+  }
+
+  function warningFor(action: PartialAction): string | null {
+    if (seat === null || seat.level === 'L0') return null
+    const { mission, self } = seat
+    return mission.protocol.actions[action.kind]?.warning?.(self, completeAction(mission, self, action)) ?? null
+  }
+
+  function stateOf(option: CardOption): OptionView['state'] {
+    if (option.choice === 'wait') return current !== null && isWaitedOn(current) ? 'spent' : 'rest'
+    const offered = actionsOf([option])
+    const isGone = detour === null && current?.options.every(({ id }) => id !== option.id) === true
+    const justSent = pressWithin(LINGER_MS)?.action
+    if (isGone || offered.some(action => isQueued(action) || (justSent && includesFields(justSent, action))))
+      return 'spent'
+    return offered.some(action => warned !== null && includesFields(warned.action, action)) ? 'warned' : 'rest'
+  }
+
+  function visibleOptions(): readonly CardOption[] {
+    if (detour === null) return current === null ? [] : slotsOf(current)
+    return 'options' in detour ? detour.options : []
+  }
+
+  function feedback(): CardView['feedback'] {
+    const warning = warned === null ? null : warningFor(warned.action)
+    if (warning !== null) return { kind: 'alert', text: warning }
+    if (refusal !== null && now() - refusal.atMs < REFUSAL_MS) return { kind: 'alert', text: refusal.text }
+    const press = pressWithin(FEEDBACK_MS)
+    const isAboutAnotherCard = press?.card != null && current !== null && press.card.situation.key !== current.key
+    return press === null || isAboutAnotherCard || detour !== null
+      ? null
+      : { kind: 'done', text: texts.card.youChose(press.label) }
+  }
+
+  function send(action: PartialAction, label: string, rootId: string | null): void {
+    const options = current === null ? [] : slotsOf(current)
+    const index = options.findIndex(({ id }) => id === rootId)
+    const option = options[index]
+    const card = current === null || option === undefined ? null : { situation: current, options, optionId: option.id }
+    const press: Press = { card, action, label, pendingAtMs: now() }
+    if (action.kind === WAIT_KIND) waitIds.push(action['situation'])
+    else if (option !== undefined) vanished = { option, index, slotCount: options.length }
+    lastPress = press
+    detour = warned = null
+    actions.perform(JSON.stringify(action), action, () => {
+      if (action.kind === WAIT_KIND) waitIds = waitIds.filter(id => id !== action['situation'])
+      if (lastPress === press) lastPress = null
+    })
+  }
+
+  /** Asks for the first missing field if it has a few values, and otherwise for all of them in a form. */
+  function askFor(fields: readonly StudentFilledField[], action: PartialAction, label: string, rootId: string | null) {
+    const toOptions = (name: string, values: readonly string[], names: { readonly [value: string]: string } = {}) =>
+      values.map(value => ({ id: value, label: names[value] ?? value, choice: { ...action, [name]: value } }))
+    for (const { name, field } of fields) {
+      if (field.type === 'peer') return { rootId, prompt: label, options: toOptions(name, seat?.self.peers ?? []) }
+      if (field.type === 'choice')
+        return { rootId, prompt: label, options: toOptions(name, field.options, field.names) }
+    }
+    return { rootId, prompt: label, form: { action, fields } }
+  }
+
+  /** Sends an action, unless it is incomplete, impossible, or has a warning that the student has not confirmed. */
+  function attempt(action: PartialAction, label: string, rootId: string | null): void {
+    if (seat === null || isQueued(action)) return
+    const { mission, level, self } = seat
+    refusal = null
+    const fields = missingFields(mission, level, self, action)
+    if (fields.length > 0) {
+      detour = askFor(fields, action, label, rootId)
+      return onActivity()
+    }
+    const reason = mission.protocol.actions[action.kind]?.refusal?.(self, completeAction(mission, self, action)) ?? null
+    if (reason !== null) {
+      warned = null
+      refusal = { text: describeRefusal(reason, mission), atMs: now() }
+      return onActivity()
+    }
+    if (warningFor(action) === null) return send(action, label, rootId)
+    if (warned === null || JSON.stringify(warned.action) !== JSON.stringify(action)) {
+      warned = { action, atMs: now() }
+      return onActivity()
+    }
+    if (now() - warned.atMs >= CONFIRM_MS_MIN) send(action, label, rootId)
+  }
+
+  function press(optionId: string): void {
+    if (lingeringCard() !== null) return
+    if (detour !== null && optionId === BACK_OPTION) return cancel()
+    const option = visibleOptions().find(({ id }) => id === optionId)
+    if (option === undefined || stateOf(option) === 'spent') return
+    const { choice } = option
+    const rootId = detour === null ? option.id : detour.rootId
+    const label = detour === null ? option.label : `${detour.prompt}: ${option.label}`
+    if (choice === 'wait') {
+      if (current !== null) send(waitActionFor(current), option.label, rootId)
+    } else if ('kind' in choice) attempt(choice, label, rootId)
+    else {
+      detour = { rootId, prompt: label, options: choice.options }
+      warned = refusal = null
+      onActivity()
+    }
+  }
+
+  function cancel(): void {
+    detour = warned = refusal = null
+  }
+
+  /** Wraps a handler so that the card renders again after it. */
+  const rendering =
+    <A extends unknown[]>(handler: (...args: A) => void) =>
+    (...args: A): void => {
+      handler(...args)
+      version.value++
+    }
+
+  return {
+    update(next, isCrashed = false) {
+      // Reading the signals subscribes the component that is rendering.
+      void [version.value, actions.queued.value]
+      if (isCrashed || next.round !== seat?.round || next.self.id !== seat.self.id) current = detour = lastPress = null
+      seat = next
+      situations = isCrashed ? [] : situationsOf(next.mission, next.level, next.self)
+      const openIds = situations.map(waitIdOf)
+      waitIds = waitIds.filter(id => openIds.includes(id))
+      if (lastPress !== null && lastPress.action.kind !== WAIT_KIND && isQueued(lastPress.action))
+        lastPress.pendingAtMs = now()
+      if (warned !== null && (now() - warned.atMs > CONFIRM_MS_MAX || warningFor(warned.action) === null)) warned = null
+      const lingering = lingeringCard()
+      if (lingering === null) show(chooseSituation())
+      const situation = lingering?.situation ?? current
+      const options = (lingering?.options ?? visibleOptions()).map((option): OptionView => {
+        const { id, label, note } = option
+        if (lingering === null) return { id, label, note, state: stateOf(option) }
+        return { id, label, note, state: id === lingering.optionId ? 'spent' : 'rest' }
+      })
+      if (detour !== null && 'options' in detour)
+        options.push({ id: BACK_OPTION, label: texts.card.back, state: 'rest' })
+      return {
+        situation,
+        boardSituation: situations.find(({ key }) => key === situation?.key) ?? null,
+        prompt: detour?.prompt ?? null,
+        options,
+        form: detour !== null && 'form' in detour ? detour.form : null,
+        feedback: feedback(),
+        queue: situations.filter(({ key }) => key !== situation?.key),
+        isQuiet: situations.every(isWaitedOn),
+      }
+    },
+    press: rendering(press),
+    act: rendering(action => {
+      if (seat === null) return
+      const option = current?.options.find(item => actionsOf([item]).some(offered => includesFields(action, offered)))
+      const label = option?.label ?? seat.mission.protocol.actions[action.kind]?.label(seat.self) ?? action.kind
+      attempt(action, label, option?.id ?? null)
+    }),
+    submitForm: rendering(values => {
+      if (detour !== null && 'form' in detour)
+        attempt({ ...detour.form.action, ...values }, detour.prompt, detour.rootId)
+    }),
+    cancel: rendering(cancel),
+    showNext: rendering(() => {
+      const open = situations.filter(situation => !isWaitedOn(situation))
+      const candidates = open.length > 0 ? open : situations
+      const index = candidates.findIndex(({ key }) => key === current?.key)
+      detour = lastPress = null
+      show(candidates[(index + 1) % candidates.length] ?? null)
+    }),
+    watchForDecision() {
+      if (seat === null) return () => true
+      const { mission, level, self: start } = seat
+      const isUrgent = ({ deadlineMs }: Situation, { clockMs }: Self): boolean =>
+        deadlineMs !== null && deadlineMs - clockMs <= SKIP_MARGIN_MS
+      return self =>
+        situationsOf(mission, level, self).some(
+          situation => !isWaitedOn(situation) || (isUrgent(situation, self) && !isUrgent(situation, start)),
+        )
+    },
+    handleOutcome(outcome) {
+      if (typeof outcome === 'string') return
+      for (const action of 'kind' in outcome ? [outcome] : outcome.waiting)
+        if (action.kind === WAIT_KIND) waitIds.push((action as PartialAction)['situation'])
+    },
+  }
+}

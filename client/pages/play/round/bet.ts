@@ -1,0 +1,60 @@
+import { useMemo, useState } from 'preact/hooks'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import { elapsedMsAt } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import { describeRequestFailure } from '../../../localized/refusals.ts'
+import { createBetScheduler } from '../../../model/student/bets.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
+import type { SeatState } from '../../../model/student/student-types.ts'
+import { texts } from '../../../texts/play.ts'
+import type { DecisionOption } from './decision-card.tsx'
+
+/** A question that the student answers with a guess, and that is settled after the round. */
+interface OpenBet {
+  key: string
+  question: string
+  note: string
+  options: DecisionOption[]
+  place(optionId: string): void
+}
+
+/** Returns the bet to offer while there is nothing to decide, or null. */
+export function useBet(game: StudentSession, lobby: LobbyView, seat: SeatState, isEnabled: boolean): OpenBet | null {
+  const { student, link } = game
+  const nowMs = Math.round(elapsedMsAt(lobby, game.now()))
+  const scheduler = useMemo(
+    () => createBetScheduler(seat.mission, nowMs, () => (link.lobby.peek() ?? lobby).durationMs),
+    [game, seat.round, seat.self.id],
+  )
+  const [placed, setPlaced] = useState<{ promptedAtMs: SimMs; answer: number } | null>(null)
+  const isRunning = isEnabled && !student.isPaused.value && link.state.value === 'live'
+  scheduler.update(seat.level, isRunning ? seat.self : null, nowMs)
+  const prompt = scheduler.currentPrompt()
+  const bet = seat.mission.debrief.bets?.[prompt?.bet ?? '']
+  if (prompt === null || bet === undefined) return null
+  const { promptedAtMs, values } = prompt
+  const chosen = placed?.promptedAtMs === promptedAtMs ? bet.answers[placed.answer] : undefined
+  const agoMs = Math.max(0, nowMs - prompt.aboutMs)
+  const when = prompt.isPast && agoMs >= 1_000 ? `**${texts.bet.when(formatSecondsWithUnit(agoMs, 'whole'))}** ` : ''
+  return {
+    key: `bet ${promptedAtMs}`,
+    question: bet.question(values),
+    note: chosen === undefined ? when + texts.bet.note : texts.bet.placed(chosen),
+    options: bet.answers.map((label, index) => ({
+      id: String(index),
+      label,
+      state: label === chosen ? 'spent' : 'rest',
+    })),
+    place(optionId) {
+      if (chosen !== undefined) return
+      const answer = Number(optionId)
+      setPlaced({ promptedAtMs, answer })
+      void link.request('bet', { bet: prompt.bet, values, answer, agoMs }).then(result => {
+        if (result.ok) return
+        setPlaced(null)
+        student.notify(describeRequestFailure(result.reason), 'warning')
+      })
+    },
+  }
+}

@@ -1,0 +1,75 @@
+import { ActionFormView } from './action-form.tsx'
+import { Icon } from '../../../components/icon.tsx'
+import type { LobbyView } from '../../../link/room/connection.ts'
+import type { CardView } from '../../../model/student/card-controller.ts'
+import type { StudentSession } from '../../../model/student/student-session.ts'
+import type { SeatState } from '../../../model/student/student-types.ts'
+import { texts } from '../../../texts/play.ts'
+import { useBet } from './bet.ts'
+import { DecisionCard, EventGlyph } from './decision-card.tsx'
+
+const SKIP_OPTION = 'skip'
+
+interface SituationCardProps {
+  game: StudentSession
+  lobby: LobbyView
+  seat: SeatState
+  card: CardView
+  hasKeys: boolean
+  offersBets: boolean
+  /** A line to read while there is no decision. */
+  idleNote: string | undefined
+  /** Skips to the next decision. Undefined if that is not possible. */
+  onSkip: (() => void) | undefined
+}
+
+/** Fills the decision card with the current situation or, if there is none, with a bet and a way to skip ahead. */
+export function SituationCard({ game, lobby, seat, card, hasKeys, offersBets, idleNote, onSkip }: SituationCardProps) {
+  const { cards } = game
+  const { situation, prompt, form, feedback } = card
+  const bet = useBet(game, lobby, seat, offersBets)
+  if (situation === null && prompt === null) {
+    const skip = onSkip === undefined ? [] : [{ id: SKIP_OPTION, label: texts.card.skip }]
+    const note = bet?.note ?? idleNote
+    return (
+      <DecisionCard
+        cardKey={bet?.key ?? 'idle'}
+        glyph={<Icon name={bet === null ? 'eye' : 'help'} sizePx={24} />}
+        facts={bet?.question ?? texts.card.idle}
+        feedback={feedback ?? (note === undefined ? null : { kind: 'note', text: note })}
+        options={[...(bet?.options ?? []), ...skip]}
+        hasKeys={hasKeys}
+        onPress={id => (id === SKIP_OPTION ? onSkip?.() : bet?.place(id))}
+      />
+    )
+  }
+  const deadline =
+    situation === null || situation.deadlineMs === null
+      ? null
+      : { leftMs: situation.deadlineMs - seat.self.clockMs, totalMs: situation.deadlineMs - situation.sinceMs }
+  const isPromptBelowFacts = situation !== null && prompt !== null
+  return (
+    <DecisionCard
+      cardKey={situation?.key ?? 'shortcut'}
+      glyph={situation && <EventGlyph mission={seat.mission} event={situation.event} />}
+      facts={situation?.facts ?? prompt ?? ''}
+      rule={situation?.rule}
+      feedback={feedback ?? (isPromptBelowFacts && form === null ? { kind: 'note', text: `**${prompt}**` } : null)}
+      deadline={deadline}
+      options={card.options}
+      hasKeys={hasKeys}
+      onPress={cards.press}
+    >
+      {form !== null && (
+        <ActionFormView
+          key={JSON.stringify(form.action)}
+          seat={seat}
+          form={form}
+          label={prompt ?? ''}
+          onSubmit={cards.submitForm}
+          onCancel={cards.cancel}
+        />
+      )}
+    </DecisionCard>
+  )
+}
