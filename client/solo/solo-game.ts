@@ -73,7 +73,10 @@ function chooseSeat({ mission, hidden, again, position, nodes }: SoloChoice): nu
 /** Builds the round for a choice, with bots at all other seats. */
 export function createPracticeRound(choice: SoloChoice): PracticeRound {
   const { mission, seed, chaos, again } = choice
-  const { settings, steps } = setUpSoloRound(mission, choice, chooseSeat(choice))
+  const seat = chooseSeat(choice)
+  const { settings, steps } = setUpSoloRound(mission, choice, seat)
+  // A bot can reveal a leader's misconception only if it gets to lead.
+  if (mission.setup.giveHeadStart !== undefined && !choice.hidden) settings.turn = seat
   return {
     mission: mission,
     seed,

@@ -138,6 +138,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     const clockMs = clockAt(clock, 0)
     const rng = createRng(seed, id)
     const initial = mission.protocol.initialState(id, peers, clockMs, timings, false, rng)
+    if (settings.turn !== undefined) mission.setup.giveHeadStart?.(initial, seat === settings.turn)
     const startState = position?.initialState(id, { ...initial, clockMs, timings }) ?? initial
     const disk = cloneJson(startState.disk)
     const memory = position === undefined ? initial.memory : cloneJson(startState.memory)

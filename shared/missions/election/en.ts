@@ -9,6 +9,7 @@ import type { TranslatedText } from '../kit/define-mission.ts'
 import type { MissionFactText } from '../kit/view.ts'
 import { invariants } from './invariants.ts'
 import type { InvariantId } from './invariants.ts'
+import { english as play } from './play/en.ts'
 import type { Action, ElectionTypes, Mistake } from './state.ts'
 
 const facts: MissionFactText<ElectionTypes> = {
@@ -428,6 +429,7 @@ export const english = {
   facts,
   wrongMove,
   debrief,
+  play,
   metrics: {
     leaderless: 'Without a leader',
     recovery: 'Recovery time',

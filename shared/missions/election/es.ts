@@ -4,6 +4,7 @@ import { parseNames } from '../../invariants/common/format.ts'
 import { votingInvariantsInSpanish } from '../kit/invariants-es.ts'
 import { formatClock, formatList, formatProgress, formatSeconds } from '../../i18n/format.ts'
 import type { DebriefText, ElectionText } from './en.ts'
+import { spanish as play } from './play/es.ts'
 
 const invariants: ElectionText['invariants'] = {
   ...votingInvariantsInSpanish,
@@ -428,6 +429,7 @@ export const spanish: ElectionText = {
   facts,
   wrongMove,
   debrief,
+  play,
   metrics: {
     leaderless: 'Sin líder',
     recovery: 'Tiempo de recuperación',

@@ -10,8 +10,9 @@ import { english } from './en.ts'
 import type { ElectionText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
+import { createPlay } from './play/index.ts'
 import { protocol } from './protocol.ts'
-import { timings } from './state.ts'
+import { giveHeadStart, timings } from './state.ts'
 import type { ElectionTypes } from './state.ts'
 import { createView } from './view.ts'
 
@@ -39,7 +40,7 @@ export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
   defineMission<ElectionTypes>(t, {
     id: 'election',
     version: 6,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings, giveHeadStart },
     protocol,
     workload: {
       clientCount: nodes => Math.max(1, nodes - 2),
@@ -71,6 +72,7 @@ export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
     },
     buttons: createButtons(t.buttons),
     view: createView(t),
+    play: createPlay(t.play),
     debrief: createDebrief(t.debrief),
   })
 

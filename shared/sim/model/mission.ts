@@ -338,6 +338,11 @@ export interface MissionSetup<S extends MissionTypes = MissionTypes> {
    * Absent in a mission without roles.
    */
   assignRoles?(nodes: readonly NodeId[], turn: number): Roles
+  /**
+   * In a mission without roles, changes each node's initial state so that the seat `Settings.turn` gets the most
+   * instructive part. Solo practice names the student's seat. Not called in a round without `turn`.
+   */
+  giveHeadStart?(state: Pick<Self<S>, 'disk' | 'memory'>, isFavoured: boolean): void
   /** Start positions, by id. */
   positions?: { readonly [id: string]: StartPosition<S> }
   /** The default help level. L2 if absent. */

@@ -144,7 +144,10 @@ export interface Settings {
   position?: string
   /** The cluster-wide parameters chosen before the round. Omitted ones take their defaults. */
   chosen?: { readonly [name: string]: number }
-  /** In a mission with roles, the seat that gets the role that only one node has. Default: drawn from the seed. */
+  /**
+   * In a mission with roles, the seat that gets the role that only one node has. Default: drawn from the seed. In
+   * other missions, the seat that `MissionSetup.giveHeadStart` favours, if any.
+   */
   turn?: number
 }
 

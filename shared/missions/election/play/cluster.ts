@@ -1,0 +1,122 @@
+// The global view of an `election` cluster, for the coach and the debrief. Each node stands on a column whose height
+// shows its term, and every node that believes that it leads has a pennant.
+
+import type { NodeId } from '../../../sim/model/types.ts'
+import { estimateTextWidth } from '../../../sim/model/view/board.ts'
+import type { Board, BoardColor, BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
+import type { BoardContext } from '../../../sim/model/view/play.ts'
+import { mark, nodeMark, nodeRadius, polyline, rect, strong, tear, text } from '../../kit/board.ts'
+import type { PlayText } from './en.ts'
+import { pennant } from './pennant.ts'
+
+export interface Member {
+  id: NodeId
+  term: number
+  /** The candidates that got its vote in that term. */
+  votedFor: readonly NodeId[]
+  isLeader?: boolean
+  fault?: 'crashed' | 'paused'
+}
+
+/** A labelled bracket below `count` neighbouring nodes. */
+export interface Group {
+  first: number
+  count: number
+  label: string
+  color: BoardColor
+}
+
+export interface ClusterPicture {
+  ownId: NodeId
+  members: readonly Member[]
+  /** At most two. */
+  groups: readonly Group[]
+  /** The number of nodes to the left of a partition. */
+  partitionAfter?: number
+}
+
+/** How many different column heights there are. */
+const STEPS = 3
+
+function layoutOf({ width, isCompact }: BoardSize, count: number) {
+  const pitch = Math.min(isCompact ? 76 : 200, (width - 8) / count)
+  const xOf = (column: number): number => width / 2 + (column - (count - 1) / 2) * pitch
+  return isCompact
+    ? { pitch, xOf, baseY: 216, step: 44, columnWidth: pitch - 18, fontPx: 15, pennantPx: 24, groupPitch: 36 }
+    : { pitch, xOf, baseY: 350, step: 70, columnWidth: pitch - 60, fontPx: 24, pennantPx: 48, groupPitch: 58 }
+}
+
+export function drawCluster(
+  { ownId, members, groups, partitionAfter }: ClusterPicture,
+  context: Pick<BoardContext, 'size' | 'names'>,
+  { pictures: t, board }: PlayText,
+): Board {
+  const { size } = context
+  const { pitch, xOf, baseY, step, columnWidth, fontPx, pennantPx, groupPitch } = layoutOf(size, members.length)
+  const highestTerm = Math.max(...members.map(({ term }) => term))
+  const radius = nodeRadius(size)
+  const columns = members.flatMap(({ id, term, votedFor, isLeader = false, fault }, column): BoardMark[] => {
+    const x = xOf(column)
+    const height = step * Math.max(1, STEPS - (highestTerm - term))
+    const isOwn = id === ownId
+    const leaderFill = isOwn ? 'accent' : 'ink'
+    const leaderInk = isOwn ? 'on-accent' : 'ground'
+    const ink = isLeader ? leaderInk : 'ink'
+    const healthyState = isOwn ? 'own' : 'known'
+    const vote = votedFor.length === 0 ? '' : t.vote(votedFor)
+    const note = fault === undefined ? vote : t.fault[fault]
+    return [
+      mark(
+        `column ${id}`,
+        [x, baseY],
+        [
+          rect([-columnWidth / 2, -height], columnWidth, height, { fill: isLeader ? leaderFill : 'line' }, 5),
+          text([0, step / 2 - height], size.isCompact ? t.shortTerm(term) : board.term(term), strong(fontPx, ink)),
+          text([0, fontPx], note, { sizePx: size.fontPxMin, color: fault === undefined ? 'ink-2' : 'fault' }),
+          ...(isLeader ? pennant([0, -height - 2 * radius - 4], pennantPx, isOwn ? 'accent-ink' : 'ink') : []),
+        ],
+      ),
+      nodeMark(
+        id,
+        [x, baseY - height - radius - 4],
+        { size, names: {} },
+        { state: fault === undefined ? healthyState : 'faulty' },
+      ),
+    ]
+  })
+  const brackets = groups.map(({ first, count, label, color }, index) => {
+    const [left, right] = [xOf(first) - pitch / 2 + 6, xOf(first + count - 1) + pitch / 2 - 6]
+    const halfWidth = estimateTextWidth(label, fontPx) / 2
+    const x = Math.min(size.width - halfWidth, Math.max(halfWidth, (left + right) / 2))
+    return mark(
+      `group ${index}`,
+      [0, baseY + 2.3 * fontPx + index * groupPitch],
+      [
+        polyline(
+          [
+            [left, -8],
+            [left, 0],
+            [right, 0],
+            [right, -8],
+          ],
+          { stroke: color, strokeWidth: 3 },
+        ),
+        text([x, 0.9 * fontPx], label, strong(fontPx, color)),
+      ],
+    )
+  })
+  const tearHeight = baseY - 20
+  const partition =
+    partitionAfter === undefined
+      ? []
+      : [mark('partition', [xOf(partitionAfter - 0.5), baseY - tearHeight / 2], tear(tearHeight))]
+  return {
+    summary: [
+      ...members.map(({ id, term, isLeader = false, fault }) =>
+        fault === undefined ? t.member(id, term, isLeader) : `${id}: ${t.fault[fault]}.`,
+      ),
+      ...groups.map(({ label }) => `${label}.`),
+    ].join(' '),
+    marks: [...columns, ...brackets, ...partition],
+  }
+}

@@ -1,0 +1,104 @@
+// The coach of `election`: lead only with a majority, serve only with a lease, and vote once per term.
+
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import type { ElectionTypes } from '../state.ts'
+import { drawCluster } from './cluster.ts'
+import type { ClusterPicture, Member } from './cluster.ts'
+import type { PlayText } from './en.ts'
+
+type Step = ScriptStep<ElectionTypes>
+type Lesson = CoachLesson<ElectionTypes>
+
+const PAUSE: Step = { afterMs: 1_000 }
+const REQUEST: Step = { request: { kind: 'request', id: 1 } }
+
+const grants = (from: NodeId): Step[] => [PAUSE, { from, message: { kind: 'vote', term: 1, granted: true } }]
+const acknowledges = (from: NodeId, seq: number): Step[] => [
+  PAUSE,
+  { from, message: { kind: 'heartbeat-ack', term: 1, seq } },
+]
+const requestsVote = (from: NodeId): Step[] => [PAUSE, { from, message: { kind: 'request-vote', term: 1 } }]
+const heartbeatOf = (from: NodeId, term: number): Step[] => [
+  PAUSE,
+  { from, message: { kind: 'heartbeat', term, seq: 1 } },
+]
+
+const twoVotes: Step[] = [{ act: { kind: 'start-election' } }, ...grants('B')]
+const winElection: Step[] = [
+  ...grants('C'),
+  PAUSE,
+  { act: { kind: 'become-leader' } },
+  PAUSE,
+  ...acknowledges('B', 1),
+  ...acknowledges('C', 1),
+]
+
+/** Returns the nodes that voted for the first of them, which leads. */
+const electorate = (term: number, leader: NodeId, ...voters: NodeId[]): Member[] =>
+  [leader, ...voters].map(id => ({ id, term, votedFor: [leader], isLeader: id === leader }))
+
+/** Returns a picture in which A leads term 1 with B, while D leads the other three. */
+const twoLeaders = (rivalTerm: number, ownLabel: string, rivalLabel: string): ClusterPicture => ({
+  ownId: 'A',
+  members: [...electorate(1, 'A', 'B'), ...electorate(rivalTerm, 'D', 'C', 'E')],
+  groups: [
+    { first: 0, count: 2, label: ownLabel, color: 'accent-ink' },
+    { first: 2, count: 3, label: rivalLabel, color: 'fault' },
+  ],
+  partitionAfter: 2,
+})
+
+const doubleVote = ({ pictures: t }: PlayText): ClusterPicture => ({
+  ownId: 'A',
+  members: [
+    ...electorate(1, 'B', 'D'),
+    { id: 'A', term: 1, votedFor: ['B', 'C'] },
+    ...electorate(1, 'C', 'E').toReversed(),
+  ],
+  groups: [
+    { first: 0, count: 3, label: t.leadsWith('B', 3), color: 'ink' },
+    { first: 2, count: 3, label: t.leadsWith('C', 3), color: 'fault' },
+  ],
+})
+
+export function createLessons(t: PlayText): Lesson[] {
+  const { majority, lease, oneVote } = t.coach
+  const { pictures } = t
+  return [
+    {
+      script: twoVotes,
+      rightOption: 'wait',
+      sequel: winElection,
+      success: majority.success,
+      otherOptions: { 'become-leader': majority.lead, 'start-election': { ...majority.startAgain, isDetour: true } },
+      drawRisk: (_self, context) =>
+        drawCluster(twoLeaders(1, pictures.leadsWith('A', 2), pictures.leadsWith('D', 3)), context, t),
+    },
+    {
+      script: [...twoVotes, ...winElection, { afterMs: 10_000 }, ...acknowledges('B', 3), { afterMs: 3_000 }, REQUEST],
+      rightOption: 'wait',
+      sequel: [...heartbeatOf('D', 2), PAUSE, { act: { kind: 'redirect', request: 1, to: 'D' } }],
+      success: lease.success,
+      otherOptions: {
+        serve: lease.serve,
+        redirect: lease.redirect,
+        'step-down': { ...lease.stepDown, isDetour: true },
+      },
+      drawRisk: (_self, context, option) =>
+        drawCluster(
+          twoLeaders(2, option === 'serve' ? pictures.serves('A') : pictures.sendsBack('B'), pictures.serves('D')),
+          context,
+          t,
+        ),
+    },
+    {
+      script: [...requestsVote('B'), { act: { kind: 'grant-vote', message: 1 } }, ...requestsVote('C')],
+      rightOption: 'deny-vote',
+      sequel: heartbeatOf('B', 1),
+      success: oneVote.success,
+      otherOptions: { 'grant-vote': oneVote.grant },
+      drawRisk: (_self, context) => drawCluster(doubleVote(t), context, t),
+    },
+  ]
+}

@@ -1,0 +1,230 @@
+// The debrief of one decision in `election`: what the node knew, who really led, and what a correct node does.
+
+import { cloneJson } from '../../../sim/model/json.ts'
+import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
+import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
+import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import { sidesOf } from '../../kit/board.ts'
+import { majority } from '../../kit/protocol.ts'
+import {
+  becomeCandidate,
+  becomeLeader,
+  adoptTermIfHigher,
+  electionDueAtMs,
+  hasWonElection,
+  holdsLease,
+  isCandidate,
+  isLeader,
+  isVoteDelayed,
+  knowsLeader,
+  leaseExpiresAtMs,
+  voteDelayEndsAtMs,
+  voteMistake,
+} from '../protocol.ts'
+import type { ElectionTypes, Message, Self } from '../state.ts'
+import { drawBoard } from './board.ts'
+import { drawCluster } from './cluster.ts'
+import type { ClusterPicture, Group, Member } from './cluster.ts'
+import type { PlayText } from './en.ts'
+
+type Decision = ReviewedDecision<ElectionTypes>
+type DebriefText = PlayText['debrief']
+type Advice = keyof DebriefText['advice']
+type Received = InboxMessage<Message>
+
+/** Returns the message that the decision was about, if any. */
+function messageIn({ self, action, situation }: Decision): Received | undefined {
+  if (action !== 'nothing' && 'message' in action) return self.inbox.find(({ n }) => n === action.message)
+  const event = situation?.event
+  return action === 'nothing' && event?.on === 'message' ? event.message : undefined
+}
+
+function isAboutClient({ action, situation }: Decision): boolean {
+  if (action === 'nothing' || action.kind === 'step-down') return situation?.event.on === 'request'
+  return action.kind === 'serve' || action.kind === 'redirect'
+}
+
+const isUnpersisted = ({ action }: Decision): boolean => action !== 'nothing' && 'durable' in action && !action.durable
+
+function adviceForClient(self: Self): Advice {
+  if (isLeader(self)) return holdsLease(self) ? 'serve' : 'await-lease'
+  return knowsLeader(self) ? 'redirect' : 'await-leader'
+}
+
+function adviceForMessage(self: Self, message: Received): Advice {
+  if (message.body.kind !== 'request-vote') {
+    if (message.body.term > self.disk.term) return 'adopt-term'
+    return message.body.kind === 'vote' ? 'count-votes' : 'acknowledge'
+  }
+  const code = voteMistake(self, message)?.code
+  return code === 'second-vote' || code === 'old-term' || code === 'early-vote' ? code : 'grant'
+}
+
+/** Returns what a correct node does in the situation of the decision. */
+function adviceFor(decision: Decision): Advice {
+  const { self, action } = decision
+  const kind = action === 'nothing' ? action : action.kind
+  const message = messageIn(decision)
+  if (isUnpersisted(decision)) return 'persist'
+  if (kind === 'set-timeout' || kind === 'set-random-timeout') return 'vary-timeouts'
+  if (isAboutClient(decision)) return adviceForClient(self)
+  if (message !== undefined) return adviceForMessage(self, message)
+  if (isLeader(self) || kind === 'heartbeat') return 'heartbeat'
+  if (hasWonElection(self)) return 'lead'
+  if (self.clockMs >= electionDueAtMs(self)) return 'start-election'
+  return isCandidate(self) ? 'await-votes' : 'await-timeout'
+}
+
+/** Returns the node's state after it has followed the advice, or once the thing that it waits for has happened. */
+function stateAfter(advice: Advice, before: Self, message: Received | undefined): Self {
+  const self = cloneJson(before)
+  const { memory } = self
+  const quorum = [...new Set([...memory.votes, self.id, ...self.peers])].slice(0, majority(self))
+  if (advice === 'await-votes') memory.votes = quorum
+  if (advice === 'await-votes' || advice === 'lead') becomeLeader(self)
+  if (advice === 'await-lease')
+    for (const peer of quorum.filter(id => id !== self.id))
+      memory.acks[peer] = self.clockMs - self.timings.heartbeatIntervalMs
+  if (advice === 'await-timeout') self.clockMs = electionDueAtMs(self)
+  if (advice === 'start-election') becomeCandidate(self)
+  if (message !== undefined && (advice === 'grant' || advice === 'adopt-term'))
+    adoptTermIfHigher(self, message.body.term)
+  if (message !== undefined && advice === 'grant') self.disk.votedFor = message.from
+  return self
+}
+
+/** Returns the nodes that believe that they lead, with the highest term first. */
+const leadersIn = ({ truth }: Decision): Self[] =>
+  truth.nodes
+    .flatMap(({ self, state }) => (state !== 'crashed' && isLeader(self) ? [self] : []))
+    .toSorted((a, b) => b.disk.term - a.disk.term)
+
+function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPicture {
+  const { self, truth } = decision
+  const { near, far } = sidesOf(truth, self.id)
+  const leaders = leadersIn(decision)
+  const members = [...near, ...far].flatMap(id =>
+    truth.nodes
+      .filter(node => node.self.id === id)
+      .map(({ self: { disk }, state }): Member => ({
+        id,
+        term: disk.term,
+        votedFor: disk.votedFor === null ? [] : [disk.votedFor],
+        isLeader: leaders.some(leader => leader.id === id),
+        ...(state !== 'ok' && { fault: state }),
+      })),
+  )
+  const groups = leaders.slice(0, 2).map((leader): Group => ({
+    first: members.findIndex(({ id }) => id === leader.id),
+    count: 1,
+    label: holdsLease(leader) ? t.hasLease(leader.id) : t.hasNoLease(leader.id),
+    color: holdsLease(leader) ? 'ink' : 'fault',
+  }))
+  return { ownId: self.id, members, groups, ...(far.length > 0 && { partitionAfter: near.length }) }
+}
+
+function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefText): string {
+  const nameOf = ({ id }: Self): NodeId | null => (id === decision.self.id ? null : id)
+  const [newest, older] = leadersIn(decision)
+  return [
+    newest === undefined ? t.truth.noLeader : t.truth.leader(nameOf(newest), newest.disk.term),
+    ...(older === undefined ? [] : [t.truth.alsoLeader(nameOf(older), older.disk.term)]),
+    ...(isPartitioned ? [t.truth.partitioned] : []),
+  ].join(' ')
+}
+
+function describeLease(self: Self, { saw: t }: DebriefText): string {
+  const expiresAtMs = leaseExpiresAtMs(self)
+  if (expiresAtMs === null) return t.noLease
+  return holdsLease(self) ? t.leaseLeft(expiresAtMs - self.clockMs) : t.leaseExpired(self.clockMs - expiresAtMs)
+}
+
+function describeKnowledge(decision: Decision, t: DebriefText): string {
+  const { self } = decision
+  const { disk, memory, clockMs } = self
+  const message = messageIn(decision)
+  const delay = (): string =>
+    t.saw[memory.leader === null ? 'restarted' : 'heardLeader'](
+      clockMs - voteDelayEndsAtMs(self) + self.timings.voteDelayMs,
+    )
+  if (message !== undefined) {
+    if (voteMistake(self, message)?.code === 'early-vote' && message.body.kind === 'request-vote') return delay()
+    if (message.body.term !== disk.term) return t.saw.otherTerm(disk.term, message.from, message.body.term)
+    return disk.votedFor === null
+      ? t.saw.notVoted(disk.term)
+      : t.saw.voted(disk.votedFor === self.id ? null : disk.votedFor, disk.term)
+  }
+  if (isLeader(self)) return describeLease(self, t)
+  if (isCandidate(self)) return t.saw.votes(memory.votes.length, self.peers.length + 1)
+  if (isAboutClient(decision)) return knowsLeader(self) ? t.saw.followed(memory.leader?.id ?? '') : t.saw.noLeader
+  if (isVoteDelayed(self)) return delay()
+  return clockMs >= electionDueAtMs(self) ? t.saw.timedOut : t.saw.timeoutLeft(electionDueAtMs(self) - clockMs)
+}
+
+function describeDecision(decision: Decision, { decision: t }: DebriefText): string {
+  const { self, action } = decision
+  if (action === 'nothing') return t.waited
+  const { from = '', body = self.disk } = messageIn(decision) ?? {}
+  switch (action.kind) {
+    case 'serve':
+      if (holdsLease(self)) return t.served
+      return isLeader(self) ? t.servedWithoutLease : t.servedAsNonLeader
+    case 'redirect':
+      return t.redirected(action.to)
+    case 'start-election':
+      return t.startedElection(self.disk.term + 1)
+    case 'become-leader':
+      return t.becameLeader(self.memory.votes.length, self.peers.length + 1)
+    case 'grant-vote':
+      return t.granted(from, body.term)
+    case 'deny-vote':
+      return t.denied(from, body.term)
+    case 'set-timeout':
+    case 'set-random-timeout':
+      return t.setTimeout(action.timeoutMs)
+    case 'adopt-term':
+      return t.adopted(body.term)
+    default:
+      return t.other[action.kind]
+  }
+}
+
+/** Says what a mistake cost, or why it violated no invariant. */
+function describeMistake(decision: Decision, advice: Advice, { mistake: t }: DebriefText): string {
+  const { self, action } = decision
+  const kind = action === 'nothing' ? action : action.kind
+  const rivals = leadersIn(decision).filter(({ id }) => id !== self.id)
+  if (isUnpersisted(decision)) return t.notPersisted
+  if (kind === 'serve') {
+    const rival = rivals.find(({ disk }) => disk.term >= self.disk.term)
+    return rival === undefined ? t.noNewerLeader : t.rivalLed(rival.id, rival.disk.term)
+  }
+  if (kind === 'start-election' || (kind === 'grant-vote' && advice === 'early-vote')) {
+    const holder = rivals.find(holdsLease)
+    return holder === undefined ? t.noLeaseHeld : t.leaseHeld(holder.id)
+  }
+  if (kind === 'nothing' && advice === 'adopt-term') return t.stayedBehind
+  if (isAboutClient(decision)) return t.delayedClient
+  return kind === 'nothing' || kind === 'deny-vote' ? t.delayedElection : t.riskedTwoLeaders
+}
+
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+  const { self, situation, isSound, violation } = decision
+  const context = { size: COMPACT_BOARD, situation, explored: {}, names }
+  const advice = adviceFor(decision)
+  const picture = truePicture(decision, t)
+  const harmless = isSound ? t.debrief.sound : describeMistake(decision, advice, t.debrief)
+  return {
+    decision: describeDecision(decision, t.debrief),
+    consequence: violation === null ? harmless : t.debrief.violated(violation.invariant),
+    saw: { board: drawBoard(self, context, t), caption: describeKnowledge(decision, t.debrief) },
+    truth: {
+      board: drawCluster(picture, context, t),
+      caption: describeTruth(decision, picture.partitionAfter !== undefined, t.debrief),
+    },
+    advice: {
+      board: drawBoard(stateAfter(advice, self, messageIn(decision)), context, t),
+      caption: t.debrief.advice[advice],
+    },
+  }
+}

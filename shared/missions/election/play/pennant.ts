@@ -1,0 +1,22 @@
+import type { BoardColor, Shape } from '../../../sim/model/view/board.ts'
+import type { Point } from '../../../sim/model/view/drawing.ts'
+import { polygon, polyline } from '../../kit/board.ts'
+
+/** Returns the sign for a leader, given the foot of its pole. It is as wide as it is high. */
+export const pennant = ([x, y]: Point, heightPx: number, color: BoardColor): Shape[] => [
+  polyline(
+    [
+      [x, y],
+      [x, y - heightPx],
+    ],
+    { stroke: color },
+  ),
+  polygon(
+    [
+      [x, y - heightPx],
+      [x + heightPx, y - 0.68 * heightPx],
+      [x, y - 0.36 * heightPx],
+    ],
+    { fill: color },
+  ),
+]

@@ -1,0 +1,264 @@
+// The timeline on the board of `election`: one row per node, on which bars move left past the present. A leader sees
+// how long each acknowledgement counts towards its lease. Other nodes see their timeout, and who may hold a lease.
+
+import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
+import type { Board, BoardColor, BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
+import type { BoardContext } from '../../../sim/model/view/play.ts'
+import { circle, mark, nodeMark, packet, polyline, rect, strong, tag, text } from '../../kit/board.ts'
+import type { NodeStyle } from '../../kit/board.ts'
+import { majority } from '../../kit/protocol.ts'
+import {
+  electionDueAtMs,
+  electionTimeoutMs,
+  holdsLease,
+  isLeader,
+  isVoteDelayed,
+  leaseExpiresAtMs,
+  MANUAL_TIMEOUT_MS_MAX,
+  MANUAL_TIMEOUT_MS_MIN,
+  protocol,
+  voteDelayEndsAtMs,
+} from '../protocol.ts'
+import type { ElectionTypes, Self } from '../state.ts'
+import type { PlayText } from './en.ts'
+
+type Context = BoardContext<ElectionTypes>
+type BoardText = PlayText['board']
+
+interface Row {
+  id: NodeId
+  bar: { fromMs: ClockMs; toMs: ClockMs; color: BoardColor; label?: string } | null
+}
+
+const TIMEOUT_STEP_MS = 1_000
+const COMPACT_NAME_LENGTH = 6
+
+export function nodeStateOf({ id: ownId, memory }: Self, id: NodeId): NodeStyle['state'] {
+  if (id === ownId) return 'own'
+  return id in memory.lastMessage ? 'known' : 'unknown'
+}
+
+function layoutOf(self: Self, { isCompact }: BoardSize) {
+  const count = self.peers.length + 1
+  const { leaseMs, voteDelayMs, timeoutMaxMs } = self.timings
+  const [pastMs, futureMs] = isLeader(self) ? [1.5 * leaseMs, leaseMs] : [voteDelayMs, timeoutMaxMs]
+  const area = isCompact
+    ? { left: 72, right: 380, top: 190, headlineY: 177, gap: 6, pitch: Math.min(24, 106 / count) }
+    : { left: 866, right: 1256, top: 150, headlineY: 120, gap: 24, pitch: Math.min(58, 322 / count) }
+  const pxPerMs = (area.right - area.left) / (pastMs + futureMs)
+  const nowX = area.left + pastMs * pxPerMs
+  // A leader's rows leave a gap for the majority line.
+  const gapAfter = isLeader(self) ? majority(self) : count
+  return {
+    ...area,
+    pxPerMs,
+    nowX,
+    height: Math.round(area.pitch * (isCompact ? 0.84 : 0.66)),
+    xOf: (atMs: ClockMs) => Math.min(area.right, Math.max(area.left, nowX + (atMs - self.clockMs) * pxPerMs)),
+    yOf: (row: number) => area.top + (row + 0.5) * area.pitch + (row >= gapAfter ? area.gap : 0),
+  }
+}
+type Layout = ReturnType<typeof layoutOf>
+
+/** The newest acknowledgements come first, so the last row above the majority line determines the lease. */
+function leaderRows({ id, peers, memory: { acks }, timings: { leaseMs }, clockMs }: Self): Row[] {
+  const acknowledged = Object.entries(acks).toSorted(([, a], [, b]) => b - a)
+  return [
+    { id, bar: { fromMs: -Infinity, toMs: clockMs + leaseMs, color: 'edge' } },
+    ...acknowledged.map(([peer, fromMs]): Row => ({
+      id: peer,
+      bar: { fromMs, toMs: fromMs + leaseMs, color: 'edge' },
+    })),
+    ...peers.filter(peer => !(peer in acks)).map(peer => ({ id: peer, bar: null })),
+  ]
+}
+
+/** After a restart the node does not know who led, so any peer may hold a lease. */
+function followerRows(self: Self, dueMs: ClockMs, t: BoardText): Row[] {
+  const { leader, restartedAtMs, electionTimerStartedAtMs } = self.memory
+  const toMs = voteDelayEndsAtMs(self)
+  const delay = { fromMs: toMs - self.timings.voteDelayMs, toMs, color: 'edge' } as const
+  const mayHoldLease = (peer: NodeId): boolean => (leader === null ? restartedAtMs !== null : peer === leader.id)
+  const labelled = isVoteDelayed(self) ? self.peers.find(mayHoldLease) : undefined
+  const label = t.voteDelay(toMs - self.clockMs)
+  return [
+    { id: self.id, bar: { fromMs: electionTimerStartedAtMs, toMs: dueMs, color: 'accent' } },
+    ...self.peers.map(id => ({ id, bar: mayHoldLease(id) ? { ...delay, ...(id === labelled && { label }) } : null })),
+  ]
+}
+
+function rowMarks(
+  self: Self,
+  { id, bar }: Row,
+  y: number,
+  layout: Layout,
+  context: Context,
+  t: BoardText,
+): BoardMark[] {
+  const { left, right, height, xOf } = layout
+  const { size, names } = context
+  const isOwn = id === self.id
+  const name = isOwn
+    ? t.you
+    : Array.from(names[id]?.split(' ')[0] ?? '')
+        .slice(0, COMPACT_NAME_LENGTH)
+        .join('')
+  const color = isOwn ? 'accent-ink' : 'ink-2'
+  const width = bar === null ? 0 : Math.round(xOf(bar.toMs) - xOf(bar.fromMs))
+  const marks = [
+    size.isCompact
+      ? mark(
+          `name ${id}`,
+          [6, y],
+          [
+            text([0, 0], id, { ...strong(size.fontPxMin, color), anchor: 'start' }),
+            text([15, 0], name, { sizePx: size.fontPxMin, color, anchor: 'start' }),
+          ],
+        )
+      : nodeMark(id, [left - 32, y], context, {
+          state: nodeStateOf(self, id),
+          nameSide: 'left',
+          label: isOwn ? t.you : undefined,
+        }),
+    mark(
+      `track ${id}`,
+      [left, y],
+      [rect([0, -height / 2], right - left, height, { fill: bar === null ? 'dots' : 'ground' })],
+    ),
+  ]
+  if (bar !== null && width > 0)
+    marks.push(mark(`bar ${id}`, [xOf(bar.fromMs), y], [rect([0, -height / 2], width, height, { fill: bar.color })]))
+  if (bar?.label !== undefined)
+    marks.push(
+      mark(
+        'vote delay',
+        [right - 6, y],
+        [text([0, 0], bar.label, { sizePx: size.fontPxMin, color: 'ink', anchor: 'end' })],
+      ),
+    )
+  return marks
+}
+
+/** Returns the icon of the message that each row stands for: an acknowledged heartbeat, or the peer's latest message. */
+function messageMarks(self: Self, rows: readonly Row[], { left, xOf, yOf }: Layout, size: BoardSize): BoardMark[] {
+  return rows.flatMap(({ id }, row) => {
+    const latest = self.memory.lastMessage[id]
+    const atMs = isLeader(self) ? self.memory.acks[id] : latest?.atMs
+    if (latest === undefined || atMs === undefined || xOf(atMs) <= left) return []
+    const { family, glyph } = protocol.messages[isLeader(self) ? 'heartbeat' : latest.kind]
+    const sizePx = size.isCompact ? 14 : 26
+    return [mark(`message ${id}`, [xOf(atMs) + 0.8 * sizePx, yOf(row)], packet(family, glyph, sizePx, size.fontPxMin))]
+  })
+}
+
+/** Returns the majority line, and the span that all rows above it cover. */
+function leaseMarks(self: Self, layout: Layout, size: BoardSize, t: BoardText): BoardMark[] {
+  const { left, right, nowX, height, xOf, yOf } = layout
+  const count = majority(self)
+  const y = (yOf(count - 1) + yOf(count)) / 2
+  const width = holdsLease(self) ? Math.ceil(xOf(leaseExpiresAtMs(self) ?? 0) - nowX) : 0
+  const spans = Array.from({ length: count }, (_, row) =>
+    rect([0, yOf(row) - height / 2], width, height, { fill: 'accent' }, 0),
+  )
+  const end = polyline(
+    [
+      [width, layout.top],
+      [width, y],
+    ],
+    { stroke: 'accent-ink' },
+  )
+  return [
+    ...(width > 0 ? [mark('lease', [nowX, 0], [...spans, end])] : []),
+    mark(
+      'lease majority',
+      [0, y],
+      [
+        polyline(
+          [
+            [size.isCompact ? 6 : left - 54, 0],
+            [right, 0],
+          ],
+          { stroke: 'ink', strokeWidth: size.isCompact ? 2 : 3 },
+        ),
+      ],
+    ),
+    ...(size.isCompact ? [] : [mark('lease majority label', [left + 90, y], tag(t.majority, strong(size.fontPxMin)))]),
+  ]
+}
+
+function timeoutKnob(timeoutMs: number, x: number, layout: Layout, size: BoardSize, t: BoardText): BoardMark {
+  const radius = size.isCompact ? 9 : 17
+  const chevron = (side: number) =>
+    polyline(
+      [
+        [0.25 * side * radius, -0.35 * radius],
+        [0.6 * side * radius, 0],
+        [0.25 * side * radius, 0.35 * radius],
+      ],
+      { stroke: 'ink' },
+    )
+  return mark(
+    'timeout',
+    [x, layout.yOf(0)],
+    [circle([0, 0], radius, { fill: 'ground', stroke: 'accent-ink' }), chevron(-1), chevron(1)],
+    {
+      kind: 'slide',
+      label: t.changeTimeout,
+      size: [44, 44],
+      name: 'timeoutMs',
+      value: Math.max(MANUAL_TIMEOUT_MS_MIN, Math.round(timeoutMs / TIMEOUT_STEP_MS) * TIMEOUT_STEP_MS),
+      min: MANUAL_TIMEOUT_MS_MIN,
+      max: MANUAL_TIMEOUT_MS_MAX,
+      step: TIMEOUT_STEP_MS,
+      pxPerStep: layout.pxPerMs * TIMEOUT_STEP_MS,
+      sets: { action: { kind: 'set-timeout' }, field: 'timeoutMs' },
+    },
+  )
+}
+
+function headlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
+  if (!isLeader(self)) return dueMs > self.clockMs ? t.timeoutIn(dueMs - self.clockMs) : t.timedOut
+  const expiresAtMs = leaseExpiresAtMs(self)
+  if (expiresAtMs === null) return t.noLease
+  return holdsLease(self) ? t.leaseEndsIn(expiresAtMs - self.clockMs) : t.leaseExpired
+}
+
+export function drawTimeline(self: Self, context: Context, t: BoardText): Board {
+  const { size, explored } = context
+  const layout = layoutOf(self, size)
+  const { left, right, top, nowX, pitch, xOf, yOf } = layout
+  const draggedMs = explored['timeoutMs']
+  const previewed = draggedMs === undefined ? self : { ...self, disk: { ...self.disk, manualTimeoutMs: draggedMs } }
+  const dueMs = electionDueAtMs(previewed)
+  const rows = isLeader(self) ? leaderRows(self) : followerRows(self, dueMs, t)
+  const headline = headlineOf(self, dueMs, t)
+  const headlineFont = strong(size.isCompact ? 14 : 28, 'accent-ink')
+  const bottom = yOf(rows.length - 1) + pitch / 2
+  // The past is dimmed by a mark of its own, so that a bar keeps its shape while it moves.
+  const past = rect([left - nowX, top], nowX - left, bottom - top, { fill: 'stage', opacity: 0.55 }, 0)
+  return {
+    summary: [headline, ...rows.flatMap(({ bar }) => bar?.label ?? [])].map(sentence => `${sentence}.`).join(' '),
+    marks: [
+      mark('headline', [right, layout.headlineY], [text([0, 0], headline, { ...headlineFont, anchor: 'end' })]),
+      ...rows.flatMap((row, index) => rowMarks(self, row, yOf(index), layout, context, t)),
+      mark('past', [nowX, 0], [past]),
+      ...(isLeader(self) ? leaseMarks(self, layout, size, t) : []),
+      mark(
+        'now',
+        [nowX, 0],
+        [
+          polyline(
+            [
+              [0, top - 2],
+              [0, bottom + 2],
+            ],
+            { stroke: 'ink' },
+          ),
+          text([0, bottom + 0.75 * size.fontPxMin], t.now, strong(size.fontPxMin)),
+        ],
+      ),
+      ...messageMarks(self, rows, layout, size),
+      ...(isLeader(self) ? [] : [timeoutKnob(electionTimeoutMs(previewed), xOf(dueMs), layout, size, t)]),
+    ],
+  }
+}

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest'
+import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { election } from '#shared/missions/election/index.ts'
+import type { Self } from '#shared/missions/election/state.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+import { textsOf } from '../board-errors.ts'
+import { nodeA } from './node.ts'
+
+const mission = missions['election'] as Mission
+const play = election.play!
+
+const after = (...steps: ScriptStep[]): Self => runScript(mission, createScriptedNode(mission), steps).self as Self
+const heartbeat = (from: string, term: number): ScriptStep => ({ from, message: { kind: 'heartbeat', term, seq: 1 } })
+const vote = (from: string): ScriptStep => ({ from, message: { kind: 'vote', term: 1, granted: true } })
+const boardOf = (self: Self) => play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} })
+
+function allowedOptions(self: Self): string[] {
+  const situation = situationsOf(mission, 'L2', self)[0]!
+  return situation.options.filter(option => isOptionAllowed(mission, self, situation, option)).map(({ id }) => id)
+}
+
+test('a follower is asked about a silent leader both before and after an election is due', () => {
+  const silentFor = (afterMs: number): Self => after(heartbeat('B', 1), { afterMs })
+  expect(situationsOf(mission, 'L2', silentFor(11_000))).toEqual([])
+  expect(allowedOptions(silentFor(13_000))).toEqual(['wait'])
+  expect(allowedOptions(silentFor(19_000))).toEqual(['start-election'])
+})
+
+test('a candidate may wait only until it has a majority or its timeout expires', () => {
+  const twoVotes = [{ act: { kind: 'start-election' } }, vote('B')]
+  expect(allowedOptions(after(...twoVotes))).toContain('wait')
+  expect(allowedOptions(after(...twoVotes, vote('C')))).toEqual(['become-leader', 'start-election'])
+  expect(allowedOptions(after(...twoVotes, { afterMs: 19_000 }))).toEqual(['start-election'])
+})
+
+test('a redirect is right only to the leader that the node heard', () => {
+  const self = after(heartbeat('C', 1), { request: { kind: 'request', id: 1 } })
+  const { event } = play.situations(self, 'L2')[0]!
+  expect(self.peers.filter(to => election.protocol.allows(self, event, { kind: 'redirect', request: 1, to }))).toEqual([
+    'C',
+  ])
+})
+
+test('the board names the leaders that the node heard, and none for a term that it missed', () => {
+  const { marks } = boardOf(after(heartbeat('B', 1), heartbeat('D', 3)))
+  const terms = [1, 2, 3].map(term =>
+    textsOf({ summary: '', marks: marks.filter(({ key }) => key === `term ${term}`) }),
+  )
+  expect(terms).toEqual([['1', 'B'], ['2'], ['Term 3', 'D']])
+})
+
+test('the lease on the board ends with the oldest acknowledgement of the newest majority', () => {
+  const leader = (acks: Self['memory']['acks']): Self =>
+    nodeA(5, { disk: { term: 1 }, memory: { role: 'leader', acks } })
+  expect(textsOf(boardOf(leader({ B: 98_000, C: 80_000, D: 89_000 })))).toContain('Lease ends in 3 s')
+  expect(boardOf(leader({ B: 98_000, C: 80_000 })).marks.map(({ key }) => key)).not.toContain('lease')
+})
