@@ -137,6 +137,8 @@ export default defineConfig({
     'typescript/no-base-to-string': 'off',
     'typescript/no-explicit-any': 'error',
     'typescript/no-floating-promises': 'error',
+    // `void signal.value` is how a component subscribes to a signal whose value it does not need.
+    'typescript/no-meaningless-void-operator': 'off',
     'typescript/no-misused-promises': 'error',
     'typescript/no-misused-spread': 'off',
     'typescript/restrict-template-expressions': 'off',

@@ -197,7 +197,8 @@ export class SheetSync {
   }
 
   private scheduleRefresh(): void {
-    this.refreshTimer ??= setTimeout(() => {
+    if (this.refreshTimer !== undefined) return
+    this.refreshTimer = setTimeout(() => {
       this.refreshTimer = undefined
       void this.refresh()
     }, RETRY_INTERVAL_MS)

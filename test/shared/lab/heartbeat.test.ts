@@ -40,18 +40,15 @@ describe('the heartbeat experiment', () => {
     while ((heartbeats.at(-1) ?? 0) < 2_000_000_000) heartbeats.push((heartbeats.at(-1) ?? 0) + gaps())
     const end = heartbeats.at(-1) ?? 0
     const [point] = measureTimeouts(settings, [0.8], 1, 2_000, 7)
-    let polls = 0
     let suspected = 0
     let last = 0
     // The poll phase is not exposed, so try a fine grid of phases. One of them must match exactly.
     const counts = new Set<string>()
     for (let phase = 0; phase < 200_000; phase += 100) {
-      polls = 0
       suspected = 0
       last = 0
       for (let at = phase === 0 ? 200_000 : phase; at <= end; at += 200_000) {
         while ((heartbeats[last + 1] ?? Infinity) < at) last++
-        polls++
         if (at - (heartbeats[last] ?? 0) > 800_000) suspected++
       }
       counts.add(`${suspected}`)
