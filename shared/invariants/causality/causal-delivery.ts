@@ -1,7 +1,7 @@
 import type { Invariant, FactHandlers, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -160,16 +160,12 @@ const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCove
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */
-export const causalDelivery = (
-  deliveries: Extractor<DeliveryEvent>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const causalDelivery = (deliveries: Extractor<DeliveryEvent>): Invariant<State> => ({
   name: 'Causal delivery',
   statement: 'No operation is applied at a node before one in its causal past.',
   severity: 'severe',
   concept: 'causal order',
   prevention: 'Buffer an operation until all its causal dependencies have been applied locally.',
-  ...overrides,
   init: newState,
   folds: createFactHandlers(deliveries),
   coverage: reorderingCoverage(deliveries),

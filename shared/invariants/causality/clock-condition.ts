@@ -1,7 +1,7 @@
 import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -53,16 +53,12 @@ function checkEdge(first: EventRecord, second: EventRecord, checker: InvariantCo
  * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
  * pair would be. O(1) per edge; stores one record per event.
  */
-export const clockCondition = (
-  events: Extractor<LamportEvent>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const clockCondition = (events: Extractor<LamportEvent>): Invariant<State> => ({
   name: 'Clock condition',
   statement: 'If one event happened before another, it has the lower Lamport timestamp.',
   severity: 'severe',
   concept: 'logical clocks',
   prevention: 'Increment the clock at every event. On receiving a message, first take the maximum of both clocks.',
-  ...overrides,
   init: () => ({ latest: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, clock }, fact, checker) => {
     const record: EventRecord = { name, node, clock, fact: fact.n, atMs: fact.atMs }

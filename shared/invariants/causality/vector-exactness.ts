@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -65,16 +65,12 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (
-  events: Extractor<VectorEvent>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const vectorExactness = (events: Extractor<VectorEvent>): Invariant<State> => ({
   name: 'Strong clock condition',
   statement: 'One vector is less than another exactly when its event happened before the other.',
   severity: 'severe',
   concept: 'vector clocks',
   prevention: 'Increment your own entry at every event. On receiving a message, take the maximum of each entry.',
-  ...overrides,
   init: () => ({ logs: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
     const nodeIndex = cluster.nodes.indexOf(node)

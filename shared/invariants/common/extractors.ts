@@ -54,10 +54,3 @@ export function combineFactHandlers<T, S extends MissionTypes = MissionTypes>(
   }
   return merged as FactHandlers<T, S>
 }
-
-/** A mission's overrides for the text of a shared invariant. */
-export interface InvariantTextOverrides {
-  statement?: string
-  concept?: string
-  prevention?: string
-}

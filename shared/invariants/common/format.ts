@@ -24,11 +24,11 @@ export function formatWithNoun(noun: string, value: Json | undefined): string {
 /** Returns the names in a violation's value, which the invariant stored as an array. */
 export const parseNames = (value: Json | undefined): string[] => (Array.isArray(value) ? value.map(String) : [])
 
-/** Formats a list of names, abbreviating a long one: `A, B, C and 2 more`. The last two parameters translate it. */
-export const formatNames = (names: readonly string[], and: 'and' | 'y' = 'and', more = 'more'): string =>
+/** Formats a list of names, abbreviating a long one: `A, B, C and 2 more`. */
+export const formatNames = (names: readonly string[]): string =>
   names.length <= NAMES_MAX
-    ? formatList(names, and)
-    : formatList([...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} ${more}`], and)
+    ? formatList(names, 'and')
+    : formatList([...names.slice(0, NAMES_MAX), `${names.length - NAMES_MAX} more`], 'and')
 
 /**
  * Returns a client's display name. Clients are numbered from 0 in facts and from 1 in text. The name must match the

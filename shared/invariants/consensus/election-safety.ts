@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteCast } from './terms.ts'
 
@@ -14,17 +14,12 @@ interface State {
  * actions as leader, and `votes` the votes cast. Every candidate of a term after the first exercises the invariant.
  * O(1) per fact.
  */
-export const electionSafety = (
-  leads: Extractor<LeaderEvent>,
-  votes: Extractor<VoteCast>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const electionSafety = (leads: Extractor<LeaderEvent>, votes: Extractor<VoteCast>): Invariant<State> => ({
   name: 'Election safety',
   statement: 'Each term has at most one leader.',
   severity: 'severe',
   concept: 'leader election',
   prevention: 'Lead only with a majority of votes; two majorities always share a node, and that node votes once.',
-  ...overrides,
   init: () => ({ leaders: {} }),
   folds: createEventHandlers(leads, (state, { node, term }, fact, checker) => {
     const first = (state.leaders[term] ??= { node, fact: fact.n })

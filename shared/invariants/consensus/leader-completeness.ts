@@ -4,7 +4,7 @@ import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import type { LeaderEvent } from './terms.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
@@ -107,7 +107,6 @@ export const leaderCompleteness = (
   disks: Extractor<DiskLog>,
   leads: Extractor<LeaderEvent>,
   commits: Extractor<CommitEvent>,
-  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   name: 'Leader completeness',
   statement: 'An entry committed in a term is in the log of every leader of a later term.',
@@ -115,7 +114,6 @@ export const leaderCompleteness = (
   concept: 'replicated log',
   prevention:
     'Vote only for logs that are at least as up to date as your own, and commit by counting replicas only for entries of your own term.',
-  ...overrides,
   init: () => ({ disks: createDiskLogs(), leading: {}, leaders: [], commits: [] }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskLog>(disks, (state, disk, fact) => recordDisk(state.disks, disk, fact.n)),

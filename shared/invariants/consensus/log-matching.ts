@@ -4,7 +4,7 @@ import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatWithNoun } from '../common/format.ts'
 
@@ -26,14 +26,13 @@ interface State {
  * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
-export const logMatching = (disks: Extractor<DiskLog>, overrides: InvariantTextOverrides = {}): Invariant<State> => ({
+export const logMatching = (disks: Extractor<DiskLog>): Invariant<State> => ({
   name: 'Log matching',
   statement: 'Two logs that have an entry of the same index and term are identical up to that entry.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:
     'Accept entries only if your log has the preceding entry with the same term. A leader writes at most one entry per index.',
-  ...overrides,
   init: () => ({ lastWriteNumbers: {}, entries: {} }),
   folds: createEventHandlers<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
     const seen = state.lastWriteNumbers[node] ?? 0

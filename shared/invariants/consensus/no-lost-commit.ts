@@ -5,7 +5,7 @@ import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { parseNames } from '../common/format.ts'
 import { exercisedByEach } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
@@ -62,18 +62,13 @@ function checkMajority(
  * and can only be lost with it. `disks` extracts the persisted logs, and `commits` the leaders' commit decisions.
  * Logarithmic time per node and fact.
  */
-export const noLostCommit = (
-  disks: Extractor<DiskLog>,
-  commits: Extractor<CommitEvent>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const noLostCommit = (disks: Extractor<DiskLog>, commits: Extractor<CommitEvent>): Invariant<State> => ({
   name: 'Durability',
   statement: 'A committed entry stays on the disks of a majority and is never replaced.',
   severity: 'severe',
   concept: 'commit',
   prevention:
     'Commit an entry of your own term when a majority has it on disk; acknowledge an entry only when your disk has it.',
-  ...overrides,
   init: () => ({ disks: createDiskLogs(), commits: {}, highest: null }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskLog>(disks, (state, disk, fact, checker, cluster) => {

@@ -2,7 +2,7 @@ import { formatList } from '../../i18n/format.ts'
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { parseNames } from '../common/format.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteDelivered, VoteCast } from './terms.ts'
@@ -23,14 +23,12 @@ export const quorumToLead = (
   deliveredVotes: Extractor<VoteDelivered>,
   leads: Extractor<LeaderEvent>,
   votes: Extractor<VoteCast>,
-  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   name: 'Majority to lead',
   statement: 'To lead a term, you need votes from more than half of all nodes.',
   severity: 'severe',
   concept: 'quorum',
   prevention: 'Count the votes of this term, your own included, and lead only with more than half of all nodes.',
-  ...overrides,
   init: () => ({ votes: {}, led: {} }),
   folds: combineFactHandlers(
     createEventHandlers<State, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {

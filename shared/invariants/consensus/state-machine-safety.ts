@@ -4,7 +4,7 @@ import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { ApplyEvent } from './logs.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
 import { formatWithNoun } from '../common/format.ts'
 
@@ -27,16 +27,12 @@ const foldApplied = <T>(
  * Checks Raft's State Machine Safety: no two nodes apply different commands at the same index (Ongaro and Ousterhout,
  * 2014, Figure 3), and neither does one node before and after a crash. O(1) per applied command.
  */
-export const stateMachineSafety = (
-  applies: ApplyExtractor,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const stateMachineSafety = (applies: ApplyExtractor): Invariant<State> => ({
   name: 'State machine safety',
   statement: 'All nodes apply the same command at the same index.',
   severity: 'severe',
   concept: 'replicated state machine',
   prevention: 'Apply only committed entries, in log order.',
-  ...overrides,
   init: () => ({ first: {} }),
   folds: foldApplied<State>(applies, (state, { node, index, command }, fact, checker) => {
     const first = (state.first[index] ??= { command, node, fact: fact.n })

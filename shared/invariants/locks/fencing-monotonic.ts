@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -29,16 +29,12 @@ interface State {
  * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const fencingMonotonic = (
-  writes: Extractor<FencedWrite>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const fencingMonotonic = (writes: Extractor<FencedWrite>): Invariant<State> => ({
   name: 'Monotonic fencing tokens',
   statement: 'Storage never accepts a fencing token below the highest that it has seen.',
   severity: 'severe',
   concept: 'fencing token',
   prevention: 'Persist the highest token, compare before every write, and reject lower tokens.',
-  ...overrides,
   init: () => ({ highest: {} }),
   folds: createEventHandlers(writes, (state, { store, token, accepted }, fact, checker) => {
     const highest = getEntry(state.highest, store)

@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -32,17 +32,13 @@ interface Holders {
  * Reports one violation per lock and pair of holders. Time per fact is linear in the number of concurrent holders,
  * which is one until the invariant is violated.
  */
-export const oneHolder = (
-  lockEvents: Extractor<LockEvent>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<Holders> => ({
+export const oneHolder = (lockEvents: Extractor<LockEvent>): Invariant<Holders> => ({
   name: 'Mutual exclusion',
   statement: 'A lock has at most one holder at a time.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
     'Grant a lock only when its holder has released it, or when its lease has expired on every relevant clock.',
-  ...overrides,
   init: () => ({ locks: {} }),
   folds: createEventHandlers(lockEvents, (state, event, fact, checker) => {
     const { lock, holder } = event
@@ -105,17 +101,13 @@ interface WritesState {
  * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
  * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
-export const writesApart = (
-  writes: Extractor<AppliedWrite>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<WritesState> => ({
+export const writesApart = (writes: Extractor<AppliedWrite>): Invariant<WritesState> => ({
   name: 'No interleaved writes',
   statement: 'Writes by different lock holders are never interleaved.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
     'Send your grant number as a fencing token with every write, and have the storage reject a token lower than one it has seen.',
-  ...overrides,
   init: () => ({ resources: {} }),
   folds: createEventHandlers(writes, (state, { resource, holder, grant }, fact, checker) => {
     const record = getOrCreate(state.resources, resource, () => ({ latest: null, lastByGrant: {} }))

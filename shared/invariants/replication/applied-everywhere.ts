@@ -8,7 +8,7 @@ import type {
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { DeliveryEvent } from '../causality/causal-delivery.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -126,17 +126,12 @@ const updateCoverage = (updates: Extractor<DeliveryEvent>, withinMs: number): In
  * update that it lacks. O(1) per fact for a fixed cluster size; a deadline check is linear in the number of pending
  * updates.
  */
-export const appliedEverywhere = (
-  updates: Extractor<DeliveryEvent>,
-  withinMs: number,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const appliedEverywhere = (updates: Extractor<DeliveryEvent>, withinMs: number): Invariant<State> => ({
   name: 'Eventual delivery',
   statement: `Every node applies every update within ${formatSeconds(withinMs)}, or within that time of the last heal.`,
   severity: 'liveness',
   concept: 'convergence',
   prevention: 'Retransmit an update until every node has acknowledged it, or run anti-entropy periodically.',
-  ...overrides,
   init: newState,
   folds: createFactHandlers(updates, withinMs),
   coverage: updateCoverage(updates, withinMs),

@@ -4,7 +4,7 @@ import { mixValue } from '../../sim/engine/digest.ts'
 import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -77,16 +77,12 @@ const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} $
  * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
  * per set.
  */
-export const strongConvergence = (
-  replicas: Extractor<ReplicaSnapshot>,
-  overrides: InvariantTextOverrides = {},
-): Invariant<State> => ({
+export const strongConvergence = (replicas: Extractor<ReplicaSnapshot>): Invariant<State> => ({
   name: 'Convergence',
   statement: 'Nodes that have applied the same updates have the same state.',
   severity: 'severe',
   concept: 'convergence',
   prevention: 'Merge so that neither the order of the updates, nor how often each arrives, makes a difference.',
-  ...overrides,
   init: () => ({ firstBySet: {} }),
   folds: createEventHandlers(replicas, (state, { node, updates, state: replicaState }, fact, checker) => {
     const digest = digestOf(replicaState)

@@ -30,7 +30,6 @@ import { createSharedBudget } from '../../consistency/verdict.ts'
 import { completionOf, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
 import { linearizabilityCoverage } from './linearizable-coverage.ts'
-import type { InvariantTextOverrides } from '../common/extractors.ts'
 import { clientName } from '../common/format.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
@@ -88,7 +87,6 @@ const naming: ClientNaming = { client: clientName }
  */
 export function linearizable<S extends MissionTypes>(
   spec: HistorySpec<S>,
-  overrides: InvariantTextOverrides = {},
   limits: OnlineLimits = ONLINE_LIMITS,
 ): Invariant<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
@@ -119,10 +117,10 @@ export function linearizable<S extends MissionTypes>(
 
   return {
     name: 'Linearizability',
-    statement: overrides.statement ?? linearizabilityText.statement,
+    statement: linearizabilityText.statement,
     severity: 'severe',
-    concept: overrides.concept ?? 'consistency',
-    prevention: overrides.prevention ?? linearizabilityText.prevention,
+    concept: 'consistency',
+    prevention: linearizabilityText.prevention,
     init: () => ({ online: createOnlineChecker(limits), pending: {} }),
     folds: {
       asked: onCallFact,

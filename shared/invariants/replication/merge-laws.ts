@@ -3,7 +3,7 @@ import type { Invariant } from '../../sim/model/invariant.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { exercisedByEach } from '../common/coverage.ts'
@@ -95,7 +95,6 @@ const quoteState = (value: Json | undefined): string | null => (value === undefi
 export const mergeLaws = (
   extractor: Extractor<MergeEvent>,
   merges: { readonly [by: string]: Merge },
-  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   name: 'Merge laws',
   statement: 'Merging is commutative, associative and idempotent, and loses nothing.',
@@ -103,7 +102,6 @@ export const mergeLaws = (
   concept: 'merge',
   prevention:
     'Merge with a least upper bound: the union of sets, the maximum of each entry, the later of two ordered values.',
-  ...overrides,
   init: () => ({ merges: {} }),
   folds: createEventHandlers(extractor, (state, { node, by, left, right }, fact, checker) => {
     const merge = Object.hasOwn(merges, by) ? merges[by] : undefined

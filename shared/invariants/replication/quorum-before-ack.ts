@@ -4,7 +4,7 @@ import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from '../consensus/disks.ts'
 import type { DiskContents, PersistedEntry } from '../consensus/disks.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { parseNames } from '../common/format.ts'
 import { getOrCreate, getEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
@@ -40,14 +40,12 @@ interface State {
 export const quorumBeforeAck = <E extends PersistedEntry>(
   { disks, nameOf }: StorageSpec<E>,
   replies: Extractor<ReplyEvent>,
-  overrides: InvariantTextOverrides = {},
 ): Invariant<State> => ({
   name: 'Quorum before acknowledging',
   statement: 'A client gets a response only after a majority of nodes has persisted the data it depends on.',
   severity: 'minor',
   concept: 'quorum',
   prevention: 'Persist before you acknowledge, and wait for a majority of acknowledgements before you respond.',
-  ...overrides,
   init: () => ({ lastWriteNumbers: {}, stored: {} }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskContents<E>>(disks, (state, { node, entries }, fact) => {

@@ -5,7 +5,7 @@
 import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
-import type { InvariantTextOverrides, Extractor } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -68,13 +68,12 @@ interface GuaranteeSpec {
  */
 const guarantee =
   ({ name, statement, prevention, first, then }: GuaranteeSpec) =>
-  (steps: Extractor<SessionStep>, overrides: InvariantTextOverrides = {}): Invariant<State> => ({
+  (steps: Extractor<SessionStep>): Invariant<State> => ({
     name,
     statement,
     severity: 'severe',
     concept: 'session guarantees',
     prevention,
-    ...overrides,
     init: () => ({ newest: {}, recent: [] }),
     folds: createEventHandlers(steps, (state, { session, key, kind, version }, fact, checker) => {
       const sessionKey = JSON.stringify([session, key])

@@ -24,7 +24,7 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
     call: ({ request }) => request,
     response: (_operation, { response }) => response,
   }
-  return linearizable(spec, {}, limits)
+  return linearizable(spec, limits)
 }
 
 /** Converts the events of a history to facts. */

@@ -224,11 +224,7 @@ describe('linearizable', () => {
       scoring: {
         ...probe.scoring,
         invariants: {
-          linearizable: linearizable(
-            spec,
-            {},
-            { waiting: 2, configurations: 9, indeterminate: 9, steps: 99, retained: 9 },
-          ),
+          linearizable: linearizable(spec, { waiting: 2, configurations: 9, indeterminate: 9, steps: 99, retained: 9 }),
         },
       },
     } as unknown as Mission
@@ -267,7 +263,7 @@ describe('random client histories with minimal retention', () => {
         call: ({ request }) => request,
         response: (_operation, { replied }) => replied,
       }
-      const subject = linearizable(history, {}, { ...ONLINE_LIMITS, retained: 2 })
+      const subject = linearizable(history, { ...ONLINE_LIMITS, retained: 2 })
       const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
       const checker = {
         nowMs: 0,
