@@ -41,7 +41,6 @@ export const english = {
   missed: 'missed',
   atMost: (value: string): string => `at most ${value}`,
   atLeast: (value: string): string => `at least ${value}`,
-  secondsLeft: 's left',
   codeFor: (text: string): string => `Code for ${text}`,
   timeline: 'Timeline',
   andMore: (label: string, more: number): string => `${label}, and ${more} more`,

@@ -34,7 +34,6 @@ export const english = {
   runs: (runs: number, seconds: number): string =>
     `${runs} runs of ${seconds} s each, the same heartbeats for every timeout.`,
   calculus: (share: string): string => `Theory predicts ${share}.`,
-  timeoutHere: (value: string): string => `timeout ${value}`,
   question: 'A shorter timeout detects a crash sooner. What does it cost? Where would you set it?',
 }
 

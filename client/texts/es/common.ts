@@ -36,7 +36,6 @@ export const texts: Translation<typeof english> = {
   missed: 'no cumplido',
   atMost: value => `como mucho ${value}`,
   atLeast: value => `al menos ${value}`,
-  secondsLeft: 's quedan',
   codeFor: text => `Código de ${text}`,
   timeline: 'Línea de tiempo',
   andMore: (label, more) => `${label}, y ${more} más`,

@@ -31,6 +31,5 @@ export const texts: Translation<typeof english> = {
     `${node}: ${heartbeats} latidos, ${suspicions} ${suspicions === 1 ? 'sospecha' : 'sospechas'}`,
   runs: (runs, seconds) => `${runs} ejecuciones de ${seconds} s cada una, los mismos latidos para toda espera.`,
   calculus: share => `La teoría predice ${share}.`,
-  timeoutHere: value => `espera ${value}`,
   question: 'Un tiempo de espera más corto detecta antes una caída. ¿Qué cuesta? ¿Cuál elegirías?',
 }
