@@ -54,7 +54,7 @@ const UNUSED_PHASER_MODULES = new RegExp(
  */
 function trimPhaser(): Plugin {
   return {
-    name: 'choose-phaser-parts',
+    name: 'trim-phaser',
     transform: {
       filter: { id: /[\\/]phaser[\\/]src[\\/]/ },
       handler: (code, id) =>
@@ -127,7 +127,7 @@ function injectFallbackTexts(): Plugin {
       .map(([lang, sentences]) => `<p lang="${lang}">${sentences[index]}</p>`)
       .join('')
   return {
-    name: 'say-what-is-missing',
+    name: 'inject-fallback-texts',
     transformIndexHtml: html =>
       html.replace(
         '<div id="app"></div>',
@@ -140,7 +140,7 @@ function injectFallbackTexts(): Plugin {
 function injectBootScript(): Plugin {
   let src: string | null = null
   return {
-    name: 'boot-first',
+    name: 'inject-boot-script',
     async renderStart() {
       const { output } = (await build({
         configFile: false,
@@ -169,7 +169,7 @@ function injectBootScript(): Plugin {
 const postcss: CSSOptions['postcss'] = {
   plugins: [
     {
-      postcssPlugin: 'twins-without-has',
+      postcssPlugin: 'has-selector-fallback',
       OnceExit(root, { atRule }) {
         root.walkRules(/:has\(/, rule => {
           const fallback = rule.clone({ selector: replaceHasSelectors(rule.selector) })
