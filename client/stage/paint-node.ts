@@ -18,11 +18,10 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
         : palette.ink
   const fillColour = node.own ? palette.accent : colour
   const stroke = Math.max(2, r * 0.085)
-  const outline = (scale = 1): void => {
+  const outline = (): void => {
     context.beginPath()
-    if (node.shape === 'square')
-      context.roundRect(-r * 0.9 * scale, -r * 0.9 * scale, r * 1.8 * scale, r * 1.8 * scale, r * 0.22)
-    else context.arc(0, 0, r * scale, 0, Math.PI * 2)
+    if (node.shape === 'square') context.roundRect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8, r * 0.22)
+    else context.arc(0, 0, r, 0, Math.PI * 2)
   }
   outline()
   context.fillStyle = node.fill === 'full' && node.state !== 'crashed' ? fillColour : palette.stage

@@ -10,7 +10,6 @@ export interface ClassCodeInputProps {
   value: string
   /** `discarded` describes typed characters that cannot occur in a code. */
   onChange: (code: string, discarded: DroppedChars | null) => void
-  onComplete?: (code: string) => void
   label?: string
   invalid?: boolean
   autoFocus?: boolean
@@ -24,7 +23,6 @@ export interface ClassCodeInputProps {
 export function ClassCodeInput({
   value,
   onChange,
-  onComplete,
   label,
   invalid = false,
   autoFocus = false,
@@ -38,7 +36,6 @@ export function ClassCodeInput({
     setComposed(isComposing ? field.value : null)
     if (isComposing) return
     field.value = code
-    if (code.length === CODE_LENGTH) onComplete?.(code)
   }
   return (
     <label class={invalid ? 'code-boxes is-invalid' : 'code-boxes'}>

@@ -31,5 +31,5 @@ export const recordingStem = (info: RecordingInfo, { round, cluster }: { round: 
   fileStem(info.classTitle ?? '', [`round ${round}`, cluster], info.startedAtMs)
 
 /** Returns the line that identifies a printout, such as `Networks, 2030-01-31`. */
-export const classAndDate = (classTitle: string, atMs = Date.now()): string =>
-  [classTitle, formatLocalDate(atMs)].filter(Boolean).join(', ')
+export const classAndDate = (classTitle: string): string =>
+  [classTitle, formatLocalDate(Date.now())].filter(Boolean).join(', ')

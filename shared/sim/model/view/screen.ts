@@ -18,8 +18,6 @@ export interface PeerView {
   lastHeardAtMs: ClockMs | null
   /** The period of silence after which the node would suspect the peer. */
   suspectAfterMs: number
-  /** How long after a message the screen shows the peer as alive. Default: `suspectAfterMs`. */
-  aliveMs?: number
   fill: 'empty' | 'third' | 'full'
   isLeader: boolean
   /** A short annotation, e.g. `leads term 2`. */
