@@ -22,7 +22,7 @@ export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
 ): Generator<void, W, void> {
   const watcher = createWatcher(() => sim)
   const sim: Simulation = startSimulation(
-    { mission, faults, sink: fact => watcher.onFact(fact) },
+    { mission, faults, sink: fact => watcher.onFact(fact), skipDigest: true },
     header.seed,
     header.settings,
   )

@@ -40,6 +40,8 @@ export interface HeadlessOptions {
   position?: string
   /** Cluster-wide parameters that differ from their defaults. */
   parameters?: Settings['chosen']
+  /** Makes the round faster for a caller that does not read the simulation's digest. */
+  skipDigest?: true
 }
 
 /** Returns the seed and settings from which the round's invariants and metrics compute their initial state. */
@@ -131,6 +133,7 @@ export function* playHeadlessRoundInSteps(
     {
       mission,
       faults,
+      ...(options.skipDigest && { skipDigest: true }),
       sink: fact => {
         leaders.onFact(fact)
         sink(fact)
@@ -164,7 +167,7 @@ export function recordHeadlessRound(
   options: HeadlessOptions,
   sink: (fact: Fact) => void = () => {},
 ): Recording {
-  const { inputs, settings } = playHeadlessRound(mission, options, sink)
+  const { inputs, settings } = playHeadlessRound(mission, { ...options, skipDigest: true }, sink)
   return recordInputs(mission, options.seed, settings, inputs)
 }
 

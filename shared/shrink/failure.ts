@@ -48,7 +48,7 @@ function play(
   sink: (fact: Fact) => void,
   shouldStop: (nowMs: SimMs, inputs: number) => boolean,
 ): void {
-  const sim = startSimulation({ mission, faults, sink }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink, skipDigest: true }, seed, settings)
   let applied = 0
   const runTo = (atMs: SimMs): boolean => {
     while (sim.world.nowMs < atMs && !sim.world.ended) {

@@ -49,7 +49,7 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
   const violated: RunSummary['violated'] = []
   const violations: FactOf<'violated'>[] = []
   const service = watchService(mission, roundStartOf(options))
-  const { sim, settings, inputs } = playHeadlessRound(mission, options, fact => {
+  const { sim, settings, inputs } = playHeadlessRound(mission, { ...options, skipDigest: true }, fact => {
     foldMissionMetrics(folds, fact)
     service.onFact(fact)
     if (fact.kind !== 'violated') return

@@ -19,17 +19,20 @@ export function isDeepEqual(left: unknown, right: unknown): boolean {
   if (left === right) return true
   if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false
   if (Array.isArray(left) || Array.isArray(right)) {
-    return (
-      Array.isArray(left) &&
-      Array.isArray(right) &&
-      left.length === right.length &&
-      left.every((value, index) => isDeepEqual(value, right[index]))
-    )
+    if (!Array.isArray(left) || !Array.isArray(right) || left.length !== right.length) return false
+    for (let index = 0; index < left.length; index++) if (!isDeepEqual(left[index], right[index])) return false
+    return true
   }
-  const [a, b] = [left as Disk, right as Disk]
-  for (const key in a) if (!isDeepEqual(a[key], b[key])) return false
-  for (const key in b) if (b[key] !== undefined && a[key] === undefined) return false
-  return true
+  // Counting the keys of `right` is faster than looking each one up in `left`.
+  let surplus = 0
+  for (const key in left) {
+    const value = (left as Disk)[key]
+    if (value === undefined) continue
+    if (!isDeepEqual(value, (right as Disk)[key])) return false
+    surplus++
+  }
+  for (const key in right) if ((right as Disk)[key] !== undefined) surplus--
+  return surplus === 0
 }
 
 /** Returns the lengths of the common prefix and the common suffix of two lists. The two never overlap. */
