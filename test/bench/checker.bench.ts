@@ -9,6 +9,7 @@ import {
   generateMillionOps,
 } from './checker/histories.ts'
 import {
+  checkRatio,
   hashLoop,
   runInterleaved,
   parseJsonFlag,
@@ -26,13 +27,13 @@ import {
 
 const WARM_UPS = 3
 const RUNS = 9
-const HASH_ITERATIONS = 5_000_000
+const HASH_ITERATIONS = 20_000_000
 /** Below this share of a CPU, the results mostly reflect other load on the machine. */
 const PROCESSOR_SHARE_MIN = 0.85
-/** Performance targets. */
-const MILLION_MS_MAX = 1_500
-const FIXTURE_MS_MAX = 50
-const EVENT_P99_US_MAX = 100
+/** Limits, as multiples of the reference loop. */
+const MILLION_RATIO_MAX = 55
+const FIXTURE_RATIO_MAX = 1.8
+const EVENT_P99_RATIO_MAX = 0.0037
 
 const json = parseJsonFlag(process.argv.slice(2))
 const external = externalFixtures()
@@ -99,25 +100,11 @@ const msOf = (id: string): number => batchResults.find(item => item.id === id)?.
 const slowestSingleMs = Math.max(...singleResults.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
 const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
 const formatUs = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
+const referenceMs = median(runs.reference.map(({ ms }) => ms))
 const limits = [
-  {
-    title: 'a million operations',
-    actual: `${Math.max(msOf('million'), msOf('millionWrong')).toFixed(0)} ms`,
-    limit: `${MILLION_MS_MAX} ms`,
-    ok: Math.max(msOf('million'), msOf('millionWrong')) <= MILLION_MS_MAX,
-  },
-  {
-    title: 'any one history',
-    actual: `${slowestSingleMs.toFixed(1)} ms`,
-    limit: `${FIXTURE_MS_MAX} ms`,
-    ok: slowestSingleMs <= FIXTURE_MS_MAX,
-  },
-  {
-    title: '99 of 100 events',
-    actual: `${formatUs(eventP99Us)} microseconds`,
-    limit: `${EVENT_P99_US_MAX} microseconds`,
-    ok: online.every(({ verdict }) => verdict === 'fine') && eventP99Us <= EVENT_P99_US_MAX,
-  },
+  checkRatio('A million operations', Math.max(msOf('million'), msOf('millionWrong')), referenceMs, MILLION_RATIO_MAX),
+  checkRatio('Any one history', slowestSingleMs, referenceMs, FIXTURE_RATIO_MAX),
+  checkRatio('An event at p99', eventP99Us / 1_000, referenceMs, EVENT_P99_RATIO_MAX),
 ]
 
 printReport(
@@ -131,10 +118,9 @@ printReport(
     singleResults,
     firstMsMax: Math.max(...firstRunMs),
     online,
-    promised: { millionMs: MILLION_MS_MAX, fixtureMs: FIXTURE_MS_MAX, eventP99Us: EVENT_P99_US_MAX },
     limits,
     processorShare,
-    ok: limits.every(({ ok }) => ok),
+    ok: limits.every(({ ok }) => ok) && online.every(({ verdict }) => verdict === 'fine'),
   },
   ['whole histories', 'ms', 'min', 'max', 'CPU ms', 'hashed words'],
   batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
@@ -159,9 +145,7 @@ printReport(
         `  ${item.title}: ${[item.medianUs, item.p99Us, item.p999Us, item.maxUs].map(formatUs).join(', ')}; ${formatCompact(item.events)} events, ${item.verdict}; at most ${item.stateKb10Min.toFixed(0)} KB kept in 10 minutes, ${item.stateKb60Min.toFixed(0)} in an hour`,
     ),
     '',
-    ...limits.map(
-      ({ title, actual, limit, ok }) => `Promised: ${title} in ${limit}; took ${actual}: ${ok ? 'ok' : 'NOT OK'}.`,
-    ),
+    ...limits.map(({ text }) => text),
     ...(processorShare < PROCESSOR_SHARE_MIN
       ? [
           `This machine was busy: the bench had ${(processorShare * 100).toFixed(0)}% of a processor. Run it again when it is quiet; CPU ms hardly depend on that.`,

@@ -7,10 +7,11 @@ import type { HomeworkMove } from '#shared/lesson/homework/play.ts'
 import { Bystanders } from '../attack/bystanders.ts'
 import { COSTLIEST_EXERCISE, openHomeworkClass } from '../attack/cases/loop/homework-codes.ts'
 import { TargetServer } from '../attack/target-server.ts'
-import { parseJsonFlag, printReport } from './measure.ts'
+import { checkRatio, measureReferenceMs, parseJsonFlag, printReport } from './measure.ts'
 import { sleep } from './server-process.ts'
 
-const P99_MS_MAX = 50
+/** The limit, as a multiple of the reference loop. */
+const P99_RATIO_MAX = 1.8
 const WARM_UP_MS = 2_000
 const IDLE_MS = 10_000
 const LOADED_MS = 30_000
@@ -39,6 +40,7 @@ async function openSendingClass(url: string, index: number) {
 }
 
 const isJson = parseJsonFlag(process.argv.slice(2))
+const referenceMs = measureReferenceMs()
 const server = await TargetServer.start()
 const bystanders = await Bystanders.join(server.url)
 try {
@@ -60,10 +62,11 @@ try {
   const loaded = await bystanders.collectStats()
   const replayed = statuses.filter(status => status === 422).length
   const deferred = statuses.filter(status => status === 429).length
-  const isMet = loaded.p99Ms <= P99_MS_MAX && loaded.disconnected === 0 && replayed > 0
+  const limit = checkRatio('Round trip at p99', loaded.p99Ms, referenceMs, P99_RATIO_MAX)
+  const isMet = limit.ok && loaded.disconnected === 0 && replayed > 0
   printReport(
     isJson,
-    { idle, loaded, replayed, deferred, isMet },
+    { idle, loaded, replayed, deferred, limit, isMet },
     ['round trip of another class', 'pings', 'p99 ms', 'worst ms'],
     Object.entries({ idle, 'with homework': loaded }).map(([name, { pingCount, p99Ms, latencyMsMax }]) => [
       name,
@@ -73,7 +76,8 @@ try {
     ]),
     [
       `${replayed} codes were replayed to their end, and ${deferred} were told to retry.`,
-      `The limit of ${P99_MS_MAX} ms at p99 is ${isMet ? 'met' : 'NOT met'}.`,
+      limit.text,
+      `${loaded.disconnected} connections were lost.`,
     ],
   )
   process.exitCode = isMet ? 0 : 1

@@ -1,12 +1,11 @@
 import { runExperiment } from '#client/pages/lab/experiment.ts'
 import { LESSON_LAB_SETTINGS } from '#shared/lab/heartbeat.ts'
-import { hashLoop, runInterleaved, parseJsonFlag, median, printReport } from './measure.ts'
+import { checkRatio, hashLoop, runInterleaved, parseJsonFlag, median, printReport } from './measure.ts'
 
 /**
- * Measures how long the lab takes to compute all charts after one slider change, relative to a plain hash loop. The
- * page's budget for computing and drawing is 100 ms.
+ * Measures how long the lab takes to compute all charts after one slider change, relative to a plain hash loop.
  */
-const MS_MAX = 100
+const RATIO_MAX = 3.7
 const HASH_ITERATIONS = 20_000_000
 const WARM_UPS = 3
 const RUNS = 11
@@ -23,21 +22,15 @@ const runs = runInterleaved(
   RUNS,
 )
 const medianMs = (name: keyof typeof runs): number => Math.round(median(runs[name].map(run => run.ms)) * 10) / 10
-const metrics = {
-  lessonMs: medianMs('lesson'),
-  fastestMs: medianMs('fastest'),
-  referenceMs: medianMs('reference'),
-  ratio: Math.round((medianMs('lesson') / medianMs('reference')) * 100) / 100,
-  msMax: MS_MAX,
-}
+const limits = [
+  checkRatio("The lesson's numbers", medianMs('lesson'), medianMs('reference'), RATIO_MAX),
+  checkRatio('A heartbeat every 0.05 s', medianMs('fastest'), medianMs('reference'), RATIO_MAX),
+]
+const times = (['lesson', 'fastest', 'reference'] as const).map(name => [name, String(medianMs(name))])
 printReport(
   json,
-  metrics,
-  ['what', 'ms', 'at most'],
-  [
-    ["the lesson's numbers", `${metrics.lessonMs}`, `${MS_MAX}`],
-    ['a heartbeat every 0.05 s', `${metrics.fastestMs}`, `${MS_MAX}`],
-    ['reference', `${metrics.referenceMs}`, '-'],
-  ],
-  [`Ratio to ${HASH_ITERATIONS / 1_000_000} M words hashed: ${metrics.ratio}.`],
+  { bench: 'lab', limits },
+  ['what', 'ms'],
+  times,
+  limits.map(({ text }) => text),
 )

@@ -99,3 +99,23 @@ export function printReport(
     : [...formatTable([headings, ...rows], headings.map((_, index) => index).slice(1)), ...notes]
   process.stdout.write(`${lines.join('\n')}\n`)
 }
+
+const REFERENCE_ITERATIONS = 20_000_000
+
+/** Times the reference loop, 20 million hash steps, and returns the median in ms. */
+export function measureReferenceMs(): number {
+  const { loop } = runInterleaved({ loop: () => hashLoop(REFERENCE_ITERATIONS) }, 2, 9)
+  return median(loop.map(({ ms }) => ms))
+}
+
+/**
+ * Compares a time with its limit. The limit is a multiple of a reference time from the same run, because a limit in ms
+ * would miss on a slower machine. `text` is a line for the report.
+ */
+export function checkRatio(title: string, ms: number, referenceMs: number, ratioMax: number) {
+  const ratio = ms / referenceMs
+  const ok = ratio <= ratioMax
+  const verdict = `at most ${ratioMax}: ${ok ? 'ok' : 'MISSED'}`
+  const text = `${title}: ${Number(ratio.toPrecision(3))} times the reference of ${referenceMs.toFixed(0)} ms, ${verdict}.`
+  return { title, ratio, ratioMax, ok, text }
+}

@@ -7,7 +7,7 @@ import type { Browser } from 'playwright-core'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { printReport } from './measure.ts'
+import { measureReferenceMs, printReport } from './measure.ts'
 import { launchBrowser } from './page/browser.ts'
 import { measureDemo } from './page/demo.ts'
 import { measureLoadTimes } from './page/loading.ts'
@@ -17,37 +17,45 @@ import { measureStages } from './page/stage.ts'
 import { measureWeight } from './page/weight.ts'
 import { forkBenchProcess, nextMessage, serve, SERVE } from './server-process.ts'
 
-const LIMITS = {
-  interactiveMs: 1_500,
-  pressMs: 100,
-  debriefMs: 1_000,
-  joinKb: 100,
-  roundKb: 420,
-  framesPerSecond: 30,
-  growthMb: 5,
-  demoViolationMs: 60_000,
-}
+/** Limits on time, as multiples of the reference loop. */
+const RATIOS_MAX = { interactive: 55, press: 3.7, debrief: 37, demoViolation: 2_200 }
+/** The limit on a frame rate, as a share of an empty page's. */
+const FRAME_SHARE_MIN = 0.5
+const LIMITS = { joinKb: 100, roundKb: 420, growthMb: 5 }
 const MEMORY_MINUTES = ['20', '30', '40', '50', '60']
 
-/** A measured value. One without `min` and `max` is a reference. */
+/** A measured value. One without `min` and `max` has no limit. */
 interface Result {
   metric: string
   value: number
+  /** If present, the limit applies to the ratio of `value` to this. */
+  reference?: number
   min?: number
   max?: number
 }
 
 interface Setup {
+  referenceMs: number
   browser: Browser
   url: string
   selected: readonly Mission[]
   minutes: number
 }
 
-async function* load({ browser, url }: Setup): AsyncGenerator<Result> {
+async function* load({ referenceMs, browser, url }: Setup): AsyncGenerator<Result> {
   const { interactiveMs, worstMs, paintedMs } = await measureLoadTimes(browser, url)
-  yield { metric: 'join page accepts input, median ms', value: interactiveMs, max: LIMITS.interactiveMs }
-  yield { metric: 'join page accepts input, worst ms', value: worstMs, max: LIMITS.interactiveMs }
+  yield {
+    metric: 'join page accepts input, median ms',
+    value: interactiveMs,
+    reference: referenceMs,
+    max: RATIOS_MAX.interactive,
+  }
+  yield {
+    metric: 'join page accepts input, worst ms',
+    value: worstMs,
+    reference: referenceMs,
+    max: RATIOS_MAX.interactive,
+  }
   yield { metric: 'join page first paint, median ms', value: paintedMs }
 }
 
@@ -59,43 +67,48 @@ async function* weight({ browser, url, selected }: Setup): AsyncGenerator<Result
   }
 }
 
-async function* response({ browser, url, selected }: Setup): AsyncGenerator<Result> {
+async function* response({ referenceMs, browser, url, selected }: Setup): AsyncGenerator<Result> {
   for (const mission of selected) {
     const { pressMs, worstPressMs, debriefMs } = await measureSoloResponses(browser, url, mission)
-    yield { metric: `${mission.id}: press, median ms`, value: pressMs, max: LIMITS.pressMs }
+    yield { metric: `${mission.id}: press, median ms`, value: pressMs, reference: referenceMs, max: RATIOS_MAX.press }
     yield { metric: `${mission.id}: press, worst ms`, value: worstPressMs }
-    yield { metric: `${mission.id}: debrief, ms`, value: debriefMs, max: LIMITS.debriefMs }
+    yield { metric: `${mission.id}: debrief, ms`, value: debriefMs, reference: referenceMs, max: RATIOS_MAX.debrief }
   }
   // This takes over a minute, and differs from solo play only in that the page fetches the recording.
   for (const { id } of selected.slice(0, 1)) {
     const value = await measureClassDebrief(browser, url, id)
-    yield { metric: `${id}: debrief in a class, ms`, value, max: LIMITS.debriefMs }
+    yield { metric: `${id}: debrief in a class, ms`, value, reference: referenceMs, max: RATIOS_MAX.debrief }
   }
 }
 
 async function* frames({ browser, url }: Setup): AsyncGenerator<Result> {
-  const min = LIMITS.framesPerSecond
   const { empty, stages } = await measureStages(browser)
+  const limit = { reference: empty, min: FRAME_SHARE_MIN }
   yield { metric: 'empty page, frames a second', value: empty }
   // Pages choose Canvas where WebGL has no hardware, so only Canvas has a limit.
   for (const { viewport, renderer, perSecond } of stages)
     yield {
       metric: `stage ${viewport}, ${renderer}, frames a second`,
       value: perSecond,
-      ...(renderer === 'canvas' && { min }),
+      ...(renderer === 'canvas' && limit),
     }
   const { student, instructorView, clusters } = await measureRoundFrameRates(browser, url)
-  yield { metric: 'student page, frames a second', value: student.perSecond, min }
-  yield { metric: `instructor view of ${clusters} clusters, frames a second`, value: instructorView.perSecond, min }
+  yield { metric: 'student page, frames a second', value: student.perSecond, ...limit }
+  yield {
+    metric: `instructor view of ${clusters} clusters, frames a second`,
+    value: instructorView.perSecond,
+    ...limit,
+  }
 }
 
-async function* demo({ browser, url }: Setup): AsyncGenerator<Result> {
+async function* demo({ referenceMs, browser, url }: Setup): AsyncGenerator<Result> {
   const { requestMs, violationMs, kb } = await measureDemo(browser, url)
   yield { metric: 'demo class: from the click to the first request, ms', value: requestMs }
   yield {
     metric: 'demo class: from the click to the first violation, ms',
     value: violationMs,
-    max: LIMITS.demoViolationMs,
+    reference: referenceMs,
+    max: RATIOS_MAX.demoViolation,
   }
   yield { metric: 'demo class, KB without its worker', value: kb }
 }
@@ -143,27 +156,31 @@ function parseOptions() {
   process.exit(2)
 }
 
-const isMet = ({ value, min = -Infinity, max = Infinity }: Result): boolean => value >= min && value <= max
+const isMet = ({ value, reference = 1, min = -Infinity, max = Infinity }: Result): boolean =>
+  value / reference >= min && value / reference <= max
 
 function toRow(result: Result): string[] {
   const limit = result.min ?? result.max
   const verdict = isMet(result) ? 'ok' : 'MISSED'
-  return [result.metric, result.value.toFixed(1), ...(limit === undefined ? ['', ''] : [String(limit), verdict])]
+  const ratio = result.reference === undefined ? '' : (result.value / result.reference).toFixed(2)
+  return [result.metric, result.value.toFixed(1), ratio, ...(limit === undefined ? ['', ''] : [String(limit), verdict])]
 }
 
 async function measure(): Promise<void> {
   const { json, parts, mission, minutes } = parseOptions()
   ensureBuilt()
+  const referenceMs = measureReferenceMs()
   const server = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(server)}`
-    const setup = { browser, url, selected: mission.map(id => missions[id]!), minutes: Number(minutes) }
+    const setup = { referenceMs, browser, url, selected: mission.map(id => missions[id]!), minutes: Number(minutes) }
     const results: Result[] = []
     for (const part of parts) for await (const result of PARTS[part]!(setup)) results.push(result)
     const ok = results.every(isMet)
-    printReport(json, { bench: 'page', results, ok }, ['metric', 'value', 'limit', ''], results.map(toRow), [
+    printReport(json, { bench: 'page', results, ok }, ['metric', 'value', 'ratio', 'limit', ''], results.map(toRow), [
       '',
+      `A limit applies to the ratio, if there is one: to the reference loop of ${referenceMs.toFixed(0)} ms, or to an empty page.`,
       `Times are with the CPU ${CPU_SLOWDOWN} times slower. The join page loads uncached, at 10 Mbit/s and a 40 ms round trip.`,
     ])
     process.exitCode = ok ? 0 : 1

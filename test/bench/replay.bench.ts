@@ -6,23 +6,18 @@ import { measureDiagram } from './page/diagram.ts'
 import type { GestureCost } from './page/diagram.ts'
 import { measureFutures, measureLongRound } from './page/replaying.ts'
 import { forkBenchProcess, serve, SERVE, nextMessage } from './server-process.ts'
-import { hashLoop, parseJsonFlag, printReport, timed } from './measure.ts'
+import { measureReferenceMs, parseJsonFlag, printReport } from './measure.ts'
 
 /**
  * Benchmarks the replay page with software rendering: an hour of each mission, 100 futures of five minutes, and the
  * space-time diagram of more than 100,000 facts. A hash loop in this process is the reference.
  */
 
-const LIMITS = {
-  openedMs: 1_500,
-  seekP99Ms: 50,
-  frames: 30,
-  heapMb: 400,
-  hundredMs: 500,
-  shapeMs: 3_000,
-  diagramFacts: 100_000,
-}
-const HASH_ITERATIONS = 20_000_000
+/** Limits on time, as multiples of the reference loop. */
+const RATIOS_MAX = { opened: 55, seekP99: 1.8, hundred: 18, shape: 110 }
+/** The limit on a frame rate, as a share of that of the page standing still. */
+const FRAME_SHARE_MIN = 0.5
+const LIMITS = { heapMb: 400, diagramFacts: 100_000 }
 /** A misconception for each mission, so that some futures have violations. */
 const RULES: { readonly [id: string]: string } = {
   heartbeat: 'impatient',
@@ -40,7 +35,7 @@ async function measure(json: boolean): Promise<void> {
   const browser = await launchBrowser()
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
-    const reference = timed(() => hashLoop(HASH_ITERATIONS)).ms
+    const reference = measureReferenceMs()
     const longRounds = []
     const futureCosts = []
     for (const id of Object.keys(missions)) {
@@ -52,39 +47,37 @@ async function measure(json: boolean): Promise<void> {
       what,
       value.toFixed(value < 10 ? 1 : 0),
       String(limit),
-      (value / reference).toFixed(2),
+      '',
       isMet ? 'holds' : 'FALLS SHORT',
     ]
+    const timeRow = (what: string, ms: number, ratioMax: number): string[] =>
+      row(what, ms, ratioMax, ms / reference <= ratioMax).with(3, (ms / reference).toFixed(2))
     printReport(
       json,
-      { bench: 'replay', limits: LIMITS, referenceMs: reference, longRounds, futureCosts, diagram: diagramCost },
-      ['', 'metric', 'limit', 'to reference', ''],
+      {
+        bench: 'replay',
+        limits: { ...LIMITS, ...RATIOS_MAX },
+        referenceMs: reference,
+        longRounds,
+        futureCosts,
+        diagram: diagramCost,
+      },
+      ['', 'metric', 'limit (of the ratio, if any)', 'ratio', ''],
       [
         ...longRounds.flatMap(({ missionId, facts, openedMs, seekMs, frames, heapMb }) => [
-          row(
-            `${missionId}, an hour, ${facts} facts: opened, ms`,
-            openedMs,
-            LIMITS.openedMs,
-            openedMs <= LIMITS.openedMs,
-          ),
-          row('  a seek, ms (p99 of 200)', seekMs.p99, LIMITS.seekP99Ms, seekMs.p99 <= LIMITS.seekP99Ms),
-          row('  playing at 16x, frames a second', frames, LIMITS.frames, frames >= LIMITS.frames),
+          timeRow(`${missionId}, an hour, ${facts} facts: opened, ms`, openedMs, RATIOS_MAX.opened),
+          timeRow('  a seek, ms (p99 of 200)', seekMs.p99, RATIOS_MAX.seekP99),
+          frameRow('  playing at 16x', frames, diagramCost.stillFrames),
           row('  heap, MB', heapMb, LIMITS.heapMb, heapMb <= LIMITS.heapMb),
         ]),
         ...futureCosts.flatMap(({ missionId, hundredMs, shapeMs, allPointsMs, wholeMs }) => [
-          row(
+          timeRow(
             `${missionId}, five minutes: a hundred futures from the start, ms`,
             hundredMs[0] ?? NaN,
-            LIMITS.hundredMs,
-            (hundredMs[0] ?? NaN) <= LIMITS.hundredMs,
+            RATIOS_MAX.hundred,
           ),
-          row(
-            '  from the middle, ms',
-            hundredMs[2] ?? NaN,
-            LIMITS.hundredMs,
-            (hundredMs[2] ?? NaN) <= LIMITS.hundredMs,
-          ),
-          row('  the curve has its first shape, ms', shapeMs, LIMITS.shapeMs, shapeMs <= LIMITS.shapeMs),
+          timeRow('  from the middle, ms', hundredMs[2] ?? NaN, RATIOS_MAX.hundred),
+          timeRow('  the curve has its first shape, ms', shapeMs, RATIOS_MAX.shape),
           [
             '  every fork time has its first futures, ms',
             allPointsMs.toFixed(0),
@@ -109,7 +102,7 @@ async function measure(json: boolean): Promise<void> {
             ['the whole round', diagramCost.wholePan],
             ['scrubbing', diagramCost.scrub],
           ] as const
-        ).flatMap(([what, cost]) => gestureRows(what, cost)),
+        ).flatMap(([what, cost]) => gestureRows(what, cost, diagramCost.stillFrames)),
         [
           '  scrubbing with the view from above instead, frames a second',
           diagramCost.stageFrames.toFixed(0),
@@ -136,15 +129,15 @@ async function measure(json: boolean): Promise<void> {
   }
 }
 
-function gestureRows(what: string, { frames, drawMs, messages }: GestureCost): string[][] {
+function frameRow(what: string, frames: number, stillFrames: number): string[] {
+  const share = frames / stillFrames
+  const verdict = share >= FRAME_SHARE_MIN ? 'holds' : 'FALLS SHORT'
+  return [`${what}, frames a second`, frames.toFixed(0), String(FRAME_SHARE_MIN), share.toFixed(2), verdict]
+}
+
+function gestureRows(what: string, { frames, drawMs, messages }: GestureCost, stillFrames: number): string[][] {
   return [
-    [
-      `  ${what} (${messages} messages), frames a second`,
-      frames.toFixed(0),
-      String(LIMITS.frames),
-      '',
-      frames >= LIMITS.frames ? 'holds' : 'FALLS SHORT',
-    ],
+    frameRow(`  ${what} (${messages} messages)`, frames, stillFrames),
     [
       '    one drawing, ms (median, longest)',
       drawMs.max === 0 ? 'nothing was drawn' : `${drawMs.p50.toFixed(1)}, ${drawMs.max.toFixed(1)}`,

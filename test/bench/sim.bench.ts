@@ -3,7 +3,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { assessMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
-import { hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './measure.ts'
+import { checkRatio, hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './measure.ts'
 
 /**
  * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,
@@ -16,9 +16,9 @@ const ROUND_MS = 600_000
 const WARM_UPS = 8
 const RUNS = 9
 const HASH_ITERATIONS = 20_000_000
-/** Performance targets. */
-const FACTS_PER_SECOND_MIN = 600_000
-const TIMES_REAL_MIN = 100_000
+/** Limits, as multiples of the reference loop. */
+const MILLION_FACTS_RATIO_MAX = 61
+const HOUR_RATIO_MAX = 1.3
 /** Below this share of a CPU, the results mostly reflect other load on the machine. */
 const PROCESSOR_SHARE_MIN = 0.85
 
@@ -74,11 +74,14 @@ const results = Object.entries(titles).map(([id, title]) => {
 })
 const main = results.find(result => result.id === 'default')
 const processorShare = reference.median / referenceCpu.median
-const isFastEnough =
-  main !== undefined && main.facts.median >= FACTS_PER_SECOND_MIN && main.timesReal.median >= TIMES_REAL_MIN
+const referenceMs = (1_000 * HASH_ITERATIONS) / reference.median
+const limits = [
+  checkRatio('A million facts', 1e9 / (main?.facts.median ?? NaN), referenceMs, MILLION_FACTS_RATIO_MAX),
+  checkRatio('A simulated hour', 3_600_000 / (main?.timesReal.median ?? NaN), referenceMs, HOUR_RATIO_MAX),
+]
 const hourSamples = playHour()
 const memory = assessMemory(hourSamples)
-const ok = isFastEnough && memory.ok
+const ok = limits.every(limit => limit.ok) && memory.ok
 
 printReport(
   json,
@@ -96,7 +99,7 @@ printReport(
       timesReal,
       hashesPerFact,
     })),
-    promised: { factsPerSecond: FACTS_PER_SECOND_MIN, timesReal: TIMES_REAL_MIN, rssMb: RSS_MB_MAX },
+    limits,
     memory: { ...memory, samples: hourSamples },
     processorShare,
     ok,
@@ -114,7 +117,7 @@ printReport(
   [
     '',
     `Medians of ${RUNS} runs of ${ROUNDS} rounds of ${ROUND_MS / 60_000} minutes, one core. Reference: a hash loop of ${formatCompact(reference.median)} words a second.`,
-    `Promised with the mission's plan: ${formatCompact(FACTS_PER_SECOND_MIN)} facts/s and ${formatCompact(TIMES_REAL_MIN)} times real time: ${isFastEnough ? 'kept' : 'missed'}.`,
+    ...limits.map(({ text }) => text),
     '',
     'An hour under chaos in a process of its own, facts thrown away:',
     ...memoryLines(hourSamples),
