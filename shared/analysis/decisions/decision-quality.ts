@@ -322,8 +322,13 @@ function findBotMistake(mission: Mission, node: NodeWorld, fact: FactOf<'acted'>
 
 /**
  * Measures decision quality in a live simulation, without modifying it. `getSim` is first called when a fact arrives.
+ * If `onlySeat` is given, the other seats are not evaluated.
  */
-export function watchDecisionQuality(mission: Mission, getSim: () => Simulation): DecisionQualityWatcher {
+export function watchDecisionQuality(
+  mission: Mission,
+  getSim: () => Simulation,
+  onlySeat?: number,
+): DecisionQualityWatcher {
   const seats: SeatState[] = []
   const formerDecisions: NodeDecision[] = []
   const botMistakes: NodeDecision[] = []
@@ -341,6 +346,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
         seats[sim.ids.indexOf(fact.node)] = newSeat(mission, fact.node)
       }
       for (const [index, node] of sim.world.nodes.entries()) {
+        if (onlySeat !== undefined && index !== onlySeat) continue
         const seat = (seats[index] ??= newSeat(mission, node.self.id))
         if (isStudentPlaying(node)) seat.hadStudent = true
         const isGraded = isStudentPlaying(node) && !isAdversary(mission, node.self)
@@ -389,8 +395,11 @@ export function* computeDecisionQualityInSteps(
   recording: Recording,
   mission: Mission,
   endMs: SimMs,
+  onlySeat?: number,
 ): Generator<void, SeatDecisionQuality[], void> {
-  const watcher = yield* watchReplayInSteps(recording, mission, endMs, getSim => watchDecisionQuality(mission, getSim))
+  const watcher = yield* watchReplayInSteps(recording, mission, endMs, getSim =>
+    watchDecisionQuality(mission, getSim, onlySeat),
+  )
   return watcher.result()
 }
 

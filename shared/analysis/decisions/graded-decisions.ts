@@ -58,7 +58,8 @@ export function* gradeDecisionsInSteps(
   recording: Recording,
   mission: Mission,
   quality: SeatDecisionQuality,
-  replay = (changed: Recording) => computeDecisionQualityInSteps(changed, mission, recordingEndMs(recording)),
+  replay = (changed: Recording) =>
+    computeDecisionQualityInSteps(changed, mission, recordingEndMs(recording), quality.seat),
 ): Generator<void, SeatDecisionQuality, void> {
   const silences = silencesOf(quality.actions)
   if (silences.length === 0) return quality
