@@ -96,13 +96,10 @@ const lies: Record<Lie, string> = { ...orders, 'late-attack': 'a late attack', s
 
 const view = {
   orders,
-  role: (isCommander: boolean, isTraitor: boolean): string =>
-    `${isTraitor ? 'traitorous' : 'loyal'} ${isCommander ? 'commander' : 'lieutenant'}`,
   battle: 'Battle',
   sent: 'Sent',
   attackVotes: 'Votes to attack',
   decision: 'Decision',
-  nextBattle: 'next battle',
   outOf: (count: number, total: number): string => `${count} of ${total}`,
   summary: (battle: number, decision: Order | null): string =>
     `battle ${battle}: ${decision === null ? 'undecided' : did[decision]}`,

@@ -126,12 +126,10 @@ export const spanish: ByzantineText = {
   lesson,
   view: {
     orders,
-    role: (isCommander, isTraitor) => `${isCommander ? 'comandante' : 'teniente'} ${isTraitor ? 'traidor' : 'leal'}`,
     battle: 'Batalla',
     sent: 'Enviado',
     attackVotes: 'Votos de ataque',
     decision: 'Decisión',
-    nextBattle: 'próxima batalla',
     outOf: (count, total) => `${count} de ${total}`,
     summary: (battle, decision) => `batalla ${battle}: ${decision === null ? 'sin decidir' : did[decision]}`,
     message: (from, { kind, order, battle }) =>

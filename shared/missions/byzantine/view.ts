@@ -3,7 +3,7 @@ import type { NodeBadge, StudentView } from '../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../kit/define-mission.ts'
 import { describeMissionFact, lastHeardView } from '../kit/view.ts'
 import type { ByzantineText } from './en.ts'
-import { battleOf, battleStartMs, clockAtStep, commanderOf, isCommander, isTraitor, movesOf } from './state.ts'
+import { battleOf, isCommander, movesOf } from './state.ts'
 import type { ByzantineFactTypes, ByzantineTypes, Self } from './state.ts'
 import { tallyOf } from './votes.ts'
 
@@ -12,22 +12,15 @@ type ViewText = ByzantineText['view']
 function studentView(self: Self, t: ViewText): StudentView {
   const { sent, decision } = movesOf(self)
   const { attacks, total } = tallyOf(self)
-  const commander = commanderOf(self)
   const votes = { label: t.attackVotes, value: t.outOf(attacks, total), where: 'memory' } as const
   return {
-    role: t.role(isCommander(self), isTraitor(self)),
-    fill: decision === null ? 'empty' : 'full',
-    isLeader: isCommander(self),
     statePanel: [
       { label: t.battle, value: String(battleOf(self)), where: null },
       { label: t.sent, value: t.orders[sent ?? 'none'], where: 'disk' },
       ...(isCommander(self) ? [] : [votes]),
       { label: t.decision, value: t.orders[decision ?? 'none'], where: 'disk' },
     ],
-    peers: Object.fromEntries(
-      self.peers.map(peer => [peer, { ...lastHeardView(self.memory.lastHeard, peer), isLeader: peer === commander }]),
-    ),
-    countdown: { label: t.nextBattle, fromMs: battleStartMs(self), dueMs: clockAtStep(self, 'battleMs') },
+    peers: Object.fromEntries(self.peers.map(peer => [peer, lastHeardView(self.memory.lastHeard, peer)])),
   }
 }
 

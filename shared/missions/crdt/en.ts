@@ -83,11 +83,9 @@ const lesson: Lesson = {
 }
 
 const view = {
-  role: (queued: number): string => (queued === 0 ? 'holds a replica' : 'merges an item'),
   tagsOf: (item: Item): string => `Tags of ${item}`,
   noTags: 'none',
   queued: 'Messages to merge',
-  gossip: 'gossip',
   list: (items: readonly Item[]): string => items.join(', ') || 'empty',
   message: (from: string, item: Item, { tags }: ItemState): string => `${from} has ${holding(item, tags)}`,
   operation: (operation: Operation): string =>

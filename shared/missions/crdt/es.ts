@@ -86,11 +86,9 @@ const lesson: CrdtText['lesson'] = {
 }
 
 const view: CrdtText['view'] = {
-  role: queued => (queued === 0 ? 'guarda una réplica' : 'fusiona un artículo'),
   tagsOf: item => `Etiquetas de ${nameOf(item)}`,
   noTags: 'ninguna',
   queued: 'Mensajes por fusionar',
-  gossip: 'difusión',
   list: items => items.map(nameOf).join(', ') || 'vacía',
   message: (from, item, { tags }) => `${from} ${holding('tiene', item, tags)}`,
   operation: operation =>

@@ -4,7 +4,7 @@ import type { ViewDefinition } from '../kit/define-mission.ts'
 import { describeMissionFact, lastHeardView } from '../kit/view.ts'
 import type { CrdtText } from './en.ts'
 import { tagName } from './or-set.ts'
-import { gossipIntervalOf, itemsOf, stateOf } from './state.ts'
+import { itemsOf, stateOf } from './state.ts'
 import type { CrdtFactTypes, CrdtTypes, Disk, Self } from './state.ts'
 
 type ViewText = CrdtText['view']
@@ -12,9 +12,6 @@ type ViewText = CrdtText['view']
 function studentView(self: Self, t: ViewText): StudentView {
   const { disk, memory, peers } = self
   return {
-    role: t.role(memory.queue.length),
-    fill: memory.queue.length === 0 ? 'empty' : 'third',
-    isLeader: false,
     statePanel: [
       ...itemsOf(disk).map(item => ({
         label: t.tagsOf(item),
@@ -24,7 +21,6 @@ function studentView(self: Self, t: ViewText): StudentView {
       { label: t.queued, value: String(memory.queue.length), where: 'memory' },
     ],
     peers: Object.fromEntries(peers.map(peer => [peer, lastHeardView(memory.lastHeard, peer)])),
-    countdown: { label: t.gossip, fromMs: memory.gossipAtMs - gossipIntervalOf(self), dueMs: memory.gossipAtMs },
   }
 }
 

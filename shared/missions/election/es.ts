@@ -286,10 +286,6 @@ export const spanish: ElectionText = {
     followerIn: term => `sigue, mandato ${term}`,
     follower: 'sigue',
     votedForBadge: node => `votó por ${node}`,
-    leaseEnds: 'fin de concesión',
-    nextElection: 'preséntate otra vez',
-    election: 'preséntate',
-    suspect: node => `sospecha de ${node}`,
     statePanel: {
       role: 'Rol',
       term: 'Mandato',

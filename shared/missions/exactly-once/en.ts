@@ -314,7 +314,6 @@ const debrief = {
 }
 
 const view = {
-  role: { till: 'you are a shop', bank: 'you are the bank' },
   peerRole: { till: 'a shop', bank: 'the bank' },
   bankBadge: (queueLength: number): string => `the bank, with ${queueLength} queued`,
   items: { tea: 'tea', cake: 'cake', book: 'book', hat: 'hat', lamp: 'lamp', coat: 'coat' },
@@ -323,7 +322,6 @@ const view = {
     paid: (purchase: string): string => `${purchase} paid`,
     'not-charged': (purchase: string): string => `${purchase} not charged`,
   },
-  countdown: (purchase: string): string => `${purchase} times out`,
   booked: (bank: string, key: string): string => `${bank} charged ${key}`,
   bookedTwice: (bank: string, key: string): string => `Paid twice: ${bank} charged ${key} too`,
   busy: (bank: string, key: string): string => `${bank} is too busy for ${key}`,

@@ -316,13 +316,11 @@ const debrief: DebriefText = {
 }
 
 const view: ExactlyOnceText['view'] = {
-  role: { till: 'eres una caja', bank: 'eres el banco' },
   peerRole: { till: 'una caja', bank: 'el banco' },
   bankBadge: queueLength => `el banco, con ${queueLength} en cola`,
   items: { tea: 'té', cake: 'tarta', book: 'libro', hat: 'gorro', lamp: 'farol', coat: 'abrigo' },
   command: (item, amount) => `pagar ${item} ${amount}`,
   replies: { paid: purchase => `${purchase} pagada`, 'not-charged': purchase => `${purchase} no cobrada` },
-  countdown: purchase => `vence la espera de ${purchase}`,
   booked: (bank, key) => `${bank} anotó ${key}`,
   bookedTwice: (bank, key) => `Pago doble: ${bank} anotó también ${key}`,
   busy: (bank, key) => `${bank} no tiene sitio para ${key}`,

@@ -157,7 +157,6 @@ const view = {
     heartbeatsSent: 'Heartbeats sent',
   },
   peerTimeout: (time: string): string => `timeout ${time}`,
-  countdown: (peer: string): string => `suspect ${peer}`,
   job: (job: number): string => `job ${job}`,
   jobDone: (job: number): string => `job ${job} is done`,
   jobFrom: (peer: string, job: number): string => `Job ${job} from ${peer}`,

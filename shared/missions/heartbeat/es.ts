@@ -161,7 +161,6 @@ const view: HeartbeatText['view'] = {
     heartbeatsSent: 'Latidos enviados',
   },
   peerTimeout: time => `esperas ${time}`,
-  countdown: peer => `sospechar de ${peer}`,
   job: job => `tarea ${job}`,
   jobDone: job => `tarea ${job} hecha`,
   jobFrom: (peer, job) => `Tarea ${job} de ${peer}`,

@@ -332,7 +332,6 @@ function describeWrongMove(node: string, action: ActionInFact): string | null {
 }
 
 const view = {
-  yourRole: { worker: 'you are a worker', lock: 'you are the lock service', file: 'you are the file server' },
   role: { worker: 'worker', lock: 'lock service', file: 'file server' },
   roleWithToken: {
     worker: (token: number): string => `believes that it holds the lock, token ${token}`,
@@ -341,9 +340,6 @@ const view = {
   },
   command: 'add 1',
   reply: (count: number): string => `done, ${count}`,
-  yourLeaseExpires: 'your lease expires',
-  leaseExpires: (node: string): string => `${node}'s lease expires`,
-  driftMarginEnds: 'the drift margin ends',
   card: {
     acquire: (from: string): string => `${from} asks for the lock`,
     wait: (from: string, position: number): string => `${from} queues you at position ${position}`,

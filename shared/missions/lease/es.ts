@@ -345,7 +345,6 @@ const describeWrongMove: LeaseText['describeWrongMove'] = (node, action) => {
 }
 
 const view: LeaseText['view'] = {
-  yourRole: { worker: 'eres un operario', lock: 'eres el servicio de cerrojos', file: 'eres el servidor de archivos' },
   role: { worker: 'un operario', lock: 'el cerrojo', file: 'el archivo' },
   roleWithToken: {
     worker: token => `cree que tiene el cerrojo, token ${token}`,
@@ -354,9 +353,6 @@ const view: LeaseText['view'] = {
   },
   command: 'sumar 1',
   reply: count => `hecho, ${count}`,
-  yourLeaseExpires: 'tu concesión caduca',
-  leaseExpires: node => `la concesión de ${node} caduca`,
-  driftMarginEnds: 'el margen de deriva acaba',
   card: {
     acquire: from => `${from} pide el cerrojo`,
     wait: (from, position) => `${from} te pone en cola, puesto ${position}`,

@@ -118,14 +118,12 @@ const lesson: Lesson = {
 }
 
 const view = {
-  emptyLog: 'an empty log',
   logLength: (count: number): string => `${count} in the log`,
   verbs: { create: 'create', pay: 'pay', ship: 'ship', cancel: 'cancel' },
   command: (verb: string, order: number): string => `${verb} order ${order}`,
   statuses: { none: 'none', open: 'open', paid: 'paid', shipped: 'shipped', cancelled: 'cancelled' },
   statePanel: { clock: 'Lamport clock', order: (order: number): string => `Order ${order}`, outbox: 'Unacknowledged' },
   mayLack: (count: number): string => `may lack ${count}`,
-  retransmit: 'retransmit',
   operationMessage: (peer: string, name: string, command: string): string => `${peer} sends ${name}: ${command}`,
   ackMessage: (peer: string, name: string): string => `${peer} has ${name}`,
   compare: 'which came first?',

@@ -181,13 +181,10 @@ function messageCard(from: string, message: Message): string {
 }
 
 const view = {
-  role: 'you propose and accept',
   flight: (flight: number): string => `flight ${flight}`,
   operation: (flight: number, requested: Gate): string => `gate of flight ${flight}, wants ${requested}`,
   reply: (flight: number, value: Gate): string => `flight ${flight}: ${value}`,
   message: messageCard,
-  attemptEnds: (flight: number): string => `your attempt for flight ${flight} ends`,
-  backoffEnds: (flight: number): string => `your backoff for flight ${flight} ends`,
   badge: (acceptor: AcceptorState | null): string =>
     acceptor === null
       ? 'no promise yet'

@@ -178,13 +178,10 @@ function messageCard(from: string, message: Message): string {
 }
 
 const view: PaxosText['view'] = {
-  role: 'propones y aceptas',
   flight: flight => `vuelo ${flight}`,
   operation: (flight, requested) => `puerta del vuelo ${flight}, quiere ${gates[requested]}`,
   reply: (flight, value) => `vuelo ${flight}: ${gates[value]}`,
   message: messageCard,
-  attemptEnds: flight => `tu intento del vuelo ${flight} termina`,
-  backoffEnds: flight => `tu backoff del vuelo ${flight} termina`,
   badge: acceptor =>
     acceptor === null
       ? 'aún sin promesa'

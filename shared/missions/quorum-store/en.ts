@@ -118,10 +118,8 @@ const lesson: Lesson = {
 }
 
 const view = {
-  replicaRole: 'holds a replica',
   holds: (key: string, value: VersionedValue['value'], version: number): string =>
     version === 0 ? `${key} is empty` : `${key} = ${value}, v${version}`,
-  coordinatorRole: (count: number): string => `coordinates ${count} ${count === 1 ? 'request' : 'requests'}`,
   statePanel: {
     readQuorum: 'R, to read',
     writeQuorum: 'W, to write',
@@ -132,7 +130,6 @@ const view = {
   noOverlap: 'do not overlap',
   command: (operation: Operation): string =>
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
-  retransmit: 'retransmit',
   queryMessage: (peer: string, key: string): string => `${peer} queries your replica of ${key}`,
   storeMessage: (peer: string, key: string, value: string, version: number): string =>
     `${peer} sends ${key} = ${value}, version ${version}`,

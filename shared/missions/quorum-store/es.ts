@@ -310,16 +310,13 @@ export const spanish: QuorumStoreText = {
     },
   },
   view: {
-    replicaRole: 'tiene una réplica',
     holds: (key, value, version) => (version === 0 ? `${key} está vacía` : `${key} = ${value}, v${version}`),
-    coordinatorRole: count => `coordina ${count} ${count === 1 ? 'petición' : 'peticiones'}`,
     statePanel: { readQuorum: 'R, para leer', writeQuorum: 'W, para escribir', localValue: key => `Tu ${key}` },
     outOf: (count, total) => `${count} de ${total}`,
     overlap: 'se solapan',
     noOverlap: 'no se solapan',
     command: operation =>
       operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
-    retransmit: 'retransmitir',
     queryMessage: (peer, key) => `${peer} consulta tu réplica de ${key}`,
     storeMessage: (peer, key, value, version) => `${peer} envía ${key} = ${value}, versión ${version}`,
     valueMessage: (peer, key, value, version) => `${peer} tiene ${key} = ${value}, versión ${version}`,

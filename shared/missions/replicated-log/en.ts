@@ -155,7 +155,6 @@ const lesson: Lesson = {
 }
 
 const view = {
-  role: (role: RaftRole, term: number): string => `${role} in term ${term}`,
   peerRole: {
     leader: (term: number): string => `leads term ${term}`,
     candidate: (term: number): string => `candidate, term ${term}`,
@@ -163,7 +162,6 @@ const view = {
   },
   badge: (role: RaftRole, length: number): string => `${role}, ${formatEntryCount(length)}`,
   statePanel: { term: 'Term', entries: 'Entries', commitIndex: 'Commit index' },
-  electionCountdown: (term: number): string => `election timeout, term ${term}`,
   requestVote: (node: string, term: number): string => `${node} asks for your vote in term ${term}`,
   voteGranted: (node: string): string => `${node} votes for you`,
   voteDenied: (node: string): string => `${node} denies you its vote`,

@@ -157,7 +157,6 @@ const lesson: Lesson = {
 const roles = { follower: 'seguidor', candidate: 'candidato', leader: 'líder' }
 
 const view: ReplicatedLogText['view'] = {
-  role: (role, term) => `${roles[role]} en el mandato ${term}`,
   peerRole: {
     leader: term => `líder en ${term}`,
     candidate: term => `candidato en ${term}`,
@@ -165,7 +164,6 @@ const view: ReplicatedLogText['view'] = {
   },
   badge: (role, length) => `${roles[role]}, ${formatEntryCount(length)}`,
   statePanel: { term: 'Mandato', entries: 'Entradas', commitIndex: 'Confirmadas' },
-  electionCountdown: term => `tiempo de espera, mandato ${term}`,
   requestVote: (node, term) => `${node} pide tu voto en el mandato ${term}`,
   voteGranted: node => `${node} vota por ti`,
   voteDenied: node => `${node} te niega su voto`,

@@ -14,7 +14,6 @@ import type { Message, Operation, Reply, ShardingFactTypes, ShardingTypes } from
 
 const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
   `${right} served right, ${wrong === 0 ? 'none' : wrong} wrong`
-const formatShardCount = (count: number): string => (count === 1 ? '1 shard' : `${count} shards`)
 const formatWaiting = (count: number): string => (count === 0 ? 'nobody waited' : `${count} waited`)
 const formatOwnership = (highestEpoch: number): string =>
   highestEpoch === 0 ? 'never had it' : `had epoch ${highestEpoch}`
@@ -118,7 +117,6 @@ const lesson: Lesson = {
 }
 
 const view = {
-  role: (shards: number): string => `owns ${formatShardCount(shards)}`,
   shardList: (shards: readonly number[]): string =>
     shards.length === 0 ? 'no shard' : `${shards.length === 1 ? 'shard' : 'shards'} ${shards.join(' ')}`,
   statePanel: { shards: 'Your shards', queue: 'Queue' },

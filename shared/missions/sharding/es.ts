@@ -10,7 +10,6 @@ import type { Message } from './state.ts'
 
 const formatReplyCounts = ({ right, wrong }: ReplyCounts): string =>
   `${right} bien atendidos, ${wrong === 0 ? 'ninguno' : wrong} mal`
-const formatShardCount = (count: number): string => (count === 1 ? '1 fragmento' : `${count} fragmentos`)
 const formatWaiting = (count: number): string =>
   count === 0 ? 'no esperaba nadie' : count === 1 ? 'esperaba 1' : `esperaban ${count}`
 const formatBotOwnership = (highestEpoch: number): string =>
@@ -130,7 +129,6 @@ const lesson: ShardingText['lesson'] = {
 }
 
 const view: ShardingText['view'] = {
-  role: shards => `tiene ${formatShardCount(shards)}`,
   shardList: shards =>
     shards.length === 0 ? 'sin fragmentos' : `${shards.length === 1 ? 'fragmento' : 'fragmentos'} ${shards.join(' ')}`,
   statePanel: { shards: 'Tus fragmentos', queue: 'En cola' },

@@ -88,13 +88,11 @@ const lesson: Lesson = {
 
 const view = {
   master: 'time master',
-  owner: (key: string): string => `owns ${key}`,
   trueTime: 'True time',
   interval: 'Interval',
   lastUsed: 'Last used',
   ownKey: (key: string): string => `Your ${key}`,
   unknown: 'no interval',
-  nextPoll: 'next poll',
   timeRequest: (peer: string): string => `${peer} asks for the time`,
   timeReply: (peer: string, timestamp: number): string => `${peer} says that the time was ${timestamp}`,
   read: (peer: string, key: string, timestamp: number): string => `${peer} reads ${key} at ${timestamp}`,

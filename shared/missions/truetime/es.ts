@@ -235,13 +235,11 @@ export const spanish: TrueTimeText = {
   lesson,
   view: {
     master: 'servidor de hora',
-    owner: key => `guarda ${key}`,
     trueTime: 'Hora real',
     interval: 'Intervalo',
     lastUsed: 'Última usada',
     ownKey: key => `Tu ${key}`,
     unknown: 'sin intervalo',
-    nextPoll: 'próxima consulta',
     timeRequest: peer => `${peer} pregunta la hora`,
     timeReply: (peer, timestamp) => `${peer} dice que la hora era ${timestamp}`,
     read: (peer, key, timestamp) => `${peer} lee ${key} en ${timestamp}`,

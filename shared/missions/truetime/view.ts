@@ -25,21 +25,13 @@ function statePanelOf(self: Self, t: ViewText): StudentView['statePanel'] {
 }
 
 function studentView(self: Self, t: ViewText): StudentView {
-  const { lastHeard, nextPollAtMs, polls } = self.memory
+  const { lastHeard } = self.memory
   const masters = mastersAmong(nodesOf(self))
-  const lastPoll = polls.at(-1)
   return {
-    role: isMaster(self) ? t.master : t.owner(keyOf(self.id)),
-    fill: uncommittedWrites(self).length === 0 ? 'empty' : 'third',
-    isLeader: false,
     statePanel: statePanelOf(self, t),
     peers: Object.fromEntries(
       self.peers.map(peer => [peer, lastHeardView(lastHeard, peer, masters.includes(peer) ? t.master : null)]),
     ),
-    countdown:
-      lastPoll === undefined || nextPollAtMs === null
-        ? null
-        : { label: t.nextPoll, fromMs: lastPoll.sentAtMs, dueMs: nextPollAtMs },
   }
 }
 

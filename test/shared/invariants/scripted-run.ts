@@ -170,12 +170,8 @@ function scriptedMission(
     },
     view: {
       student: () => ({
-        role: '',
-        fill: 'empty',
-        isLeader: false,
         statePanel: [],
         peers: {},
-        countdown: null,
       }),
       describeMessage: () => '',
       describeRequest: () => '',

@@ -40,8 +40,6 @@ function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalD
     }),
   )
   return [
-    view.role,
-    view.countdown?.label,
     ...view.statePanel.flatMap(({ label, value, note }) => [label, value, note]),
     ...peers.map(({ note }) => note),
     ...self.inbox.map(message => mission.view.describeMessage(self, message)),

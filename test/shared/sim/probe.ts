@@ -173,12 +173,8 @@ export const probe: Mission<Probe> = {
   },
   view: {
     student: () => ({
-      role: '',
-      fill: 'empty',
-      isLeader: false,
       statePanel: [],
       peers: {},
-      countdown: null,
     }),
     describeMessage: () => '',
     describeRequest: () => '',

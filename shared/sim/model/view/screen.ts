@@ -11,28 +11,19 @@ export interface StatePanelValue {
   where: 'disk' | 'memory' | null
 }
 
-/** A node's belief about one peer. `fill` and `isLeader` style the peer's icon. */
+/** A node's belief about one peer. */
 export interface PeerView {
   /** `silent` means no belief: the node has never heard from the peer, or expects no messages from it. */
   belief: 'alive' | 'suspected' | 'silent'
   lastHeardAtMs: ClockMs | null
-  /** The period of silence after which the node would suspect the peer. */
-  suspectAfterMs: number
-  fill: 'empty' | 'third' | 'full'
-  isLeader: boolean
   /** A short annotation, e.g. `leads term 2`. */
   note: string | null
 }
 
-/** What a node knows, computed from `self` alone. The instructor view and the replay show it. */
+/** What a node knows, computed from `self` alone. The replay and the question after a crash show it. */
 export interface StudentView {
-  role: string
-  fill: 'empty' | 'third' | 'full'
-  isLeader: boolean
   statePanel: StatePanelValue[]
   peers: { [id: NodeId]: PeerView }
-  /** The most relevant timer, drawn as a ring that counts down from `fromMs` to `dueMs` on the node's clock. */
-  countdown: { label: string; fromMs: ClockMs; dueMs: ClockMs } | null
   /** This node's replies, as formatted by `describeReply`, that it now knows to be wrong. They are struck through. */
   incorrectReplies?: readonly string[]
 }

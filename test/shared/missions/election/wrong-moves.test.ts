@@ -105,12 +105,4 @@ describe('during the vote delay, the screen', () => {
     const self = nodeWith(requestVote, afterHeartbeat)
     expect(mission.protocol.actions['grant-vote']?.warning?.(self, grant)).toMatch(/lease may still be valid/)
   })
-
-  test('counts down to the end of the delay, even if a short timeout has expired', () => {
-    const self = nodeA(5, {
-      disk: { manualTimeoutMs: 10_000 },
-      memory: { leader: { id: 'C', term: 0, atMs: 88_000 }, electionTimerStartedAtMs: 88_000 },
-    })
-    expect(election.view.student(self)).toMatchObject({ countdown: { dueMs: 106_000 } })
-  })
 })

@@ -43,7 +43,6 @@ function till() {
       sim.runUntil(atMs)
       const self = sim.self(1) as Self
       return {
-        ...exactlyOnce.view.student(self),
         summary: exactlyOnce.play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} }).summary,
         cards: self.inbox.map(message => exactlyOnce.view.describeMessage(self, message)),
       }
@@ -73,13 +72,6 @@ test('does not show two confirmations of the same key as a double charge', () =>
   const { summary, cards } = at(12_000)
   expect(summary).toContain('One story fits.')
   expect(cards).toEqual(['A charged c1-1', 'A charged c1-1'])
-})
-
-test('labels the countdown with its purchase, and ends it at the timeout', () => {
-  const { sim, at } = till()
-  sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
-  expect(at(12_000)).toMatchObject({ countdown: { label: 'c1-1 times out' } })
-  expect(at(14_000)).toMatchObject({ countdown: null })
 })
 
 test.each([

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest'
+import type { Self } from '#shared/missions/logical-clocks/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 
 test('a compare request keeps its two operations while the log grows', () => {
   const mission = missions['logical-clocks']!
-  const byRequest = new Map<number, { commands: Set<string>; logLengths: Set<string> }>()
+  const byRequest = new Map<number, { commands: Set<string>; logLengths: Set<number> }>()
   playWithStudents(mission, {
     seed: 1,
     seats: [0],
@@ -15,7 +16,7 @@ test('a compare request keeps its two operations while the log grows', () => {
       if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.isUp !== true) return
       const seen = byRequest.get(request.n) ?? { commands: new Set(), logLengths: new Set() }
       seen.commands.add(mission.view.describeRequest(self, request))
-      seen.logLengths.add(mission.view.student(self).role)
+      seen.logLengths.add((self as Self).disk.log.length)
       byRequest.set(request.n, seen)
     },
   })

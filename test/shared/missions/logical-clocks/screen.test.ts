@@ -7,10 +7,9 @@ const B1 = entry('B1', [4, 0, 4, 0], { verb: 'pay' })
 
 describe('the student view', () => {
   test('shows the clock, the orders and the outbox size, all as persisted state', () => {
-    const { statePanel, role } = logicalClocks.view.student(
+    const { statePanel } = logicalClocks.view.student(
       node({ timestamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ id: 'A1', acks: ['B'] }] }),
     )
-    expect(role).toBe('2 in the log')
     expect(statePanel.map(({ label, value }) => `${label}: ${value}`)).toEqual([
       'Lamport clock: 5',
       'Order 1: paid',
@@ -21,8 +20,8 @@ describe('the student view', () => {
     expect(statePanel.every(({ where }) => where === 'disk')).toBe(true)
   })
 
-  test('shows what each peer has not acknowledged, and the time of the next retransmission', () => {
-    const { peers, countdown } = logicalClocks.view.student(
+  test('shows what each peer has not acknowledged', () => {
+    const { peers } = logicalClocks.view.student(
       node({
         log: [A1],
         outbox: [
@@ -36,8 +35,6 @@ describe('the student view', () => {
       { note: 'may lack 1', belief: 'alive', lastHeardAtMs: 90_000 },
       { note: 'may lack 2', belief: 'silent', lastHeardAtMs: null },
     ])
-    expect(countdown).toEqual({ label: 'retransmit', fromMs: 99_000, dueMs: 107_000 })
-    expect(logicalClocks.view.student(node())).toMatchObject({ role: 'an empty log', countdown: null })
   })
 })
 

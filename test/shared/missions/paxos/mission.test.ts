@@ -23,16 +23,6 @@ import { randomWorkloadOf } from '../../sim/probe.ts'
 
 const mission = missions['paxos']!
 
-test('the countdown is for the attempt, and for the backoff once the proposer is preempted', () => {
-  const { self, deliver } = proposer()
-  const reject = (from: string) =>
-    deliver(from, { kind: 'nack', rejectedKind: 'prepare', flight, ballot: 13, promisedBallot: 25 })
-  for (const from of 'AB') reject(from)
-  expect(paxos.view.student(self).countdown?.label).toBe('your attempt for flight 7 ends')
-  reject('D')
-  expect(paxos.view.student(self).countdown?.label).toBe('your backoff for flight 7 ends')
-})
-
 test.each([
   [[11, 11, 11], 'west', true],
   [[11, 11, 11], 'north', false],
