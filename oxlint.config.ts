@@ -30,7 +30,7 @@ const LAYERS: Record<string, string[][]> = {
     ['model'],
     ['link', 'localized', 'stage'],
     ['workers'],
-    ['boot'],
+    ['boot', 'offline'],
     ['texts', 'sound', 'style'],
   ],
   server: [['.'], ['socket', 'demo'], ['http'], ['work'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],

@@ -6,6 +6,8 @@ export const english = {
   list: 'Homework of this class',
   submittedOf: (submitted: number, all: number) => `${submitted} of ${all} handed in`,
   address: 'The address for your students. They find it on their play page too.',
+  siteAddress: 'The address for your students. They send you a code, which you import here.',
+  trySite: 'Check that it opens',
   qr: 'The address as a QR code',
   lastDay: 'Last day',
   moveDay: 'Move the last day',
@@ -22,6 +24,9 @@ export const english = {
     sheets: (max: number) => `Worksheets, at most ${max}`,
     done: 'This class has done it before.',
     seedNote: 'All students play with the same seed.',
+    site: 'Static site (optional)',
+    siteNote: 'With the address of a Netsplit site, students need no server and send you a code.',
+    siteWrong: 'Type a whole address, such as https://example.org/netsplit, or leave this empty.',
     set: 'Set it, and show its address',
   },
   results: {

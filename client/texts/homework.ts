@@ -10,6 +10,8 @@ export const english = {
     address: 'There is no homework at this address. Open the whole link that your instructor gave you.',
     mission: 'This server no longer has its mission. Tell your instructor.',
     files: 'Some files of the page did not arrive. Check your network.',
+    version:
+      'This site and your class have different versions of the game. Try again with a network, in one tab. If that does not help, tell your instructor.',
     again: 'Try again',
   },
   steps: 'Parts of the homework',
@@ -53,6 +55,14 @@ export const english = {
   adoptWork: 'That is mine',
   blankSheets: (count: number) => (count === 1 ? 'One worksheet is empty.' : `${count} worksheets are empty.`),
   otherPage: 'Something was handed in from another page, and is shown now. Check it before you hand in again.',
+  /** For homework on a static site. */
+  byCode: {
+    note: 'At the end you get a code, which you send to your instructor. Your work is kept in this browser.',
+    nameNote: 'Type it as it is on the class list.',
+    status: 'To hand in, send your code to your instructor. After a change, send a new one.',
+    get: 'Get the code to hand in',
+    send: 'This page sends nothing. Send this code, or the file, to your instructor by mail or chat.',
+  },
   code: {
     title: 'Hand in by code',
     notSent: 'It is not handed in yet.',

@@ -58,6 +58,7 @@ function bench(name, ...args) {
 const commands = {
   start: (...args) => (ensureBuilt(), runOnPinnedNode([...serverFlags, join('server', 'main.ts'), ...args])),
   build: () => (ensureBuilt(), 0),
+  'build:site': (...args) => (ensureBuilt(), runOnPinnedNode(['server/tools/build-site.ts', ...args])),
   dev: program('server/tools/dev.mjs'),
   netsplit: (...args) => {
     const serves = args[0] === undefined || args[0] === 'serve'

@@ -6,6 +6,7 @@ import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { NAME_LENGTH_MAX } from '#shared/classroom/names.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
+import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { POINTS_MAX } from '#shared/lesson/term/points.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
@@ -98,8 +99,12 @@ export const parseExercise = parser<ExerciseSpec>(
     role: identifier.optional(),
     sheets: z.array(identifier).max(EXERCISE_SHEETS_MAX),
     dueAtMs,
+    site: z
+      .string()
+      .refine(text => parseSiteUrl(text) === text)
+      .optional(),
   }),
-  `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets"`,
+  `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}), at most ${EXERCISE_SHEETS_MAX} "sheets", and optionally the URL of a "site" without a trailing slash`,
 )
 
 export const parseExerciseChange = parser<ExerciseChange>(z.strictObject({ dueAtMs }), 'expected "dueAtMs"')

@@ -23,6 +23,8 @@ export interface ExerciseSpec {
   sheets: readonly string[]
   /** The end of the due date in the instructor's time zone, in Unix ms. Later work is accepted and counts as late. */
   dueAtMs: number
+  /** The URL of the static site on which students do the exercise. Absent if they use the class's server. */
+  site?: string | undefined
 }
 
 /**

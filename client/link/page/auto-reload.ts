@@ -4,7 +4,7 @@
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
 import { getHistoryState, updateHistoryState } from './history-entry.ts'
-import { pathTo } from './paths.ts'
+import { isStaticSite, pathTo } from './paths.ts'
 
 /** Prevents a reload loop when servers of different versions answer in turn, or a file stays missing. */
 const RELOAD_INTERVAL_MS_MIN = 30_000
@@ -52,10 +52,10 @@ export function reloadForMissingFile(): void {
   if (isWaiting || preloadCount > 0) return
   isWaiting = true
   const pollServer = async (): Promise<void> => {
-    const response = await fetch(pathTo('/api/ping'), { signal: AbortSignal.timeout(POLL_INTERVAL_MS) }).catch(
-      () => null,
-    )
-    if (response === null || (await detectProxyError(response)) !== null)
+    const response = await fetch(pathTo(isStaticSite ? '/' : '/api/ping'), {
+      signal: AbortSignal.timeout(POLL_INTERVAL_MS),
+    }).catch(() => null)
+    if (response === null || (!isStaticSite && (await detectProxyError(response)) !== null))
       setTimeout(() => void pollServer(), POLL_INTERVAL_MS)
     else isWaiting = reload()
   }

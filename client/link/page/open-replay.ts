@@ -13,9 +13,8 @@ export async function openReplay(text: string, hash: string): Promise<'tooLarge'
   // The new tab inherits the recording through session storage, and this tab keeps its result. Open it before any
   // `await`, or the browser blocks it as a pop-up.
   const tab = window.open('about:blank')
-  // The replay page itself comes from the server.
+  // The replay page itself comes from the server, or from the static site's service worker, which answers only GET.
   const isReachable = await fetch(pathTo('/replay'), {
-    method: 'HEAD',
     cache: 'no-store',
     signal: AbortSignal.timeout(TIMEOUT_MS),
   }).then(

@@ -8,8 +8,19 @@ const home = typeof document === 'undefined' ? null : document.querySelector<HTM
  */
 export const basePath = home === null ? '' : new URL(home.href).pathname.replace(/\/$/, '')
 
-/** Prefixes an application path, such as `/play?code=ABC234`, with the base path. */
-export const pathTo = (path: string): string => basePath + path
+const siteMeta = home === null ? null : document.querySelector<HTMLMetaElement>('meta[name="static-site"]')
+
+/** Whether this page belongs to the output of `npm run build:site`, and so has no server. */
+export const isStaticSite = siteMeta !== null
+/** Where visitors of the static site can get Netsplit, or '' if its build was not told. */
+export const projectUrl = siteMeta?.content ?? ''
+
+/**
+ * Prefixes an application path, such as `/play?code=ABC234`, with the base path. On the static site it names the page's
+ * file, because a plain file server has no routes.
+ */
+export const pathTo = (path: string): string =>
+  basePath + (isStaticSite ? path.replace(/^\/[a-z-]+(?=$|[?#])/, '$&.html') : path)
 
 /** Returns this page's path without the base path, such as `/replay/ID`. */
 export const currentPath = (): string =>

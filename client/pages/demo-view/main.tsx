@@ -104,6 +104,16 @@ function isolate(storedItems: Map<string, string>): void {
   redirectLinks()
 }
 
+/** Fetches the page for a URL such as `/replay/ID`. Its links become absolute, because this frame changes its URL. */
+async function fetchPage({ pathname }: URL): Promise<Document> {
+  const root = new URL('./', location.href)
+  const name = /^[a-z-]+/.exec(pathname.slice(root.pathname.length))?.[0] ?? 'index'
+  // On the static site, the usual address of a class's page only explains that it needs a server.
+  const folder = document.querySelector('meta[name="static-site"]') === null ? '' : 'demo-pages/'
+  const html = await (await fetch(new URL(`${folder}${name}.html`, root))).text()
+  return new DOMParser().parseFromString(html.replaceAll('="./', `="${root.href}`), 'text/html')
+}
+
 /** Adds the styles and modules of a page to this document. The styles come first, since pages measure their layout. */
 async function adopt(page: Document): Promise<void> {
   document.documentElement.dataset['theme'] = page.documentElement.dataset['theme']
@@ -120,12 +130,12 @@ async function adopt(page: Document): Promise<void> {
 const parameters = new URLSearchParams(location.hash.slice(1))
 const url = new URL(parameters.get('page') ?? '', location.href)
 parameters.delete('page')
-if (parent === window || url.origin !== location.origin) location.replace('./demo')
+if (parent === window || url.origin !== location.origin) location.replace('./demo.html')
 else {
-  const html = await (await fetch(url)).text()
+  const page = await fetchPage(url)
   history.replaceState(null, '', url)
   // The other parameters are the initial contents of local storage.
   isolate(new Map(parameters))
   limitFrameRate()
-  await adopt(new DOMParser().parseFromString(html, 'text/html'))
+  await adopt(page)
 }

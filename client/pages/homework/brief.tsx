@@ -34,7 +34,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
     const cleaned = cleanName(name)
     if (seat === null && !cleaned.ok) return setNameError(errorTexts.name(cleaned.reason))
     // Without an enrolment, the name goes into the submission code, and submitting tries to enrol again.
-    const refusal = isRefused ? null : await waitForRefusal(homework.ensureSeat())
+    const refusal = isRefused || !homework.hasServer ? null : await waitForRefusal(homework.ensureSeat())
     if (refusal === null) return onPlay()
     setNameError(refusal)
     setRefusedName(name)
@@ -66,7 +66,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
             </>
           ))}
         </dl>
-        <p class="quiet">{texts.offline}</p>
+        <p class="quiet">{homework.hasServer ? texts.offline : texts.byCode.note}</p>
       </section>
       <form onSubmit={event => void play(event)}>
         {seat === null ? (
@@ -79,7 +79,9 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
               aria-invalid={nameError !== ''}
               onInput={event => homework.save({ name: event.currentTarget.value })}
             />
-            <small role={nameError === '' ? undefined : 'alert'}>{nameError || texts.nameNote}</small>
+            <small role={nameError === '' ? undefined : 'alert'}>
+              {nameError || (homework.hasServer ? texts.nameNote : texts.byCode.nameNote)}
+            </small>
           </label>
         ) : (
           <p>

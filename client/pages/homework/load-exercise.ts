@@ -2,6 +2,7 @@
 
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { gameVersionOf, parseSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
@@ -12,6 +13,7 @@ import type { ApiResult } from '../../link/api/http.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { recoverSeat } from '../../link/api/recover-seat.ts'
 import { fetchOwnPiece } from '../../link/api/work.ts'
+import { isStaticSite } from '../../link/page/paths.ts'
 import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
@@ -36,6 +38,8 @@ export async function fetchOwnSeat(access: ClassAccess, exercise: Exercise): Pro
 export interface LoadedExercise {
   code: string
   title: string
+  /** False if the exercise came in its link. Then `code` is empty, and the student hands in a homework code. */
+  hasServer: boolean
   task: HomeworkTask
   seat: OwnSeat | null
   pieces: readonly OwnPiece[]
@@ -53,11 +57,12 @@ export async function fetchPieces(access: ClassAccess, exercise: Exercise): Prom
   )
 }
 
+type LoadResult = { ok: true; value: LoadedExercise } | { ok: false; reason: string }
+
 /** Loads the exercise named in the query string, or returns a displayable reason for the failure. */
-export async function loadExercise(
-  search: string,
-): Promise<{ ok: true; value: LoadedExercise } | { ok: false; reason: string }> {
+export async function loadExercise(search: string): Promise<LoadResult> {
   const params = new URLSearchParams(search)
+  if (isStaticSite || !params.has('class')) return loadFromSiteLink(search)
   const code = parseClassCode(params.get('class') ?? '')
   const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
@@ -75,6 +80,28 @@ export async function loadExercise(
   const seat = seatResult?.ok === true ? seatResult.value : null
   const pieces = seat && (await fetchPieces({ code, key: token }, exercise))
   if (pieces?.ok === false) return pieces
+  return loadFiles(exercise, { code, title, hasServer: true, seat, pieces: pieces?.value ?? [] })
+}
+
+/** Loads an exercise whose link contains all of it. */
+async function loadFromSiteLink(search: string): Promise<LoadResult> {
+  const link = parseSiteLink(search)
+  if (link === null) return { ok: false, reason: texts.unopened.address }
+  const loaded = await loadFiles(link.exercise, {
+    code: '',
+    title: link.title,
+    hasServer: false,
+    seat: null,
+    pieces: [],
+  })
+  // The class's server would refuse the code, so the student must not start.
+  return loaded.ok && gameVersionOf(loaded.value.task.mission) !== link.version
+    ? { ok: false, reason: texts.unopened.version }
+    : loaded
+}
+
+/** Loads the mission and all other files that the round needs. */
+async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task'>): Promise<LoadResult> {
   try {
     const mission = await loadMission(exercise.mission)
     if (mission === null) return { ok: false, reason: texts.unopened.mission }
@@ -86,7 +113,7 @@ export async function loadExercise(
       // used.
       Promise.allSettled(Array.from(document.fonts, font => font.load())),
     ])
-    return { ok: true, value: { code, title, task: { exercise, mission }, seat, pieces: pieces?.value ?? [] } }
+    return { ok: true, value: { ...details, task: { exercise, mission } } }
   } catch {
     return { ok: false, reason: texts.unopened.files }
   }

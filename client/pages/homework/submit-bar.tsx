@@ -36,7 +36,7 @@ interface SubmissionCode {
  * from `useSheets`.
  */
 export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: HomeworkSheet[] | null }) {
-  const { task } = homework
+  const { task, hasServer } = homework
   const selectedAttempt = homework.selectedAttempt.value
   const works = sheets?.map(({ work }) => work) ?? []
   const answers = works.map(serializeAnswers)
@@ -77,7 +77,11 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
   const result = submitted && homeworkResultOf(task.exercise, submitted)
   const blankCount = answers.filter(text => text === '').length
   const statusSentences = [
-    submitted === null || result === null ? texts.notSubmitted : texts.submitted(formatDateTime(submitted.atMs)),
+    !hasServer
+      ? texts.byCode.status
+      : submitted === null || result === null
+        ? texts.notSubmitted
+        : texts.submitted(formatDateTime(submitted.atMs)),
     result?.result
       ? texts.submittedResult(resultText.stars(result.result.stars), resultText.moves(result.result.moves))
       : false,
@@ -94,23 +98,27 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
     <footer class="homework-foot">
       <p role="status">{isSending ? texts.sending : statusSentences.filter(text => text !== false).join(' ')}</p>
       <Button
+        kind={hasServer ? 'plain' : 'primary'}
         disabledReason={selectedAttempt === null ? texts.playFirst : disabledReason}
         onClick={() => makeCode(null)}
       >
-        {texts.getCode}
+        {hasServer ? texts.getCode : texts.byCode.get}
       </Button>
-      <Button
-        kind={hasChanges ? 'primary' : 'plain'}
-        icon="check"
-        disabledReason={disabledReason}
-        onClick={() => void submit()}
-      >
-        {submitted === null ? texts.handIn : texts.handInAgain}
-      </Button>
+      {hasServer && (
+        <Button
+          kind={hasChanges ? 'primary' : 'plain'}
+          icon="check"
+          disabledReason={disabledReason}
+          onClick={() => void submit()}
+        >
+          {submitted === null ? texts.handIn : texts.handInAgain}
+        </Button>
+      )}
       {submissionCode !== null && (
         <CodeDialog
           submissionCode={submissionCode}
           classTitle={homework.title}
+          instructions={hasServer ? texts.code.send : texts.byCode.send}
           mission={task.mission.id}
           onClose={() => setSubmissionCode(null)}
         />
@@ -122,11 +130,13 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
 function CodeDialog({
   submissionCode,
   classTitle,
+  instructions,
   mission,
   onClose,
 }: {
   submissionCode: SubmissionCode
   classTitle: string
+  instructions: string
   mission: string
   onClose: () => void
 }) {
@@ -141,7 +151,7 @@ function CodeDialog({
           {t.notSent} {submitError}
         </Notice>
       )}
-      <p>{t.send}</p>
+      <p>{instructions}</p>
       <CopyableText label={t.label(code.length)} text={code} buttonLabel={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
           {t.save}

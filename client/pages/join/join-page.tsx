@@ -18,7 +18,7 @@ const WIDE_WINDOW = '(min-width: 960px)'
 const PICTURE_DELAY_MS = 1_000
 
 /** Loads the picture, which brings the simulation and Phaser with it, after the rest of the page. */
-function DeferredPicture() {
+export function DeferredPicture() {
   const [picture, setPicture] = useState<VNode | null>(null)
   useEffect(() => {
     if (picture !== null) return
@@ -39,6 +39,21 @@ function DeferredPicture() {
     }
   }, [picture])
   return picture
+}
+
+/** Offers the other languages. */
+export function LanguageButtons() {
+  return (
+    <>
+      {(Object.keys(LANGUAGES) as Language[])
+        .filter(lang => lang !== language)
+        .map(lang => (
+          <button type="button" class="link" lang={lang} onClick={() => chooseLanguage(lang)}>
+            {LANGUAGES[lang]}
+          </button>
+        ))}
+    </>
+  )
 }
 
 /**
@@ -82,13 +97,7 @@ export function JoinPage({ code }: { code: string }) {
           </div>
         </section>
         <p class="join-links">
-          {(Object.keys(LANGUAGES) as Language[])
-            .filter(lang => lang !== language)
-            .map(lang => (
-              <button type="button" class="link" lang={lang} onClick={() => chooseLanguage(lang)}>
-                {LANGUAGES[lang]}
-              </button>
-            ))}
+          <LanguageButtons />
           <a class="link" href={pathTo('/privacy')}>
             {texts.privacy}
           </a>

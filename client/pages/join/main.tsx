@@ -1,11 +1,18 @@
 import '../../style/index.css'
 import './join.css'
 import { parseCodeFromUrl, loadTheme } from '../../link/storage/seats.ts'
-import { JoinPage } from './join-page.tsx'
+import { DeferredPicture, JoinPage, LanguageButtons } from './join-page.tsx'
 import { texts } from '../../texts/join.ts'
 import { mount } from '../../components/mount.ts'
-import { currentPath } from '../../link/page/paths.ts'
+import { currentPath, isStaticSite } from '../../link/page/paths.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
-document.title = texts.joinPageTitle
-mount(<JoinPage code={parseCodeFromUrl({ search: location.search, hash: location.hash, pathname: currentPath() })} />)
+if (isStaticSite) {
+  document.title = 'Netsplit'
+  void import('./site-page.tsx').then(({ SitePage }) =>
+    mount(<SitePage title={texts.joinTitle} picture={<DeferredPicture />} languages={<LanguageButtons />} />),
+  )
+} else {
+  document.title = texts.joinPageTitle
+  mount(<JoinPage code={parseCodeFromUrl({ search: location.search, hash: location.hash, pathname: currentPath() })} />)
+}

@@ -8,7 +8,7 @@ import { Button } from '../../components/controls.tsx'
 import { CourseMap } from '../../components/course/course-map.tsx'
 import { getMissionStatus, MissionIcon } from '../../components/course/mission-icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
-import { pathTo } from '../../link/page/paths.ts'
+import { isStaticSite, pathTo } from '../../link/page/paths.ts'
 import { courseEntries, findCourseEntry, getCourseEntryText } from '../../localized/course.ts'
 import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
 import { nextMission } from '../../model/course/built-in-courses.ts'
@@ -107,9 +107,11 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
           <a class="link" href={pathTo('/lab')}>
             {texts.toLab}
           </a>
-          <a class="link" href={pathTo('/')}>
-            {texts.toJoin}
-          </a>
+          {!isStaticSite && (
+            <a class="link" href={pathTo('/')}>
+              {texts.toJoin}
+            </a>
+          )}
         </div>
       </header>
       <main>

@@ -5,6 +5,8 @@ export const texts: Translation<typeof english> = {
   list: 'Tareas de esta clase',
   submittedOf: (submitted, all) => `Entregadas: ${submitted} de ${all}`,
   address: 'La dirección para tus estudiantes. También la ven en su página de juego.',
+  siteAddress: 'La dirección para tus estudiantes. Te envían un código, que importas aquí.',
+  trySite: 'Comprobar que se abre',
   qr: 'La dirección como código QR',
   lastDay: 'Último día',
   moveDay: 'Cambiar el último día',
@@ -21,6 +23,9 @@ export const texts: Translation<typeof english> = {
     sheets: max => `Hojas de trabajo, ${max} como máximo`,
     done: 'Esta clase ya la ha hecho.',
     seedNote: 'Toda la clase juega con la misma semilla.',
+    site: 'Sitio estático (opcional)',
+    siteNote: 'Con la dirección de un sitio de Netsplit, tus estudiantes no necesitan servidor y te envían un código.',
+    siteWrong: 'Escribe una dirección completa, como https://example.org/netsplit, o déjalo vacío.',
     set: 'Ponerla y ver su dirección',
   },
   results: {

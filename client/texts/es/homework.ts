@@ -9,6 +9,8 @@ export const texts: Translation<typeof english> = {
     address: 'Esta dirección no lleva a ninguna tarea. Abre el enlace completo que te dio tu docente.',
     mission: 'Este servidor ya no tiene su misión. Avisa a tu docente.',
     files: 'No llegaron algunos archivos de la página. Revisa tu red.',
+    version:
+      'Este sitio y tu clase tienen versiones distintas del juego. Inténtalo de nuevo con red, en una sola pestaña. Si no funciona, avisa a tu docente.',
     again: 'Intentarlo de nuevo',
   },
   steps: 'Partes de la tarea',
@@ -52,6 +54,13 @@ export const texts: Translation<typeof english> = {
   adoptWork: 'Es mía',
   blankSheets: count => (count === 1 ? 'Hay una hoja vacía.' : `Hay ${count} hojas vacías.`),
   otherPage: 'Se entregó algo desde otra página, y ahora lo ves. Revísalo antes de entregar otra vez.',
+  byCode: {
+    note: 'Al final obtienes un código, que envías a tu docente. Tu trabajo se guarda en este navegador.',
+    nameNote: 'Escríbelo como en la lista de clase.',
+    status: 'Para entregar, envía tu código a tu docente. Si cambias algo, envía uno nuevo.',
+    get: 'Obtener el código de entrega',
+    send: 'Esta página no envía nada. Envía este código, o el archivo, a tu docente por correo o chat.',
+  },
   code: {
     title: 'Entregar con un código',
     notSent: 'Aún no está entregada.',

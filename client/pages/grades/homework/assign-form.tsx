@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
+import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -50,15 +51,17 @@ export function AssignForm({
   const [minutes, setMinutes] = useState(3)
   const [seedText, setSeedText] = useState(() => String(randomSeed()))
   const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
+  const [siteText, setSiteText] = useState(work.exercises.at(-1)?.site ?? '')
   const [isBusy, setBusy] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
   const { mission, level, sheets } = choice
   const seed = Number(seedText)
+  const site = siteText.trim() === '' ? undefined : parseSiteUrl(siteText)
   const offered = sheetsForMission(mission.id)
   const toggle = (id: string): void =>
     setChoice({ ...choice, sheets: offered.filter(sheetId => sheets.includes(sheetId) !== (sheetId === id)) })
   const submit = async (): Promise<void> => {
-    if (isBusy || !isSeed(seed)) return
+    if (isBusy || !isSeed(seed) || site === null) return
     setBusy(true)
     const response = await createExercise(access, {
       mission: mission.id,
@@ -69,6 +72,7 @@ export function AssignForm({
       role: selectedRole(choice),
       sheets,
       dueAtMs: endOfDay(day),
+      site,
     })
     if (response.ok) await refresh()
     setBusy(false)
@@ -139,18 +143,31 @@ export function AssignForm({
           </label>
         ))}
       </fieldset>
-      <label class="homework-field">
-        <span>{soloTexts.seed}</span>
-        <input
-          class="field mono"
-          inputMode="numeric"
-          size={8}
-          value={seedText}
-          aria-invalid={!isSeed(seed)}
-          onInput={event => setSeedText(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
-        />
-        <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : soloTexts.seedWrong}</small>
-      </label>
+      <div class="homework-row">
+        <label class="homework-field">
+          <span>{soloTexts.seed}</span>
+          <input
+            class="field mono"
+            inputMode="numeric"
+            size={8}
+            value={seedText}
+            aria-invalid={!isSeed(seed)}
+            onInput={event => setSeedText(event.currentTarget.value.replaceAll(/\D/g, '').slice(0, 6))}
+          />
+          <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : soloTexts.seedWrong}</small>
+        </label>
+        <label class="homework-field">
+          <span>{texts.site}</span>
+          <input
+            class="field"
+            inputMode="url"
+            value={siteText}
+            aria-invalid={site === null}
+            onInput={event => setSiteText(event.currentTarget.value)}
+          />
+          <small role={site === null ? 'alert' : undefined}>{site === null ? texts.siteWrong : texts.siteNote}</small>
+        </label>
+      </div>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <div>
         <Button kind="primary" type="submit">

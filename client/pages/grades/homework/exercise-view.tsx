@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { isListed } from '#shared/classroom/seats.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { formatSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyableLink } from '../../../components/class/copy-link.tsx'
 import { gradesPath } from '../../../components/class/grades-link.tsx'
@@ -25,7 +26,9 @@ import { formatLocalDate } from '../../../link/storage/document-name.ts'
 export function ExerciseView({ task, ...props }: GradesTabProps & { task: HomeworkTask }) {
   const { access, work, refresh } = props
   const { exercise, mission } = task
-  const url = getPublicUrl() + exercisePath(access.code, exercise)
+  const { site } = exercise
+  const url =
+    site === undefined ? getPublicUrl() + exercisePath(access.code, exercise) : formatSiteLink(site, task, work.title)
   const [day, setDay] = useState(formatLocalDate(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
@@ -49,8 +52,18 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
             {exerciseTitle(exercise)}: {mission.title}
           </h2>
           <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
-          <CopyableLink label={texts.address} url={url} />
-          <AddressNotice use="homework" />
+          {site === undefined ? (
+            <>
+              <CopyableLink label={texts.address} url={url} />
+              <AddressNotice use="homework" />
+            </>
+          ) : (
+            <CopyableLink label={texts.siteAddress} url={url}>
+              <a href={url} target="_blank" rel="noreferrer">
+                {texts.trySite}
+              </a>
+            </CopyableLink>
+          )}
           {!work.students.some(isListed) && (
             <p>
               {texts.noList.text} <a href={gradesPath(access.code, access.key, 'students')}>{texts.noList.link}</a>

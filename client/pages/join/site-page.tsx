@@ -1,0 +1,98 @@
+// The start page of the static site, which has no server and therefore no class to join.
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { Icon } from '../../components/icon.tsx'
+import { Wordmark } from '../../components/stage/brand.tsx'
+import { currentPath, pathTo, projectUrl } from '../../link/page/paths.ts'
+import { texts } from '../../texts/site.ts'
+import './site-page.css'
+
+const TOOLS = ['lab', 'cards', 'sheet', 'replay'] as const
+
+/** Says whether the service worker has stored the site. Renders nothing if the browser has no service workers. */
+function OfflineStatus() {
+  const [isReady, setReady] = useState(false)
+  const isSupported = 'serviceWorker' in navigator
+  useEffect(() => void (isSupported && navigator.serviceWorker.ready.then(() => setReady(true))), [])
+  return isSupported ? <p role="status">{isReady ? texts.offlineReady : texts.offlineSaving}</p> : null
+}
+
+function LiveClassGuide() {
+  const t = texts.live
+  return (
+    <>
+      <h1>{t.title}</h1>
+      <p class="join-lead">{t.offers}</p>
+      <ol class="site-steps">
+        <li>{projectUrl === '' ? t.get : <a href={projectUrl}>{t.get}</a>}</li>
+        <li>{t.start}</li>
+        <li>{t.open}</li>
+      </ol>
+      <p class="join-lead">{t.student}</p>
+      <a class="button" href={pathTo('/')}>
+        {t.back}
+      </a>
+    </>
+  )
+}
+
+interface SitePageProps {
+  title: string
+  picture: ComponentChildren
+  languages: ComponentChildren
+}
+
+/** Shows the start page, or how to get a live class if it was opened at the address of a page that needs one. */
+export function SitePage({ title, picture, languages }: SitePageProps) {
+  const isStart = /^\/(index(\.html)?)?$/.test(currentPath())
+  return (
+    <div class="join site">
+      <main>
+        <div class="join-sheet">
+          <Wordmark sizePx={42} />
+          {isStart ? (
+            <>
+              <h1>{title}</h1>
+              <p class="join-lead">{texts.lead}</p>
+              <div class="site-actions">
+                <a class="button button-primary" href={pathTo('/solo')}>
+                  <Icon name="play" /> {texts.solo}
+                </a>
+                <a class="button" href={pathTo('/demo')}>
+                  {texts.demo}
+                </a>
+              </div>
+              <nav class="site-tools">
+                {TOOLS.map(tool => (
+                  <a class="link" href={pathTo(`/${tool}`)}>
+                    {texts.tools[tool]}
+                  </a>
+                ))}
+              </nav>
+            </>
+          ) : (
+            <LiveClassGuide />
+          )}
+        </div>
+        {picture}
+      </main>
+      <footer class="join-others">
+        {isStart && (
+          <section>
+            <h2>{texts.live.heading}</h2>
+            <p>
+              {texts.live.summary} <a href={pathTo('/instructor')}>{texts.live.how}</a>
+            </p>
+          </section>
+        )}
+        <section>
+          <h2>{texts.noAccount}</h2>
+          <p>{texts.privacy}</p>
+          <OfflineStatus />
+        </section>
+        <p class="join-links">{languages}</p>
+      </footer>
+    </div>
+  )
+}

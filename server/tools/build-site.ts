@@ -1,0 +1,78 @@
+// `npm run build:site`: turns the built pages into a folder for any static host. The assets are those that the server
+// sends. See docs/decisions/27-static-site-reuses-the-built-pages.md.
+
+import { createHash } from 'node:crypto'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { build } from 'vite'
+import type { Rolldown } from 'vite'
+
+const top = fileURLToPath(new URL('../..', import.meta.url))
+
+/** The pages that work without a server. */
+const STANDALONE_PAGES = ['index', 'solo', 'demo', 'demo-view', 'lab', 'cards', 'sheet', 'replay', 'homework']
+/** The pages that need a class. At their addresses, the start page's script explains how to get a live class. */
+const CLASS_PAGES = ['instructor', 'projector', 'play', 'grades', 'report', 'preflight', 'privacy']
+
+/** Bundles a file of `client/offline` as a classic script. `constants` replace global names. */
+async function bundle(name: string, constants: Record<string, unknown> = {}): Promise<string> {
+  const { output } = (await build({
+    configFile: false,
+    logLevel: 'warn',
+    root: top,
+    define: { ...constants, 'process.env.NODE_ENV': '"production"' },
+    build: {
+      write: false,
+      target: 'es2020',
+      rolldownOptions: {
+        input: join(top, 'client', 'offline', name),
+        output: { format: 'iife' },
+        checks: { bundlerTimings: false },
+      },
+    },
+  })) as Rolldown.RolldownOutput
+  return output[0].code
+}
+
+/**
+ * Replaces `folder` with the site, made from the pages in `dist`. `projectUrl` is where visitors can get Netsplit, or
+ * '' for no link. Throws if it is not an HTTP or HTTPS URL.
+ */
+export async function buildSite(dist: string, folder: string, projectUrl = ''): Promise<void> {
+  if (projectUrl !== '' && !/^https?:\/\/[^\s"<>]+$/.test(projectUrl))
+    throw new Error(`Expected the project's URL, such as https://example.org/netsplit, but got "${projectUrl}".`)
+  const files = new Map<string, string | Buffer>()
+  for (const name of readdirSync(join(dist, 'assets')).toSorted())
+    if (!name.endsWith('.gz')) files.set(`assets/${name}`, readFileSync(join(dist, 'assets', name)))
+
+  const head = `<link rel="home" href="./"><meta name="static-site" content="${projectUrl}">`
+  const readPage = (name: string, script = '<script defer src="./register.js"></script>'): string =>
+    readFileSync(join(dist, `${name}.html`), 'utf8').replace('</head>', () => `${head}${script}</head>`)
+  for (const name of STANDALONE_PAGES)
+    files.set(`${name}.html`, name === 'demo-view' ? readPage(name, '') : readPage(name))
+  for (const name of CLASS_PAGES) files.set(`${name}.html`, readPage('index'))
+  // The frames of the demo class load the real pages from here.
+  for (const name of [...STANDALONE_PAGES, ...CLASS_PAGES]) files.set(`demo-pages/${name}.html`, readPage(name, ''))
+  files.set('register.js', await bundle('register.ts'))
+
+  // With `integrity`, an installation fails if the host still sends a file of another deployment.
+  const entries = [...files].map(([url, content]) => {
+    const hash = createHash('sha256').update(content).digest('base64')
+    return { url, integrity: `sha256-${hash}`, revision: url.startsWith('assets/') ? null : hash }
+  })
+  files.set('service-worker.js', await bundle('service-worker.ts', { SITE_FILES: entries }))
+  // Without this file, GitHub Pages would leave out assets whose names begin with an underscore.
+  files.set('.nojekyll', '')
+
+  rmSync(folder, { recursive: true, force: true })
+  for (const [name, content] of files) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), content)
+  }
+}
+
+if (import.meta.main) {
+  await buildSite(join(top, 'dist'), join(top, 'dist-site'), process.argv[2])
+  console.log('The site is in dist-site. Copy that folder to any static host.')
+}
