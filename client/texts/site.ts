@@ -9,7 +9,6 @@ export const english = {
   tools: { lab: 'Timeout lab', cards: 'Concept cards', sheet: 'Worksheets', replay: 'Replay a file' },
   noAccount: 'No account',
   privacy: 'Your stars and answers stay in this browser.',
-  offlineSaving: 'Saving the site for offline use …',
   offlineReady: 'This site now works offline.',
   live: {
     heading: 'Teaching?',

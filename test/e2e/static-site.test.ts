@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import express from 'express'
 import type { Page } from 'playwright-core'
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { buildSite } from '#server/tools/build-site.ts'
 import { isMissing } from '../needs.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
@@ -75,7 +75,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
 
     await page.getByRole('link', { name: 'Play a mission' }).click()
     await startSoloRound(page)
-    await chooseMenuItem(page, 'Skip the rest')
+    await chooseMenuItem(page, 'End the round')
     await waitForDebrief(page)
     await (await openReplay(page)).close()
 
@@ -129,9 +129,15 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     await visitUntilStored(secondTab, `${origin}/a/`)
     expect([await versionOf(page), await versionOf(secondTab), await isUpdateWaiting()]).toEqual(['old', 'old', true])
 
-    await Promise.all([secondTab.close(), page.goto('about:blank')])
-    await page.goto(`${origin}/a/`, { waitUntil: 'commit' })
-    await page.locator('body[data-version="new"] .site').waitFor()
+    await secondTab.close()
+    // The browser may count a closed tab for a moment longer, and the update then waits for the next page.
+    await vi.waitFor(
+      async () => {
+        await page.reload({ waitUntil: 'commit' })
+        await page.locator('body[data-version="new"] .site').waitFor({ timeout: 10_000 })
+      },
+      { timeout: WAIT_MS },
+    )
     const newUrls = await cachedUrls(page)
     expect(newUrls).toHaveLength(oldUrls.length)
     expect(oldUrls.filter(url => !newUrls.includes(url))).toContainEqual(expect.stringContaining('/a/index.html'))

@@ -10,12 +10,11 @@ import './site-page.css'
 
 const TOOLS = ['lab', 'cards', 'sheet', 'replay'] as const
 
-/** Says whether the service worker has stored the site. Renders nothing if the browser has no service workers. */
+/** Says when the service worker has stored the site, which needs HTTPS and browser storage. */
 function OfflineStatus() {
   const [isReady, setReady] = useState(false)
-  const isSupported = 'serviceWorker' in navigator
-  useEffect(() => void (isSupported && navigator.serviceWorker.ready.then(() => setReady(true))), [])
-  return isSupported ? <p role="status">{isReady ? texts.offlineReady : texts.offlineSaving}</p> : null
+  useEffect(() => void ('serviceWorker' in navigator && navigator.serviceWorker.ready.then(() => setReady(true))), [])
+  return <p role="status">{isReady && texts.offlineReady}</p>
 }
 
 function LiveClassGuide() {

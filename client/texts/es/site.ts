@@ -13,7 +13,6 @@ export const texts: Translation<typeof english> = {
   },
   noAccount: 'Sin cuenta',
   privacy: 'Tus estrellas y respuestas se quedan en este navegador.',
-  offlineSaving: 'Guardando el sitio para usarlo sin red …',
   offlineReady: 'Este sitio ya funciona sin red.',
   live: {
     heading: '¿Das clase?',
