@@ -1,8 +1,7 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { gzipSync } from 'node:zlib'
 import { build, defineConfig } from 'vite'
 import type { CSSOptions, Plugin, Rolldown } from 'vite'
 import { replaceHasSelectors } from './client/boot/has-selector.ts'
@@ -77,27 +76,6 @@ function withoutSdkStorage(): Plugin {
     load: {
       filter: { id: /@colyseus[\\/]sdk[\\/]build[\\/]Storage\.mjs$/ },
       handler: () => 'export const setItem = () => {}, removeItem = () => {}, getItem = (_key, tell) => tell(null)',
-    },
-  }
-}
-
-/** Smaller files do not benefit from compression. */
-const GZIP_BYTES_MIN = 1_024
-
-/**
- * Writes a gzipped copy of each text asset for the server to send. Browsers accept nothing better than gzip over plain
- * HTTP.
- */
-function compressAssets(): Plugin {
-  return {
-    name: 'compress-assets',
-    apply: 'build',
-    writeBundle({ dir }, bundle) {
-      for (const name of Object.keys(bundle)) {
-        if (!/\.(js|css|svg)$/.test(name) || dir === undefined) continue
-        const text = readFileSync(join(dir, name))
-        if (text.length >= GZIP_BYTES_MIN) writeFileSync(join(dir, `${name}.gz`), gzipSync(text, { level: 9 }))
-      }
     },
   }
 }
@@ -259,14 +237,7 @@ export default defineConfig(({ command }) => ({
   // (`server/http/site/pages.ts`).
   base: './',
   appType: 'mpa',
-  plugins: [
-    trimPhaser(),
-    withoutSdkStorage(),
-    prettyPaths(),
-    compressAssets(),
-    injectFallbackTexts(),
-    injectBootScript(),
-  ],
+  plugins: [trimPhaser(), withoutSdkStorage(), prettyPaths(), injectFallbackTexts(), injectBootScript()],
   css: { postcss },
   resolve: {
     preserveSymlinks,
@@ -294,6 +265,8 @@ export default defineConfig(({ command }) => ({
     emptyOutDir: true,
     target: Object.entries(BROWSER_VERSIONS_MIN).map(([browser, version]) => `${browser}${version}`),
     assetsDir: 'assets',
+    // The pages contain other projects' code, and the npm package distributes them.
+    license: { fileName: 'third-party-licenses.md' },
     chunkSizeWarningLimit: 1200,
     // Browsers without `modulepreload` just load the same files a little later.
     modulePreload: { polyfill: false },

@@ -1,16 +1,12 @@
 import { createHash } from 'node:crypto'
-import { existsSync, readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import express from 'express'
 import type { Express, Request, Response } from 'express'
-import sirv from 'sirv'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
 import { sendError } from '../errors.ts'
+import { listAssets, serveAssets } from './assets.ts'
 import { securityHeaders } from './same-origin.ts'
 
-/** Cache lifetime of assets: one year, since their file names contain a content hash. */
-const ASSET_MAX_AGE_S = 31_536_000
 /** Maximum number of `../` segments in a page's URLs, so that a path with many slashes cannot inflate the response. */
 const STEPS_UP_MAX = 20
 /** Paths that only programs request. */
@@ -23,8 +19,7 @@ export const isReservedPath = (path: string): boolean => API_PATHS.test(path) ||
 
 /** Returns a build id: a hash of the asset file names in `dist`. Servers of the same version have the same id. */
 export function computeBuildId(dist: string): string {
-  const folder = join(dist, 'assets')
-  const assets = existsSync(folder) ? readdirSync(folder) : []
+  const assets = listAssets(join(dist, 'assets'))
   return createHash('sha256').update(assets.toSorted().join()).digest('hex').slice(0, 16)
 }
 
@@ -57,15 +52,7 @@ export function pageRoutes(
       )
   }
 
-  // The directory is missing if the pages were not built, as in the room tests.
-  if (existsSync(join(dist, 'assets'))) {
-    const serveWhole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSET_MAX_AGE_S })
-    // sirv mishandles range requests, and throws if a range ends before it starts.
-    const serveRange = express.static(join(dist, 'assets'), { index: false, redirect: false })
-    router.use('/assets', (request, response, next) =>
-      (request.headers.range === undefined ? serveWhole : serveRange)(request, response, next),
-    )
-  }
+  router.use('/assets', serveAssets(join(dist, 'assets')))
   router.get(['/', '/index.html'], (request, response) => send('index', request, response))
   router.get(PAGE_PATHS, (request, response) =>
     send(String(request.params[0] ?? request.params[1]).toLowerCase(), request, response),

@@ -20,7 +20,7 @@ import { skipCoach } from '../student/steps.ts'
 /** Copies the build to `dist` with every script renamed, as after an update. */
 function copyDistWithRenamedScripts(dist: string): string {
   const renamed = (text: string): string => text.replace(/(-[\w-]{8})\.js\b/g, '$1-new.js')
-  cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true, filter: path => !path.endsWith('.gz') })
+  cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true })
   for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name =>
     /\.(js|html)$/.test(name),
   )) {

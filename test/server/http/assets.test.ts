@@ -3,7 +3,7 @@ import type { IncomingMessage, Server } from 'node:http'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createApp } from '#server/http/app.ts'
 import { ReplayPool } from '#server/work/replay/pool.ts'
@@ -59,7 +59,6 @@ describe('assets', () => {
   beforeAll(async () => {
     mkdirSync(join(folder, 'assets'))
     writeFileSync(join(folder, 'assets', 'page-abc.js'), script)
-    writeFileSync(join(folder, 'assets', 'page-abc.js.gz'), gzipSync(script))
     port = await serve(folder)
   })
   afterAll(() => {
