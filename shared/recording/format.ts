@@ -13,6 +13,8 @@ export const RECORDING_CHARS_MAX = 64_000_000
 
 export interface RecordingHeader {
   format: typeof RECORDING_FORMAT
+  /** The version of Netsplit that made the recording, absent before 1.0.0. Replay depends only on the next three. */
+  appVersion?: string
   simVersion: number
   missionId: string
   missionVersion: number

@@ -4,6 +4,7 @@ import { clockErrorMs, nodeIds, initialTimings, seatCountOf } from '../sim/creat
 import type { Mission } from '../sim/model/mission.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
+import { VERSION } from '../version.ts'
 import { decodeRecording, RECORDING_FORMAT } from './format.ts'
 import type { Recording, RecordingHeader, SimVersions } from './format.ts'
 
@@ -50,6 +51,7 @@ export function createHeader(
 ): RecordingHeader {
   return {
     format: RECORDING_FORMAT,
+    appVersion: VERSION,
     simVersion: SIM_VERSION,
     missionId: mission.id,
     missionVersion: mission.version,

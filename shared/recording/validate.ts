@@ -64,6 +64,10 @@ const settings = z.strictObject({
 
 const header = z.strictObject({
   format: z.literal(RECORDING_FORMAT),
+  appVersion: z
+    .string()
+    .regex(/^[\w.+-]{1,40}$/)
+    .exactOptional(),
   simVersion: z.int(),
   missionId: z.string().max(80),
   missionVersion: z.int(),

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { VERSION } from '#shared/version.ts'
 import { Button } from '../../components/controls.tsx'
 import { runWhenIdle } from '../../components/run-when-idle.ts'
 import { Icon } from '../../components/icon.tsx'
@@ -101,6 +102,7 @@ export function JoinPage({ code }: { code: string }) {
           <a class="link" href={pathTo('/privacy')}>
             {texts.privacy}
           </a>
+          <span translate={false}>v{VERSION}</span>
         </p>
       </footer>
     </div>

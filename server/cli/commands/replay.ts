@@ -93,6 +93,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
             `Not a played round, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.description)}`,
           ]),
       `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${formatClock(replayed.endMs)}`,
+      ...(header.appVersion === undefined ? [] : [`Recorded by Netsplit ${header.appVersion}.`]),
       ...versionLines(replayed),
       ...(replayed.closed ? [] : ['The round was not finished.']),
       digestLine(replayed),
