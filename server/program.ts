@@ -3,6 +3,7 @@
 
 import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { reachableAddresses, hasContainerNetwork } from './infra/reachable-addresses.ts'
+import { commandToServeOn } from './infra/invocation.ts'
 import { logger } from './infra/logger.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
@@ -92,9 +93,9 @@ function describeStartError(error: unknown, port: number, host: string): string 
   const code = error instanceof Error && 'code' in error ? error.code : null
   switch (code) {
     case 'EADDRINUSE':
-      return `Port ${port} is in use. Stop the other program, or choose another port: PORT=${port + 1} npm start`
+      return `Port ${port} is in use. Stop the other program, or choose another port: ${commandToServeOn(port + 1)}`
     case 'EACCES':
-      return `Port ${port} may not be used by this account. Choose one above 1023: PORT=2567 npm start`
+      return `Port ${port} may not be used by this account. Choose one above 1023: ${commandToServeOn(2567)}`
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
       return `This machine has no address "${host}". HOST=0.0.0.0 listens on all of them.`

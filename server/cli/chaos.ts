@@ -7,7 +7,7 @@ import { readText } from './files.ts'
 import { UsageError } from './usage.ts'
 
 /** The names of the built-in fault plans. */
-const BUILT_IN_PLANS = ['default', 'none', 'random'] as const
+export const BUILT_IN_PLANS = ['default', 'none', 'random'] as const
 
 /**
  * Reads a fault plan from a file. Throws `UsageError`, with the path of the offending field, if the plan is invalid or

@@ -1,3 +1,4 @@
+import { VERSION } from '#shared/version.ts'
 import type { SwarmStatus } from './swarm/swarm.ts'
 import { UsageError } from './usage.ts'
 
@@ -16,7 +17,7 @@ const help = `netsplit [command] [options]
   export   converts a recording for other tools: Jepsen, ShiViz, JSON, CSV
   strip    removes typed text, which may name a person, from a recording
 
-Run netsplit COMMAND --help for details.
+Run netsplit COMMAND --help for details, and netsplit --version for the version.
 Exit status: 0 success, 1 a violation, a digest mismatch or a damaged recording,
 2 bad arguments or a file that cannot be read or written, 3 a verdict is unknown, 130 stopped by Ctrl-C.`
 
@@ -56,6 +57,8 @@ export interface CommandLineOutput {
 async function run(args: readonly string[]): Promise<CommandResult | null> {
   const [name = 'serve', ...rest] = args
   if (name === 'help' || name === '--help' || name === '-h') return { lines: [help], status: 0 }
+  if (name === '--version' || name === '-v') return { lines: [VERSION], status: 0 }
+  if (name.startsWith('--')) return run(['serve', ...args])
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
   if (command === undefined)
     throw new UsageError(

@@ -1,3 +1,5 @@
+import { COMMAND } from '../infra/invocation.ts'
+
 /**
  * Quotes a shell argument if necessary. Prefers double quotes, which every shell supports, and uses single quotes where
  * those are not enough. A leading dash gets a `./` prefix, so that a file name is not read as an option.
@@ -10,5 +12,5 @@ export function quoteForShell(text: string): string {
 
 /** Returns a line that says where a recording was written and how to replay it. */
 export function recordingLine(file: string): string {
-  return `The recording is in ${file}. Watch it at /replay/, or: npm run -s netsplit -- replay ${quoteForShell(file)}`
+  return `The recording is in ${file}. Watch it at /replay/, or: ${COMMAND} replay ${quoteForShell(file)}`
 }

@@ -7,6 +7,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
+import { COMMAND } from '../infra/invocation.ts'
 import { parseChaosOption } from './chaos.ts'
 import { formatCount, formatInteger } from './print.ts'
 import { quoteForShell } from './shell.ts'
@@ -193,7 +194,7 @@ export function headlessOptionsForRules({ mission, plan, rules: all }: SimReques
 export function reproductionCommand(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
   const plan = headlessOptionsForRules(request, rules)
-  return `npm run -s netsplit -- sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */

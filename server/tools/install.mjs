@@ -1,7 +1,9 @@
-// Plain JavaScript for Node 20 without dependencies, because it runs before anything is installed.
-import { spawnSync } from 'node:child_process'
+// Installs the packages that a command needs. It is plain JavaScript for Node 20 without dependencies, because it runs
+// before anything is installed.
+import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -9,11 +11,30 @@ import { fileURLToPath } from 'node:url'
 export const top = resolve(fileURLToPath(new URL('../..', import.meta.url)))
 
 const windows = process.platform === 'win32'
+const modules = join(top, 'node_modules')
 
 /** The pinned Node binary, installed as a package. It runs the server, the tools and the tests. */
-export const pinnedNode = windows
-  ? join(top, 'node_modules', 'node', 'bin', 'node.exe')
-  : join(top, 'node_modules', '.bin', 'node')
+export const pinnedNode = windows ? join(modules, 'node', 'bin', 'node.exe') : join(modules, '.bin', 'node')
+
+/** The development dependencies that building the pages needs. `npm start` installs no others. */
+const BUILD_PACKAGES = [
+  '@colyseus/sdk',
+  '@fontsource-variable/atkinson-hyperlegible-mono',
+  '@fontsource-variable/atkinson-hyperlegible-next',
+  '@preact/signals',
+  'core-js',
+  'eventemitter3',
+  'fast-json-patch',
+  'papaparse',
+  'phaser',
+  'postal-mime',
+  'preact',
+  'uplot',
+  'uqr',
+  'vite',
+]
+/** The build's native packages, whose binaries are optional dependencies. */
+const NATIVE_PACKAGES = ['rolldown', 'lightningcss']
 
 /** Options that override npm settings with which an install would succeed but leave out something that is needed. */
 const COMPLETE_INSTALL = [
@@ -29,34 +50,55 @@ const COMPLETE_INSTALL = [
   `--os=${process.platform}`,
   `--cpu=${process.arch}`,
 ]
+const QUIET = ['--no-fund', '--no-audit', '--no-progress', '--loglevel=error']
 const MANUAL_INSTALL = 'npm ci --include=dev --include=optional --ignore-scripts=false'
-/** The build's native packages, whose binaries are optional dependencies. */
-const NATIVE_PACKAGES = ['rolldown', 'lightningcss']
+/** npm writes this file last, so it is missing after an interrupted install. */
+const completionMarker = join(modules, '.package-lock.json')
 /** Records the lock file for which an install was incomplete. Any later `npm ci` removes it. */
-const failureMarker = join(top, 'node_modules', '.netsplit-incomplete')
+const failureMarker = join(modules, '.netsplit-incomplete')
+const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 200 : 3_000
+
+const readJson = path => JSON.parse(readFileSync(path, 'utf8'))
+const manifest = () => readJson(join(top, 'package.json'))
+
+function installedVersion(folder) {
+  try {
+    return readJson(join(folder, 'package.json')).version
+  } catch {
+    return null
+  }
+}
+
+/** Returns the dependencies that serving needs, by name, with their versions. */
+function servingDependencies() {
+  const { dependencies, devDependencies } = manifest()
+  const forBuild = Object.entries(devDependencies).filter(([name]) => BUILD_PACKAGES.includes(name))
+  return { ...dependencies, ...Object.fromEntries(forBuild) }
+}
 
 /**
- * Describes what node_modules lacks compared with the lock file, or returns null if it is complete.
- *
- * npm writes its list of installed packages last, so this also detects an interrupted install. npm omits the
- * optional packages of other platforms, so of those only one binary for each native package is required.
+ * Compares node_modules with the lock file, and returns the paths of the packages that `scope` lacks or has in another
+ * version. npm omits the optional packages of other platforms, so of those only one binary for each native package is
+ * required.
  */
-function missingPackage() {
-  const installedList = join(top, 'node_modules', '.package-lock.json')
-  if (!existsSync(installedList)) return 'the packages'
-  if (!existsSync(pinnedNode)) return 'Node.js'
-  const wanted = JSON.parse(readFileSync(join(top, 'package-lock.json'), 'utf8')).packages
-  const installed = JSON.parse(readFileSync(installedList, 'utf8')).packages
-  for (const [path, entry] of Object.entries(wanted)) {
-    if (path === '' || entry.optional || entry.peer) continue
-    if (installed[path]?.version !== entry.version) return `${path.replace(/^.*node_modules\//, '')} ${entry.version}`
+function missingPackages(scope) {
+  const locked = readJson(join(top, 'package-lock.json')).packages
+  const serving = Object.keys(servingDependencies()).map(name => `node_modules/${name}`)
+  const isInstalled = path => installedVersion(join(top, path)) === locked[path]?.version
+  const isRequired = (path, { dev, devOptional, optional, peer }) =>
+    path !== '' && !optional && !peer && (scope === 'all' || serving.includes(path) || !(dev || devOptional))
+  const missing = Object.keys(locked).filter(path => isRequired(path, locked[path]) && !isInstalled(path))
+  for (const path of NATIVE_PACKAGES.map(name => `node_modules/${name}`)) {
+    const binaries = Object.keys(locked[path]?.optionalDependencies ?? {})
+    if (binaries.length > 0 && !binaries.some(binary => isInstalled(`node_modules/${binary}`))) missing.push(path)
   }
-  for (const name of NATIVE_PACKAGES) {
-    const binaries = Object.keys(wanted[`node_modules/${name}`]?.optionalDependencies ?? {})
-    const isInstalled = binary => installed[`node_modules/${binary}`] !== undefined
-    if (binaries.length > 0 && !binaries.some(isInstalled)) return `the binary of ${name}`
-  }
-  return null
+  if (!existsSync(pinnedNode)) missing.push('node_modules/node')
+  return missing
+}
+
+function fail(sentence, status = 1) {
+  process.stderr.write(`${sentence}\n`)
+  process.exit(status)
 }
 
 /** Returns the environment without node_modules/.bin in PATH, so that npm does not run on the Node that it replaces. */
@@ -67,37 +109,117 @@ function environmentForNpm() {
   return { ...process.env, PATH: path.join(delimiter) }
 }
 
-function runNpm(args, stdio) {
-  return spawnSync('npm', args, { cwd: top, env: environmentForNpm(), stdio, encoding: 'utf8', shell: windows })
+/** Runs an npm command that installs. Rejects with its output if it fails. */
+async function runNpm(folder, ...command) {
+  const options = { cwd: folder, env: environmentForNpm(), stdio: ['ignore', 'pipe', 'pipe'], shell: windows }
+  const npm = spawn('npm', [...command, ...COMPLETE_INSTALL, ...QUIET], options)
+  let output = ''
+  for (const stream of [npm.stdout, npm.stderr]) stream.on('data', text => (output += text))
+  const [status] = await once(npm, 'close')
+  if (status !== 0) throw new Error(`npm ${command[0]} failed:\n${output.trim()}`)
 }
 
-function fail(sentence, status = 1) {
-  process.stderr.write(`${sentence}\n`)
-  process.exit(status)
+/** Runs `task`, and meanwhile prints how many of the packages at `paths` have been unpacked below any of `folders`. */
+async function withProgress(title, paths, folders, task) {
+  const startedAtMs = Date.now()
+  const seconds = () => Math.round((Date.now() - startedAtMs) / 1_000)
+  const print = text => process.stderr.write(process.stderr.isTTY ? `\r\x1b[K  ${text}` : `  ${text}\n`)
+  const isUnpacked = path => folders.some(folder => existsSync(join(folder, path, 'package.json')))
+  process.stderr.write(`${title} ...\n`)
+  const timer = setInterval(
+    () => print(`${Math.floor((99 * paths.filter(isUnpacked).length) / Math.max(1, paths.length))}%, ${seconds()} s`),
+    PROGRESS_INTERVAL_MS,
+  )
+  try {
+    await task()
+    print(`100%, ${seconds()} s`)
+  } finally {
+    clearInterval(timer)
+    if (process.stderr.isTTY) process.stderr.write('\n')
+  }
+}
+
+/** Moves a file or folder. Windows refuses to rename a folder while a virus scanner reads it, but allows a copy. */
+function move(from, to) {
+  try {
+    renameSync(from, to)
+  } catch {
+    cpSync(from, to, { recursive: true, verbatimSymlinks: true })
+  }
+}
+
+/** Moves the contents of one node_modules into another. The target's own entries take precedence. */
+function mergeInto(target, source) {
+  mkdirSync(target, { recursive: true })
+  for (const name of readdirSync(source)) {
+    if (name === '.bin') mergeInto(join(target, name), join(source, name))
+    else if (!existsSync(join(target, name))) move(join(source, name), join(target, name))
+  }
 }
 
 /**
- * Runs `npm ci` if any package is missing, and verifies the result. All output goes to stderr. Exits the process if the
- * packages cannot be installed. An install that succeeded but was incomplete is not repeated.
+ * Replaces node_modules with only what serving needs. npm cannot omit some of the development dependencies, so this
+ * runs `npm ci` in temporary projects that have the same lock file and fewer dependencies. Node has a project of its
+ * own, because its install script downloads the binary, and npm would run it only after unpacking everything else.
  */
-export function ensureInstalled() {
-  const missing = missingPackage()
-  if (missing === null) return
-  // This is a security setting, so only the user may override it.
-  if (runNpm(['config', 'get', 'ignore-scripts'], ['ignore', 'pipe', 'ignore']).stdout?.trim() === 'true')
+async function installForServing(missing) {
+  const { node, ...others } = servingDependencies()
+  const staging = join(top, '.cache', 'install')
+  rmSync(staging, { recursive: true, force: true })
+  const projects = [others, { node }].map((dependencies, index) => {
+    const folder = join(staging, String(index))
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ ...manifest(), dependencies, devDependencies: {} }))
+    for (const file of ['package-lock.json', '.npmrc'])
+      if (existsSync(join(top, file))) cpSync(join(top, file), join(folder, file))
+    return folder
+  })
+  await withProgress('Installing what the server and the pages need', missing, projects, async () => {
+    const results = await Promise.allSettled(projects.map(folder => runNpm(folder, 'ci')))
+    for (const result of results) if (result.status === 'rejected') throw result.reason
+  })
+  const [main, forNode] = projects.map(folder => join(folder, 'node_modules'))
+  mergeInto(main, forNode)
+  rmSync(modules, { recursive: true, force: true })
+  move(main, modules)
+  rmSync(staging, { recursive: true, force: true })
+}
+
+/** Installs every package. It adds to a finished install, so that a server that runs from it is not disturbed. */
+async function installAll(missing) {
+  const command = existsSync(completionMarker) ? ['install', '--no-save'] : ['ci']
+  for (const path of [completionMarker, ...missing.map(path => join(top, path))])
+    rmSync(path, { recursive: true, force: true })
+  await withProgress('Installing the development tools', missing, [top], () => runNpm(top, ...command))
+}
+
+/** Exits if npm does not run install scripts. That is a security setting, so only the user may override it. */
+function requireInstallScripts() {
+  const options = { cwd: top, env: environmentForNpm(), encoding: 'utf8', shell: windows }
+  if (spawnSync('npm', ['config', 'get', 'ignore-scripts'], options).stdout?.trim() === 'true')
     fail(`npm is set to ignore-scripts, but Netsplit's Node.js needs its install script; run once: ${MANUAL_INSTALL}`)
+}
+
+/**
+ * Installs packages at their locked versions if any is missing, and verifies the result. `scope` is `serve`, for what
+ * building the pages and running the server need, or `all`. All output goes to stderr. Exits the process if the packages
+ * cannot be installed. An install that succeeded but was incomplete is not repeated.
+ */
+export async function ensureInstalled(scope) {
+  const missing = missingPackages(scope)
+  if (missing.length === 0 && existsSync(completionMarker)) return
+  requireInstallScripts()
   const lockHash = createHash('sha256')
     .update(readFileSync(join(top, 'package-lock.json')))
     .digest('hex')
   if (!existsSync(failureMarker) || readFileSync(failureMarker, 'utf8') !== lockHash) {
-    process.stderr.write(`Installing (missing: ${missing}) ...\n`)
-    const npm = runNpm(['ci', ...COMPLETE_INSTALL, '--no-fund', '--no-audit', '--loglevel=error'], ['ignore', 2, 2])
-    if (npm.status !== 0)
-      fail(`npm ci failed${npm.error ? ` (${npm.error.message})` : ''}; its output is above.`, npm.status || 1)
+    const install = scope === 'all' ? installAll : installForServing
+    await install(missing).catch(error => fail(`The packages could not be installed: ${error.message}`))
   }
-  const stillMissing = missingPackage()
-  if (stillMissing === null) return
-  mkdirSync(join(top, 'node_modules'), { recursive: true })
+  const [stillMissing] = missingPackages(scope)
+  if (stillMissing === undefined) return
+  mkdirSync(modules, { recursive: true })
   writeFileSync(failureMarker, lockHash)
-  fail(`npm did not install ${stillMissing}; check the settings in \`npm config list\`, then run: ${MANUAL_INSTALL}`)
+  const name = stillMissing.replace(/^.*node_modules\//, '')
+  fail(`npm did not install all of ${name}; check the settings in \`npm config list\`, then run: ${MANUAL_INSTALL}`)
 }

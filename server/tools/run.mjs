@@ -3,10 +3,13 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { ensureBuilt, oddCharacter } from './build.mjs'
-import { runOnPinnedNode, serverFlags } from './child.mjs'
+import { runOnPinnedNode } from './child.mjs'
 import { ensureInstalled, top } from './install.mjs'
+import { isServeCommand, serverFlags } from './process.mjs'
 
 const BENCH_SUFFIX = '.bench.ts'
+/** The commands that need no test tools. */
+const SERVING_COMMANDS = ['start', 'dev', 'build', 'netsplit']
 
 /** Returns a function that runs a script with the given arguments and resolves to its exit code. */
 const program =
@@ -59,9 +62,10 @@ const commands = {
   start: (...args) => (ensureBuilt(), runOnPinnedNode([...serverFlags, join('server', 'main.ts'), ...args])),
   build: () => (ensureBuilt(), 0),
   'build:site': (...args) => (ensureBuilt(), runOnPinnedNode(['server/tools/build-site.ts', ...args])),
+  prepack: () => (ensureBuilt(), runOnPinnedNode(['server/tools/compile.ts'])),
   dev: program('server/tools/dev.mjs'),
   netsplit: (...args) => {
-    const serves = args[0] === undefined || args[0] === 'serve'
+    const serves = isServeCommand(args)
     if (serves) ensureBuilt()
     return runOnPinnedNode([...(serves ? serverFlags : []), join('server', 'cli.ts'), ...args])
   },
@@ -93,5 +97,5 @@ if (oddCharacter !== undefined && /^(dev|test|soak)/.test(command)) {
 }
 // Vite and Vitest choose their own mode, unless they inherit one from a machine that is set up for production.
 if (/^(dev|test|soak)/.test(command)) delete process.env.NODE_ENV
-ensureInstalled()
+await ensureInstalled(SERVING_COMMANDS.includes(command) ? 'serve' : 'all')
 process.exitCode = await commands[command](...args)

@@ -5,15 +5,13 @@ import { models } from '#shared/consistency/models/index.ts'
 import type { HistoryParseOptions } from '#shared/consistency/parse/index.ts'
 import { validateInitText } from '#shared/consistency/parse/initial-state.ts'
 import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
-import { checkFile, formatFileReport } from './check/report.ts'
+import { BUDGET_MS_MAX, checkFile, DEFAULT_BUDGET_MS, formatFileReport } from './check/report.ts'
 import type { FileReport, CheckedFile } from './check/report.ts'
 import { readHistorySource } from './check/source.ts'
 import { resolveUserPath, writeText } from '../files.ts'
 import { formatTable } from '../print.ts'
 import { parseChoice, parseOptions, UsageError, parseInteger } from '../usage.ts'
 
-const DEFAULT_BUDGET_MS = 10_000
-const BUDGET_MS_MAX = 3_600_000
 const DEFAULT_CHECK = 'linearizable'
 
 /** Help text for the operations of each model. */

@@ -3,7 +3,7 @@ import { parseOptions, parseInteger } from '../usage.ts'
 
 const serveHelp = `netsplit serve [options]
 
-Serves everything on one port, as npm start does, and prints the addresses to open.
+Serves everything on one port, and prints the addresses to open.
 
   --port N        the port (PORT, or 2567)
   --host NAME     the address to listen on (HOST, or 0.0.0.0: all of them)

@@ -1,7 +1,7 @@
 // Runs the installer with the real npm on a tiny project whose packages are local archives.
 
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
@@ -14,8 +14,12 @@ function run(command: string, args: readonly string[], settings: Record<string, 
   return spawnSync(command, args, { cwd: project, env, encoding: 'utf8' })
 }
 
-const install = (settings: Record<string, string> = {}) =>
-  run(process.execPath, ['-e', "import('./server/tools/install.mjs').then(tool => tool.ensureInstalled())"], settings)
+const installFor = (scope: string, settings: Record<string, string> = {}) =>
+  run(
+    process.execPath,
+    ['-e', `import('./server/tools/install.mjs').then(tool => tool.ensureInstalled('${scope}'))`],
+    settings,
+  )
 
 function pack(name: string, fields: object = {}): string {
   const folder = join(project, 'package')
@@ -29,28 +33,35 @@ function pack(name: string, fields: object = {}): string {
 beforeAll(() => {
   project = temporaryFolder()
   cpSync(join(REPO_ROOT, 'server/tools/install.mjs'), join(project, 'server/tools/install.mjs'))
+  const rolldown = pack('rolldown', { optionalDependencies: { binary: pack('binary') } })
   const manifest = {
     dependencies: { node: pack('node', { bin: { node: 'program' } }) },
-    devDependencies: { rolldown: pack('rolldown', { optionalDependencies: { binary: pack('binary') } }) },
+    devDependencies: { vite: pack('vite', { dependencies: { rolldown } }), vitest: pack('vitest') },
   }
   writeFileSync(join(project, 'package.json'), JSON.stringify(manifest))
   const { status, stderr } = run('npm', ['install', '--package-lock-only'])
   if (status !== 0) throw new Error(stderr)
+  // The lock file names the archives relative to the project, but serving is installed in another folder.
+  const lockFile = join(project, 'package-lock.json')
+  writeFileSync(lockFile, readFileSync(lockFile, 'utf8').replaceAll(/"file:(?=\w)/g, `"file:${project}/`))
   return () => rmSync(project, { recursive: true, force: true })
 })
 beforeEach(() => rmSync(join(project, 'node_modules'), { recursive: true, force: true }))
 
-const isComplete = (): boolean =>
-  ['.bin/node', 'rolldown', 'binary'].every(path => existsSync(join(project, 'node_modules', path)))
+const has = (path: string): boolean => existsSync(join(project, 'node_modules', path))
 
-describe('ensureInstalled', () => {
+describe.each(['serve', 'all'])('ensureInstalled for %s', scope => {
+  const install = (settings: Record<string, string> = {}) => installFor(scope, settings)
+  const isComplete = (): boolean =>
+    ['.bin/node', 'rolldown', 'binary'].every(has) && has('vitest') === (scope === 'all')
+
   test.each([
     ['NODE_ENV', 'production'],
     ['npm_config_production', 'true'],
     ['npm_config_omit', 'dev\n\noptional'],
     ['npm_config_bin_links', 'false'],
     ['npm_config_dry_run', 'true'],
-  ])('installs everything, and only once, despite %s', (name, value) => {
+  ])('installs what is needed, and only once, despite %s', (name, value) => {
     expect([install({ [name]: value }).status, isComplete()]).toEqual([0, true])
     expect(install({ [name]: value })).toMatchObject({ status: 0, stderr: '' })
   })
@@ -67,10 +78,25 @@ describe('ensureInstalled', () => {
   })
 
   test('does not repeat an install that succeeded but was incomplete', () => {
-    mkdirSync(join(project, 'idle'))
-    writeFileSync(join(project, 'idle/npm'), '#!/bin/sh\n', { mode: 0o755 })
+    mkdirSync(join(project, 'idle'), { recursive: true })
+    writeFileSync(join(project, 'idle/npm'), '#!/bin/sh\n[ "$1" = config ] || /bin/mkdir -p node_modules\n', {
+      mode: 0o755,
+    })
     const settings = { PATH: join(project, 'idle') }
-    expect(install(settings)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^Installing.*\nnpm did not/) })
+    expect(install(settings)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^Installing.*\nnpm did not/s) })
     expect(install(settings)).toMatchObject({ status: 1, stderr: expect.stringMatching(/^npm did not install.*\n$/) })
   })
+})
+
+test('the test tools are added to what serving installed, which stays in place', () => {
+  installFor('serve')
+  writeFileSync(join(project, 'node_modules/vite/in-use'), '')
+  expect([installFor('all').status, has('vitest'), has('vite/in-use'), has('.bin/node')]).toEqual([0, true, true, true])
+  expect(installFor('serve')).toMatchObject({ status: 0, stderr: '' })
+})
+
+test('an interrupted install is repeated', () => {
+  installFor('all')
+  for (const path of ['.package-lock.json', 'vitest/program']) rmSync(join(project, 'node_modules', path))
+  expect([installFor('all').status, has('vitest/program')]).toEqual([0, true])
 })

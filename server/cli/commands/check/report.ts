@@ -35,26 +35,43 @@ interface WitnessOperation {
   line: number | null
 }
 
+/** The result of checking a history. `operations` is their number, and `ms` the time that the check took. */
+export type HistoryReport = {
+  model: string
+  init: Json
+  check: string
+  operations: number
+  /** One sentence for each assumption that was made in reading the history. */
+  notes: readonly string[]
+  ms: number
+} & (
+  | { verdict: 'fine' }
+  | { verdict: 'unknown'; why: string }
+  | {
+      verdict: 'violated'
+      /** The code of the anomaly, such as `stale-read`. `sentence` explains it. */
+      shape: string
+      sentence: string
+      /** The key to which the violation is confined, if there is one. */
+      key: string | null
+      /** The states that the object may have had before the witness. */
+      from: readonly Json[]
+      witness: readonly WitnessOperation[]
+      edges: Witness['edges']
+      concept: string
+      prevention: string
+    }
+)
+
 /** The result for one file in the output of `check --json`. */
 export type FileReport = { file: string } & (
   | { verdict: 'unreadable'; line: number | null; error: string }
-  | ({ model: string; init: Json; check: string; operations: number; notes: readonly string[]; ms: number } & (
-      | { verdict: 'fine' }
-      | { verdict: 'unknown'; why: string }
-      | {
-          verdict: 'violated'
-          shape: string
-          sentence: string
-          key: string | null
-          from: readonly Json[]
-          witness: readonly WitnessOperation[]
-          edges: Witness['edges']
-          concept: string
-          prevention: string
-        }
-    ))
+  | HistoryReport
 )
 
+/** The default and the maximum time limit for checking one history. */
+export const DEFAULT_BUDGET_MS = 10_000
+export const BUDGET_MS_MAX = 3_600_000
 /** Maximum number of witness operations in the text output. `--json` lists all of them. */
 const PRINTED_MAX = 40
 /** Maximum number of states printed as the possible states before a witness. */

@@ -1,0 +1,211 @@
+// The library that the npm package exports, described in docs/contributors/library.md. It runs on the caller's Node,
+// which may be version 20, so it must not import the server. Every function is synchronous.
+
+import { z } from 'zod'
+import { createMetricFolds, meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
+import { checks } from '#shared/consistency/index.ts'
+import { models } from '#shared/consistency/models/index.ts'
+import { parseHistory } from '#shared/consistency/parse/index.ts'
+import { validateInitText } from '#shared/consistency/parse/initial-state.ts'
+import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
+import { missions } from '#shared/missions/index.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
+import { isVerified, missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import type { Level } from '#shared/sim/model/types.ts'
+import { findStartPosition, validateStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { BUILT_IN_PLANS } from './cli/chaos.ts'
+import { BUDGET_MS_MAX, checkFile, DEFAULT_BUDGET_MS } from './cli/commands/check/report.ts'
+import type { HistoryReport } from './cli/commands/check/report.ts'
+import { computeOutcome } from './cli/replay-output.ts'
+import type { RoundOutcome } from './cli/replay-output.ts'
+import { MINUTES_MAX } from './cli/sim-request.ts'
+
+export { VERSION } from '#shared/version.ts'
+export type { Fact, HistoryReport }
+
+/** The ids of all missions. */
+export const missionIds: readonly string[] = Object.keys(missions)
+
+/** An option, a recording or a history is invalid. The message says what was expected. */
+export class InputError extends Error {
+  override name = 'InputError'
+}
+
+function parseOptions<T>(schema: z.ZodType<T>, options: unknown): T {
+  const result = schema.safeParse(options)
+  if (result.success) return result.data
+  throw new InputError(
+    result.error.issues.map(({ path, message }) => `${path[0]?.toString() ?? 'options'}: ${message}`).join('\n'),
+  )
+}
+
+function requireText(value: unknown, name: string): asserts value is string {
+  if (typeof value !== 'string') throw new InputError(`Expected the text of a ${name}, as a string.`)
+}
+
+/** What happened in a round. It is plain JSON, with times in simulated milliseconds. */
+export interface RoundReport extends RoundOutcome {
+  mission: string
+  seed: number
+  /** The mission's metrics by id. `value` is null if nothing was measured, and `met` if it cannot be judged. */
+  metrics: { [id: string]: { value: number | null; unit: string; met: boolean | null } }
+  /** Every event of the round, in order. Causes and violations refer to a fact by its index. */
+  facts: readonly Fact[]
+  /** A hash of all facts. Two runs with the same digest had the same facts. */
+  digest: string
+  /** True if the round was finished, and the recording's digests prove that these are the facts that happened. */
+  isVerified: boolean
+  /** Describes the first damaged line of the recording, or is null. The report covers everything before that line. */
+  damage: string | null
+}
+
+function reportOn(recording: Recording, damage: string | null): RoundReport {
+  const { header } = recording
+  const mission = missionOf(header)
+  const replayed = replay(recording, damage)
+  const { facts, endMs, digest } = replayed
+  const metrics = createMetricFolds(mission, header).map(({ id, metric, state }) => {
+    for (const fact of facts) metric.fold(state, fact)
+    const value = metric.value(state, endMs)
+    return [id, { value, unit: metric.unit, met: meetsObjective(metric, value) }] as const
+  })
+  return {
+    mission: mission.id,
+    seed: header.seed,
+    ...computeOutcome(recording, mission, facts, endMs),
+    metrics: Object.fromEntries(metrics),
+    facts,
+    digest,
+    isVerified: isVerified(replayed),
+    damage: replayed.damage,
+  }
+}
+
+/** The options of `netsplit sim` for one seed. */
+export interface RunOptions {
+  /** One of `missionIds`. */
+  mission: string
+  /** A whole number from 0. Default: 1. */
+  seed?: number
+  /** `good` for the correct protocol, or the id of one of the mission's misconceptions. Default: `good`. */
+  rules?: string
+  /** The mission's own faults, none, random ones, or the parsed JSON of a fault plan file. Default: `default`. */
+  chaos?: 'default' | 'none' | 'random' | object
+  /** The simulated duration, a whole number from 1 to 60. Default: 5. */
+  minutes?: number
+  /** The cluster size. Default: that of the mission or the start position. */
+  nodes?: number
+  /** The id of one of the mission's start positions. Default: none. */
+  position?: string
+  /** The help level, which sets the mission's timings. Default: `L2`. */
+  level?: Level
+}
+
+/**
+ * Plays one round of a mission with bots. The same options always give the same result. `recording` is the text of a
+ * file that `replayRecording`, the command line and the replay page can read.
+ *
+ * @throws {InputError} If an option is unknown, out of range or does not fit the mission.
+ */
+export function runMission(options: RunOptions): RoundReport & { recording: string } {
+  const named = parseOptions(z.object({ mission: z.enum(missionIds), position: z.string().optional() }), options)
+  const mission = missionOf({ missionId: named.mission })
+  const { position } = named
+  const { min, defaultCount, max } = mission.setup.nodes
+  const usualNodes = findStartPosition(mission, position)?.nodes ?? defaultCount
+  const { seed, rules, chaos, minutes, nodes, level } = parseOptions(
+    z.strictObject({
+      mission: z.string(),
+      position: z.string().optional(),
+      seed: z.int().min(0).default(1),
+      rules: z.enum(['good', ...Object.keys(mission.protocol.misconceptions)]).default('good'),
+      chaos: z
+        .union([z.enum(BUILT_IN_PLANS), z.looseObject({})], `expected ${BUILT_IN_PLANS.join(', ')} or a fault plan`)
+        .default('default'),
+      minutes: z.int().min(1).max(MINUTES_MAX).default(5),
+      nodes: z.int().min(Math.min(min, usualNodes)).max(max).default(usualNodes),
+      level: z.enum(LEVELS).default('L2'),
+    }),
+    options,
+  )
+  const positionError = validateStartPosition(mission, position, nodes)
+  if (positionError !== null) throw new InputError(`position: ${positionError}`)
+  const parsed =
+    typeof chaos === 'string'
+      ? ({ ok: true, plan: chaos } as const)
+      : parsePlan(chaos, { mission, nodes, position: position ?? null })
+  if (!parsed.ok) throw new InputError(`chaos: ${formatPlanError(parsed.error)}`)
+  const recording = recordHeadlessRound(mission, {
+    seed,
+    nodes,
+    rules,
+    level,
+    chaos: parsed.plan,
+    durationMs: minutes * 60_000,
+    ...(position === undefined ? {} : { position }),
+  })
+  return { ...reportOn(recording, null), recording: encodeRecording(recording) }
+}
+
+/**
+ * Runs a recording again, given as the text of its file. A damaged recording is replayed up to the damage, so check
+ * `isVerified` before you trust the report.
+ *
+ * @throws {InputError} If the text is not a recording, or another version of the simulation made it.
+ */
+export function replayRecording(text: string): RoundReport {
+  requireText(text, 'recording')
+  const parsed = parseRecording(text)
+  if (!parsed.ok) throw new InputError(parsed.error)
+  return reportOn(parsed.recording, parsed.damage)
+}
+
+/** The options of `netsplit check`. */
+export interface CheckOptions {
+  /** The consistency model, such as `sequential`, `causal` or `read-your-writes`. Default: `linearizable`. */
+  check?: string
+  /** The kind of object, such as `register`, `kv` or `queue`. Default: from the history, or inferred. */
+  model?: string
+  /** The initial state of each object, as JSON or EDN text. Default: from the history or the model. */
+  init?: string
+  /** Whether a Jepsen read of nil matches any value, or means that there was none. Default: `unknown`. */
+  nil?: 'unknown' | 'absent'
+  /** True if Jepsen values are `[key value]` pairs. Default: inferred. */
+  keyed?: boolean
+  /** The time limit in milliseconds, after which the verdict is `unknown`. Default: 10,000. */
+  budgetMs?: number
+}
+
+/**
+ * Checks a history of client operations against a consistency model. `text` is a Jepsen history or `history/1` JSON.
+ * A violation comes with a witness: a small set of operations that cannot be ordered as the model requires.
+ *
+ * @throws {InputError} If an option or the history is invalid.
+ */
+export function checkHistory(text: string, options: CheckOptions = {}): HistoryReport {
+  requireText(text, 'history')
+  const { check, model, init, nil, keyed, budgetMs } = parseOptions(
+    z.strictObject({
+      check: z.enum(Object.keys(checks)).default('linearizable'),
+      model: z.enum(Object.keys(models)).optional(),
+      init: z.string().optional(),
+      nil: z.enum(['unknown', 'absent']).default('unknown'),
+      keyed: z.boolean().default(false),
+      budgetMs: z.number().min(1).max(BUDGET_MS_MAX).default(DEFAULT_BUDGET_MS),
+    }),
+    options,
+  )
+  const initError = init === undefined ? null : validateInitText(init)
+  if (initError !== null) throw new InputError(`init: expected JSON or EDN: ${initError}`)
+  const source = parseHistory(text, { model: model ?? null, init, nil, keyed })
+  const now = (): number => performance.now()
+  const { file: _, ...report } = checkFile('', source, check, checks[check] as ConsistencyCheck, budgetMs, now).report
+  if (report.verdict !== 'unreadable') return report
+  throw new InputError(report.line === null ? report.error : `Line ${report.line}: ${report.error}`)
+}

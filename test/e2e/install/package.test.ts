@@ -1,0 +1,119 @@
+// Packs the project, and uses the file in an empty directory with an empty npm cache. It needs the npm registry.
+
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { VERSION } from '#shared/version.ts'
+import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
+import { temporaryFolder } from '../../server/store/folder.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { launch, visit } from '../browser.ts'
+import { openCoach, openReplay, startElection, waitForBoard, waitForDebrief } from '../student/steps.ts'
+import { run, serve } from './shell.ts'
+import type { Output, StartedServer } from './shell.ts'
+
+const PACKED_BYTES_MAX = 5_000_000
+
+describe('the npm package', () => {
+  let root: string
+  let folder: string
+  let archive: string
+  let server: StartedServer
+  const settings = (): NodeJS.ProcessEnv => ({ npm_config_cache: join(root, 'cache') })
+  const npx = (): string[] => ['npx', '--yes', `file:${archive}`]
+  const netsplit = (...args: string[]): Promise<Output> => run(folder, [...npx(), ...args], settings())
+  /** The node_modules into which npx installed the package. */
+  const installed = (): string => {
+    const [id = ''] = readdirSync(join(root, 'cache', '_npx'))
+    return join(root, 'cache', '_npx', id, 'node_modules')
+  }
+
+  beforeAll(async () => {
+    root = temporaryFolder()
+    folder = join(root, 'empty')
+    archive = join(root, `netsplit-${VERSION}.tgz`)
+    mkdirSync(folder)
+    const packed = await run(REPO_ROOT, ['npm', 'pack', '--pack-destination', root])
+    if (packed.status !== 0) throw new Error(packed.stderr)
+    const startedAtMs = performance.now()
+    server = await serve(folder, npx(), settings())
+    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+    const installedMb = parseInt((await run(root, ['du', '-sm', installed()])).stdout)
+    const packedMb = (statSync(archive).size / 1e6).toFixed(2)
+    process.stdout.write(`npx: serving after ${seconds} s; ${packedMb} MB packed, ${installedMb} MiB installed\n`)
+    return async () => {
+      await server.stop()
+      rmSync(root, { recursive: true, force: true })
+    }
+  }, 300_000)
+
+  test('is at most 5 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
+
+  test('depends on exactly the packages that it imports, and on Node', () => {
+    const home = join(installed(), 'netsplit')
+    const scripts = readdirSync(join(home, 'lib')).filter(name => name.endsWith('.js'))
+    const code = scripts.map(name => readFileSync(join(home, 'lib', name), 'utf8')).join('\n')
+    const imported = [...code.matchAll(/^import (?:.* from )?"(?!\.|node:)((?:@[^/]+\/)?[^/"]+)/gm)]
+    const { dependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')) as { dependencies: object }
+    expect(new Set(Object.keys(dependencies))).toEqual(new Set(['node', ...imported.map(([, name]) => name)]))
+  })
+
+  test('keeps its data in the current directory', () => {
+    expect(server.output).toContain(`The data is in the folder ${join(folder, 'data')}.`)
+  })
+
+  test('serves a class in which a student plays in a browser, and opens the replay', async () => {
+    const browser = await launch()
+    onTestFinished(() => browser.close())
+    const { code, secret } = await openClassAt(server.url, 'Packed')
+    const instructor = await joinAt(server.url, code, { role: 'instructor', secret })
+    const page = await visit(browser, `${server.url}/play?code=${code}#name=Ana`)
+    await page.getByText('meet your node').waitFor()
+    // With a student in every seat and no bot to stand in, the round changes only when the browser acts.
+    for (const name of ['Ben', 'Cy']) await joinAt(server.url, code, { role: 'student', name })
+    await expectOk(
+      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3, minutes: 30 }),
+    )
+    await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await openCoach(page)
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await waitForBoard(page, 'You are a follower')
+    await startElection(page)
+    await waitForBoard(page, '1 of 3 votes')
+    await expectOk(instructor.command({ kind: 'end' }))
+    await waitForDebrief(page)
+    await (await openReplay(page)).locator('.replay-digest[data-digest-ok="true"]').waitFor()
+  })
+
+  test('prints its version', async () => {
+    expect(await netsplit('--version')).toMatchObject({ status: 0, stdout: `${VERSION}\n` })
+  })
+
+  test('simulates a round, and checks the history in its recording', async () => {
+    const sim = await netsplit('sim', '--mission', 'quorum-store', '--minutes', '1', '--out', 'round.jsonl')
+    expect(sim).toMatchObject({ status: 0, stdout: expect.stringContaining('or: netsplit replay round.jsonl') })
+    const check = await netsplit('check', 'round.jsonl')
+    expect(check).toMatchObject({ status: 0, stdout: expect.stringContaining('round.jsonl: fine.') })
+  })
+
+  test('simulates many seeds in worker threads', async () => {
+    expect(await netsplit('sim', '--seeds', '20', '--jobs', '2', '--minutes', '1')).toMatchObject({ status: 0 })
+  })
+
+  test("exports a library whose types and results are as in the documentation's example", async () => {
+    const project = join(root, 'project')
+    mkdirSync(project)
+    symlinkSync(installed(), join(project, 'node_modules'))
+    const page = readFileSync(join(REPO_ROOT, 'docs/contributors/library.md'), 'utf8')
+    const example = /```js\n(.*?)```/s.exec(page)?.[1] ?? ''
+    const expected = [...example.matchAll(/\/\/ => (.*\n)/g)].map(([, line]) => line).join('')
+    writeFileSync(join(project, 'example.mjs'), example)
+    expect(await run(project, ['node', 'example.mjs'])).toEqual({ status: 0, stdout: expected, stderr: '' })
+
+    writeFileSync(join(project, 'example.mts'), `${example}// @ts-expect-error\nrunMission({ mission: 7 })\n`)
+    const tsc = [process.execPath, join(REPO_ROOT, 'node_modules/typescript/bin/tsc')]
+    const compiled = await run(project, [...tsc, '--noEmit', '--strict', '--module', 'nodenext', 'example.mts'])
+    expect(compiled).toMatchObject({ status: 0, stdout: '' })
+  })
+})
