@@ -36,6 +36,20 @@ test('a class with submitted work stays open over the holidays, and expires afte
   await server.stop()
 })
 
+test('a class with a class list stays open from one week to the next', async () => {
+  const store = memoryStore()
+  const students = body.students.map(student => ({ ...student, listKey: 'ada@example.org' }))
+  const weekAgoMs = Date.now() - 7 * DAY_MS
+  // The server visits the classes in order, so it has decided on the first when it closes the second.
+  await store.createClass({ ...aClass('LISTED', weekAgoMs - 1), body: { ...body, students } })
+  await store.createClass(aClass('PLAYED', weekAgoMs))
+  for (const code of ['LISTED', 'PLAYED']) await store.putWork(code, 1, aPiece(id, { handedIn: 0 }), weekAgoMs)
+  const server = await startTestServer({ store })
+  await expect.poll(async () => (await store.readClass('PLAYED'))?.open).toBe(false)
+  expect((await store.readClass('LISTED'))?.open).toBe(true)
+  await server.stop()
+})
+
 test('a submission wakes a dormant class', async () => {
   const store = memoryStore()
   const nowMs = Date.now()
