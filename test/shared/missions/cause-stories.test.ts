@@ -102,3 +102,23 @@ describe('the move that is blamed', () => {
     expect(blamedMoves('quorum-store', 'quorum-before-ack')).toEqual(['reply-ok'])
   })
 })
+
+describe('the headline of a leader without a majority', () => {
+  test('says whether the term had a second leader, or only could have had one', () => {
+    const causes = causesOf('election', 4, alwaysChoose('become-leader')).filter(
+      ({ violation }) => violation.invariant === 'quorum-to-lead',
+    )
+    const hadRival = ({ facts, violation }: TracedCause): boolean =>
+      facts.some(
+        fact =>
+          fact.kind === 'violated' &&
+          fact.invariant === 'election-safety' &&
+          fact.values['term'] === violation.values['term'],
+      )
+    const headlinesOf = (some: TracedCause[]) => new Set(explain('election', some).map(({ symptom }) => symptom))
+    expect(headlinesOf(causes.filter(hadRival))).toEqual(new Set(['One term had two leaders']))
+    expect(headlinesOf(causes.filter(cause => !hadRival(cause)))).toEqual(
+      new Set(['One term could have had two leaders']),
+    )
+  })
+})

@@ -100,11 +100,15 @@ function contradictionScene({ violation, witness, node }: Cause, t: CauseText): 
   }
 }
 
-function symptomOf({ violation: { invariant } }: Cause, { code }: Mistake): keyof CauseText['symptoms'] {
+function symptomOf({ violation: { invariant, values }, facts }: Cause, { code }: Mistake): keyof CauseText['symptoms'] {
   if (invariant === 'election-safety') return 'twoLeaders'
   if (invariant === 'no-stale-serve') return 'staleServe'
   if (code === 'not-leader') return 'unelectedServe'
-  return invariant === 'term-monotonic' ? 'termWentBack' : 'riskOfTwoLeaders'
+  if (invariant === 'term-monotonic') return 'termWentBack'
+  const hadTwoLeaders = facts.some(
+    fact => fact.kind === 'violated' && fact.invariant === 'election-safety' && fact.values['term'] === values['term'],
+  )
+  return hadTwoLeaders ? 'twoLeaders' : 'riskOfTwoLeaders'
 }
 
 /** What differs between the mistakes. `wrong` names the nodes and the cell to mark in the decision's picture. */
