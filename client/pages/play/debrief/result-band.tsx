@@ -44,6 +44,8 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
   const hasObjectiveStar = level === 'L3' && mission.scoring.objective !== undefined
   const isExcused = result.safety.brokenAssumption !== undefined && result.safety.violations === 0
   const starNames = [...resultText.starNames]
+  const labels = mission.play.resultLabels
+  if (labels !== undefined) starNames[0] = labels.firstStar
   if (isExcused) starNames[1] = resultText.excusedStarName
   if (hasObjectiveStar) starNames[2] = texts.result.objectiveStar
   return (
@@ -66,14 +68,16 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
       </ul>
       <div class="debrief-cluster">
         <p>
-          {texts.result.served} <b>{resultText.availability(result.availability)}</b>
+          {labels?.served ?? texts.result.served}{' '}
+          <b>{labels ? texts.result.fraction(served, ended) : resultText.availability(result.availability)}</b>
         </p>
         <i class="debrief-meter" style={{ '--share': served / Math.max(1, ended) }} />
         <p>
           {resultText.safetyLabel} <b>{describeSafety(result.safety)}</b>
         </p>
         <small>
-          {(result.shortfall !== null || isExcused) && describeShortfall(result)}{' '}
+          {(result.shortfall !== null || isExcused) &&
+            (labels?.shortfall[result.shortfall ?? 'none'] ?? describeShortfall(result))}{' '}
           {previousStars !== undefined && texts.result.before(resultText.stars(previousStars))}
         </small>
       </div>

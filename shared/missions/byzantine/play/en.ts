@@ -116,6 +116,15 @@ export const english = {
     served: (count: number): string => (count === 1 ? 'battle decided' : 'battles decided'),
     gaveUp: (_count: number): string => 'missed',
   },
+  result: {
+    firstStar: 'Decided in time',
+    served: 'Decisions in time',
+    shortfall: {
+      'none-served': 'No general decided in time.',
+      'few-served': 'Fewer than a quarter of the decisions came in time.',
+      violation: 'The generals decided, but an invariant was violated.',
+    },
+  },
   coach: {
     relay: {
       success: {

@@ -114,6 +114,15 @@ export const spanish: PlayText = {
     served: count => (count === 1 ? 'batalla decidida' : 'batallas decididas'),
     gaveUp: () => 'sin decidir',
   },
+  result: {
+    firstStar: 'Decisión a tiempo',
+    served: 'Decisiones a tiempo',
+    shortfall: {
+      'none-served': 'Ningún general decidió a tiempo.',
+      'few-served': 'Menos de la cuarta parte de las decisiones llegó a tiempo.',
+      violation: 'Los generales decidieron, pero se violó un invariante.',
+    },
+  },
   coach: {
     relay: {
       success: {

@@ -16,6 +16,7 @@ export const createPlay = (t: PlayText): MissionPlay<ByzantineTypes> => ({
   situations: self => listSituations(self, t.cards),
   idleStatus: self => describeStatus(self, t.status),
   tallyLabels: t.tally,
+  resultLabels: t.result,
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   reviewsBrokenAssumptions: true,
