@@ -50,7 +50,7 @@ describe.each(documents)('$path', document => {
 describe('the documents', () => {
   test('and their images are all linked from an index or another document', () => {
     const linked = documents.flatMap(linksOf).map(({ path }) => path)
-    const files = readFiles('docs/**/*.{md,png}').map(({ path }) => path)
+    const files = readFiles('docs/**/*.{md,png,gif}').map(({ path }) => path)
     expect(files.filter(path => !linked.includes(path))).toEqual([])
   })
 

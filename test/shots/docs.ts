@@ -1,5 +1,5 @@
 /**
- * Makes the pictures in `docs/images` (`npm run docs:images`).
+ * Makes the pictures and the README's animation in `docs/images` (`npm run docs:images`).
  *
  * A class of fifteen plays one round of `election` on a server of its own. One student has a browser; bots play for the
  * others. The leader of the first cluster is partitioned into a minority, and its neighbour takes the lead without a
@@ -22,9 +22,11 @@ import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '
 import type { TestPage } from '../server/harness/classroom.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
 import { pressSpaceFor } from '../e2e/instructor/steps.ts'
+import { encodeGif, ensureFfmpeg, film } from './animation.ts'
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'docs', 'images')
 const PICTURE_BYTES_MAX = 300_000
+const ANIMATION_BYTES_MAX = 1_500_000
 /** Shown as the server's address, so that no picture has the address of the machine that made it. */
 const EXAMPLE_ADDRESS = '192.168.1.20'
 /** Long enough for a transition to end and for the cluster diagram to be drawn. */
@@ -44,6 +46,7 @@ interface Classroom {
 }
 
 const screenshots = new Map<string, Buffer>()
+const animationFrames: Buffer[] = []
 
 async function capture(name: string, page: Page): Promise<void> {
   await page.mouse.move(0, 0)
@@ -51,12 +54,20 @@ async function capture(name: string, page: Page): Promise<void> {
   screenshots.set(name, await page.screenshot())
 }
 
+async function addClip(page: Page, durationMs: number): Promise<void> {
+  animationFrames.push(...(await film(page, durationMs)))
+}
+
+function write(file: string, content: Buffer, bytesMax: number): void {
+  writeFileSync(join(FOLDER, file), content)
+  process.stdout.write(`docs/images/${file}, ${Math.round(content.length / 1_000)} KB\n`)
+  if (content.length > bytesMax) throw new Error(`${file} is larger than ${bytesMax} bytes`)
+}
+
 /** Writes a screenshot with stronger compression than the browser's. */
-function write(name: string, screenshot: Buffer): void {
+function writeScreenshot(name: string, screenshot: Buffer): void {
   const picture = PNG.sync.write(PNG.sync.read(screenshot), { colorType: 2, deflateStrategy: 0, filterType: 0 })
-  writeFileSync(join(FOLDER, `${name}.png`), picture)
-  process.stdout.write(`docs/images/${name}.png, ${Math.round(picture.length / 1_000)} KB\n`)
-  if (picture.length > PICTURE_BYTES_MAX) throw new Error(`${name}.png is larger than ${PICTURE_BYTES_MAX} bytes`)
+  write(`${name}.png`, picture, PICTURE_BYTES_MAX)
 }
 
 async function open(path: string): Promise<Page> {
@@ -107,7 +118,9 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
       await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
   await expectOk(instructorPage.command({ kind: 'speed', speed: 4 }))
   await expectOk(instructorPage.command({ kind: 'resume' }))
-  await reach(45_000)
+  await reach(42_000)
+  await expectOk(instructorPage.command({ kind: 'speed', speed: 1 }))
+  await addClip(instructor, 2_500)
 
   const seats = [...(instructorPage.lobby.clusters[0]?.seats ?? [])]
   const [leader] = leadersOf(instructorPage)
@@ -121,18 +134,21 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
   const playedByHand = seats.filter(({ node }) => node === 'A' || node === rival.node)
   for (const seat of playedByHand)
     await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: false }))
-  await expectOk(instructorPage.command({ kind: 'speed', speed: 1 }))
+  await addClip(instructor, 3_000)
 
   await advanceToOption(student, 'grant-vote')
   await capture('student', student)
+  await addClip(student, 2_000)
   await chooseOption(student, 'grant-vote')
   await expectOk(rivalPage.act({ kind: 'start-election' }))
+  await addClip(student, 1_500)
   await until('a leader on the majority side', () => leadersOf(instructorPage).some(node => node !== leader))
   await student.waitForTimeout(RIVAL_DELAY_MS)
   await expectOk(rivalPage.act({ kind: 'become-leader' }))
   await instructor.getByText('Replay from').first().waitFor()
   await capture('instructor', instructor)
   await capture('projector', projector)
+  await addClip(instructor, 4_500)
 
   for (const seat of playedByHand)
     await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
@@ -183,6 +199,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
   await capture('grading', instructor)
 }
 
+ensureFfmpeg()
 ensureBuilt()
 mkdirSync(FOLDER, { recursive: true })
 drawing.everyFrame = true
@@ -198,6 +215,7 @@ try {
 } finally {
   await browser.close()
   await server.stop()
-  for (const [name, screenshot] of screenshots) write(name, screenshot)
+  for (const [name, screenshot] of screenshots) writeScreenshot(name, screenshot)
 }
+write('play.gif', encodeGif(animationFrames), ANIMATION_BYTES_MAX)
 process.exit(0)
