@@ -78,7 +78,7 @@ export function trackDelivery(detectors: DetectorStates, fact: FactOf<'delivered
   const seq = fact.body.seq
   const lastFresh = (detectors.lastFreshHeartbeat[fact.node] ??= {})
   const isFresh = seq > (lastFresh[fact.from]?.seq ?? 0)
-  if (isFresh) lastFresh[fact.from] = { ...delivery, seq }
+  if (isFresh) lastFresh[fact.from] = { atMs: fact.atMs, fact: fact.n, seq }
   ;(detectors.lastHeartbeat[fact.node] ??= {})[fact.from] = delivery
   return isFresh
 }

@@ -28,8 +28,10 @@ export function eventOf({ node, action, message }: FactOf<'acted', LogicalClocks
     return { name: action.id, node, applies: null, timestamp: action.timestamp }
   if (action.kind !== 'apply') return null
   // The third word of a message id, as in `A>B op A3 #1`, is the id of the operation.
-  const applies = message?.split(' ')[2]
-  return applies === undefined ? null : { name: `${applies}@${node}`, node, applies, timestamp: action.timestamp }
+  if (message === null) return null
+  const start = message.indexOf(' op ') + ' op '.length
+  const applies = message.slice(start, message.indexOf(' ', start))
+  return { name: `${applies}@${node}`, node, applies, timestamp: action.timestamp }
 }
 
 const mapEvents = <E>(map: (event: ClockEvent) => E): Extractor<E, LogicalClocksTypes> => ({

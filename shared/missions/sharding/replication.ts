@@ -87,7 +87,7 @@ function sendReplica(self: Self, shardId: ShardId, out: Effects<Replication>): v
   if (follower === undefined || shard === undefined) return
   out.send(follower.peer, {
     kind: 'replica',
-    shard: { ...shard, values: { ...shard.values } },
+    shard,
     version: follower.version,
   })
 }

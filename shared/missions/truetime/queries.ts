@@ -22,11 +22,14 @@ export interface StartedRequest extends Progress {
 }
 
 /** Returns the pending requests for which the node has read its clock, oldest first. */
-const startedRequests = ({ requests, memory }: Self): StartedRequest[] =>
-  requests.flatMap(request => {
+function startedRequests({ requests, memory }: Self): StartedRequest[] {
+  const started: StartedRequest[] = []
+  for (const request of requests) {
     const progress = memory.started[request.n]
-    return progress === undefined ? [] : [{ ...progress, request }]
-  })
+    if (progress !== undefined) started.push({ request, ...progress })
+  }
+  return started
+}
 
 // Writes
 
@@ -44,14 +47,17 @@ export interface UncommittedWrite extends Version {
   request: Request
 }
 
-const writesOf = (self: Self): (NewWrite | UncommittedWrite)[] =>
-  startedRequests(self).flatMap(({ request, timestamp, interval }): (NewWrite | UncommittedWrite)[] => {
-    if (request.operation.kind !== 'write') return []
+function writesOf(self: Self): (NewWrite | UncommittedWrite)[] {
+  const writes: (NewWrite | UncommittedWrite)[] = []
+  for (const { request, timestamp, interval } of startedRequests(self)) {
+    if (request.operation.kind !== 'write') continue
     const { value } = request.operation
-    return [
+    writes.push(
       timestamp === null ? { step: 'assign', request, value, interval } : { step: 'commit', request, value, timestamp },
-    ]
-  })
+    )
+  }
+  return writes
+}
 
 export const newWrites = (self: Self): NewWrite[] => writesOf(self).filter(write => write.step === 'assign')
 
