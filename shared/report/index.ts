@@ -6,6 +6,7 @@ import { summarizeQuality } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { ReplayResult } from '../recording/replay.ts'
 import { computeResultInSteps } from '../analysis/stars.ts'
+import type { ResultWatcher } from '../analysis/stars.ts'
 import { isListed, watchCoverage } from '../analysis/invariant-coverage.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { runToCompletion } from '../recording/run-to-completion.ts'
@@ -28,11 +29,13 @@ type ViolationFormatter = Pick<FactDescriber, 'describeChain' | 'describeViolati
 /**
  * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
  * from cached facts (`fromCache`) has no result, causes or moves, because judging a move needs the node's state.
+ * Passing the round's `evaluation` saves a replay.
  */
 export function* buildReportInSteps(
   replayed: ReplayResult,
   mission: Mission,
   formatter: ViolationFormatter = { describeChain, describeViolation },
+  evaluation: ResultWatcher | null = null,
 ): Generator<void, Report, void> {
   const { recording, facts, endMs, fromCache } = replayed
   const { header } = recording
@@ -50,7 +53,7 @@ export function* buildReportInSteps(
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
-  const watcher = fromCache ? null : yield* computeResultInSteps(recording, mission, endMs)
+  const watcher = fromCache ? null : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
   const quality = watcher?.quality.result() ?? []
   const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission, formatter))
   const requestMetrics = requests.result(endMs)

@@ -1,6 +1,7 @@
 import { describeChain, describeViolation, describeFact } from '../../localized/fact-text.ts'
 import type { RoundResult, Blame } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import type { Chain } from '#shared/describe/facts.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
@@ -56,6 +57,8 @@ export interface ReplayRound {
   causes: readonly ReplayCause[]
   /** Null for a round that is shown from stored facts. */
   result: RoundResult | null
+  /** The source of `result` and `causes`, from which a report can be built without another replay. */
+  evaluation: ResultWatcher | null
   /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
   isExercised: boolean
   bands: readonly TimeBand[]
@@ -93,6 +96,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     replayed,
     causes: causes ?? groupByInvariant(replayed.violations),
     result: results?.result() ?? null,
+    evaluation: results,
     mission,
     observer,
     isExercised: coverage.isSafetyExercised(),

@@ -31,8 +31,8 @@ export interface MetricComparison {
 /** Compares two rounds of one mission by result, client latency, mission metrics and moves. Yields periodically. */
 export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generator<void, MetricComparison[], void> {
   const reports = [
-    yield* buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }),
-    yield* buildReportInSteps(other.replayed, round.mission, { describeChain, describeViolation }),
+    yield* buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }, round.evaluation),
+    yield* buildReportInSteps(other.replayed, round.mission, { describeChain, describeViolation }, other.evaluation),
   ] as const
   const row = (key: string, label: string, valueOf: (report: Report) => string | null): MetricComparison => ({
     key,

@@ -60,7 +60,7 @@ export async function loadReport(
     onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
     const report = await runInSlices(
-      buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }),
+      buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }, round.evaluation),
       signal,
       () => undefined,
     )
