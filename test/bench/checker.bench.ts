@@ -28,9 +28,7 @@ import {
 const WARM_UPS = 3
 const RUNS = 9
 const HASH_ITERATIONS = 20_000_000
-/** Below this share of a CPU, the results mostly reflect other load on the machine. */
-const PROCESSOR_SHARE_MIN = 0.85
-/** Limits, as multiples of the reference loop. */
+/** Limits, as multiples of the reference loop's CPU time. */
 const MILLION_RATIO_MAX = 55
 const FIXTURE_RATIO_MAX = 1.8
 const EVENT_P99_RATIO_MAX = 0.0037
@@ -63,7 +61,6 @@ const runs = runInterleaved(
 
 const reference = rateOf(runs.reference)
 const hashesPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
-const processorShare = reference.median / 1_000 / hashesPerCpuMs
 const corpusLabel = `${etcd.length} ${hasExternal ? 'etcd histories' : 'histories made like those of etcd'}`
 const batchResults = (
   [
@@ -96,21 +93,22 @@ const online = Object.entries(onlineWorkloads).map(([id, { title, traffic }]) =>
   ...measureOnline(title, traffic),
 }))
 
-const msOf = (id: string): number => batchResults.find(item => item.id === id)?.ms ?? Infinity
+const msOf = (id: string): number => batchResults.find(item => item.id === id)?.cpuMs ?? Infinity
 const slowestSingleMs = Math.max(...singleResults.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
 const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
 const formatUs = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
-const referenceMs = median(runs.reference.map(({ ms }) => ms))
+const referenceMs = median(runs.reference.map(({ cpuMs }) => cpuMs))
 const limits = [
   checkRatio('A million operations', Math.max(msOf('million'), msOf('millionWrong')), referenceMs, MILLION_RATIO_MAX),
   checkRatio('Any one history', slowestSingleMs, referenceMs, FIXTURE_RATIO_MAX),
   checkRatio('An event at p99', eventP99Us / 1_000, referenceMs, EVENT_P99_RATIO_MAX),
 ]
+const ok = limits.every(limit => limit.ok) && online.every(({ verdict }) => verdict === 'fine')
 
 printReport(
   json,
   {
-    bench: 'judge',
+    bench: 'checker',
     runs: RUNS,
     reference: { what: 'hashed words a second', ...reference },
     external: external.length,
@@ -119,8 +117,7 @@ printReport(
     firstMsMax: Math.max(...firstRunMs),
     online,
     limits,
-    processorShare,
-    ok: limits.every(({ ok }) => ok) && online.every(({ verdict }) => verdict === 'fine'),
+    ok,
   },
   ['whole histories', 'ms', 'min', 'max', 'CPU ms', 'hashed words'],
   batchResults.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
@@ -146,10 +143,6 @@ printReport(
     ),
     '',
     ...limits.map(({ text }) => text),
-    ...(processorShare < PROCESSOR_SHARE_MIN
-      ? [
-          `This machine was busy: the bench had ${(processorShare * 100).toFixed(0)}% of a processor. Run it again when it is quiet; CPU ms hardly depend on that.`,
-        ]
-      : []),
   ],
 )
+process.exitCode = ok ? 0 : 1

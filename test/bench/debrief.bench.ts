@@ -5,7 +5,7 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../shared/debrief/planted-mistake.ts'
-import { median, printReport } from './measure.ts'
+import { printReport } from './measure.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
 
 const { json, missions, rounds } = parseMissionArgs(200)
@@ -15,16 +15,15 @@ const SEEDS_PER_ROUND_MAX = 5
 const EXAMPLES_MAX = 5
 
 function measure(mission: Mission) {
-  const durationsMs: number[] = []
+  let played = 0
   const misses: string[] = []
   const headlines = new Set<string>()
-  for (let seed = 1; durationsMs.length < rounds && seed <= rounds * SEEDS_PER_ROUND_MAX; seed++) {
+  for (let seed = 1; played < rounds && seed <= rounds * SEEDS_PER_ROUND_MAX; seed++) {
     const round = playWithPlantedMistake(mission, seed)
     if (round === null) continue
-    const startMs = performance.now()
+    played++
     const review = firstReviewOf(mission, round)
     const explanation = review && mission.play.explain(review.decision, {})
-    durationsMs.push(performance.now() - startMs)
     const headline = explanation === undefined ? 'no decision' : `${explanation.decision} ${explanation.consequence}`
     const { atMs, choice } = round.mistake
     if (isAboutMistake(review, round)) headlines.add(headline)
@@ -34,14 +33,12 @@ function measure(mission: Mission) {
           `Shown instead, at ${formatClock(review?.atMs ?? 0, 'm:ss')} (${review?.rank}): ${headline}`,
       )
   }
-  const played = durationsMs.length
   const found = played - misses.length
   return {
     mission: mission.id,
     played,
     found,
     ok: played === rounds && 100 * found >= FOUND_PERCENT_MIN * played,
-    ms: played === 0 ? 0 : median(durationsMs),
     examples: [...misses.slice(0, EXAMPLES_MAX), ...[...headlines].slice(0, EXAMPLES_MAX)],
   }
 }
@@ -52,8 +49,8 @@ const failed = results.filter(({ ok }) => !ok).map(({ mission }) => mission)
 printReport(
   json,
   { bench: 'debrief', rounds, results, ok: failed.length === 0 },
-  ['mission', 'rounds', 'about the mistake', 'median ms'],
-  results.map(({ mission, played, found, ms }) => [mission, String(played), String(found), ms.toFixed(0)]),
+  ['mission', 'rounds', 'about the mistake'],
+  results.map(({ mission, played, found }) => [mission, String(played), String(found)]),
   [
     ...results.flatMap(({ mission, examples }) => ['', `${mission}:`, ...examples.map(line => `  ${line}`)]),
     '',

@@ -21,7 +21,7 @@ const runs = runInterleaved(
   WARM_UPS,
   RUNS,
 )
-const medianMs = (name: keyof typeof runs): number => Math.round(median(runs[name].map(run => run.ms)) * 10) / 10
+const medianMs = (name: keyof typeof runs): number => Math.round(median(runs[name].map(run => run.cpuMs)) * 10) / 10
 const limits = [
   checkRatio("The lesson's numbers", medianMs('lesson'), medianMs('reference'), RATIO_MAX),
   checkRatio('A heartbeat every 0.05 s', medianMs('fastest'), medianMs('reference'), RATIO_MAX),
@@ -30,7 +30,8 @@ const times = (['lesson', 'fastest', 'reference'] as const).map(name => [name, S
 printReport(
   json,
   { bench: 'lab', limits },
-  ['what', 'ms'],
+  ['what', 'CPU ms'],
   times,
   limits.map(({ text }) => text),
 )
+process.exitCode = limits.every(({ ok }) => ok) ? 0 : 1

@@ -1,6 +1,6 @@
 // Measures the pages in a browser, with the server in a separate process, and exits with status 1 if a limit is missed.
-// Name parts to run only those. `memory` runs only if it is named, and plays `--minutes` simulated minutes at four
-// times normal speed.
+// Name parts to run only those. `memory` runs only if it is named, and plays 20 simulated minutes at four times
+// normal speed.
 
 import { parseArgs } from 'node:util'
 import type { Browser } from 'playwright-core'
@@ -22,7 +22,7 @@ const RATIOS_MAX = { interactive: 55, press: 3.7, debrief: 37, demoViolation: 2_
 /** The limit on a frame rate, as a share of an empty page's. */
 const FRAME_SHARE_MIN = 0.5
 const LIMITS = { joinKb: 100, roundKb: 420, growthMb: 5 }
-const MEMORY_MINUTES = ['20', '30', '40', '50', '60']
+const MEMORY_MINUTES = 20
 
 /** A measured value. One without `min` and `max` has no limit. */
 interface Result {
@@ -39,7 +39,6 @@ interface Setup {
   browser: Browser
   url: string
   selected: readonly Mission[]
-  minutes: number
 }
 
 async function* load({ referenceMs, browser, url }: Setup): AsyncGenerator<Result> {
@@ -114,9 +113,9 @@ async function* demo({ referenceMs, browser, url }: Setup): AsyncGenerator<Resul
 }
 
 /** Caches fill during the first ten minutes. After that, only the round's facts in the instructor view may grow. */
-async function* memory({ browser, url, minutes }: Setup): AsyncGenerator<Result> {
+async function* memory({ browser, url }: Setup): AsyncGenerator<Result> {
   const growth = (samplesMb: readonly number[]): number => (samplesMb.at(-1) ?? NaN) - (samplesMb[1] ?? NaN)
-  const { student, instructorView } = await measureHeapGrowth(browser, url, minutes)
+  const { student, instructorView } = await measureHeapGrowth(browser, url, MEMORY_MINUTES)
   yield { metric: 'student page, MB of growth after minute 10', value: growth(student), max: LIMITS.growthMb }
   yield { metric: 'instructor view, MB of growth after minute 10', value: growth(instructorView) }
 }
@@ -137,22 +136,16 @@ function parseOptions() {
       options: {
         json: { type: 'boolean', default: false },
         mission: { type: 'string', multiple: true, default: Object.keys(missions) },
-        minutes: { type: 'string', default: '20' },
       },
     })
     const isValid =
-      positionals.every(name => Object.hasOwn(PARTS, name)) &&
-      values.mission.every(id => Object.hasOwn(missions, id)) &&
-      MEMORY_MINUTES.includes(values.minutes)
+      positionals.every(name => Object.hasOwn(PARTS, name)) && values.mission.every(id => Object.hasOwn(missions, id))
     const parts = positionals.length > 0 ? positionals : Object.keys(PARTS).filter(name => name !== 'memory')
     if (isValid) return { ...values, parts }
   } catch {
     // The usage follows.
   }
-  process.stderr.write(
-    `Usage: npm run bench -- page [${Object.keys(PARTS).join('|')}]... [--mission ID]... ` +
-      `[--minutes ${MEMORY_MINUTES.join('|')}] [--json]\n`,
-  )
+  process.stderr.write(`Usage: npm run bench -- page [${Object.keys(PARTS).join('|')}]... [--mission ID]... [--json]\n`)
   process.exit(2)
 }
 
@@ -167,14 +160,14 @@ function toRow(result: Result): string[] {
 }
 
 async function measure(): Promise<void> {
-  const { json, parts, mission, minutes } = parseOptions()
+  const { json, parts, mission } = parseOptions()
   ensureBuilt()
   const referenceMs = measureReferenceMs()
   const server = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(server)}`
-    const setup = { referenceMs, browser, url, selected: mission.map(id => missions[id]!), minutes: Number(minutes) }
+    const setup = { referenceMs, browser, url, selected: mission.map(id => missions[id]!) }
     const results: Result[] = []
     for (const part of parts) for await (const result of PARTS[part]!(setup)) results.push(result)
     const ok = results.every(isMet)

@@ -1,12 +1,12 @@
 import { availableParallelism } from 'node:os'
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { missions } from '#shared/missions/index.ts'
 import { launchBrowser } from './page/browser.ts'
 import { measureDiagram } from './page/diagram.ts'
 import type { GestureCost } from './page/diagram.ts'
 import { measureFutures, measureLongRound } from './page/replaying.ts'
 import { forkBenchProcess, serve, SERVE, nextMessage } from './server-process.ts'
-import { measureReferenceMs, parseJsonFlag, printReport } from './measure.ts'
+import { measureReferenceMs, printReport } from './measure.ts'
+import { parseMissionArgs } from './sim/mission-args.ts'
 
 /**
  * Benchmarks the replay page with software rendering: an hour of each mission, 100 futures of five minutes, and the
@@ -27,9 +27,10 @@ const RULES: { readonly [id: string]: string } = {
 }
 
 if (process.argv.includes(SERVE)) await serve()
-else await measure(parseJsonFlag(process.argv.slice(2)))
+else await measure()
 
-async function measure(json: boolean): Promise<void> {
+async function measure(): Promise<void> {
+  const { json, missions } = parseMissionArgs()
   ensureBuilt()
   const child = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()
@@ -38,7 +39,7 @@ async function measure(json: boolean): Promise<void> {
     const reference = measureReferenceMs()
     const longRounds = []
     const futureCosts = []
-    for (const id of Object.keys(missions)) {
+    for (const { id } of missions) {
       longRounds.push(await measureLongRound(browser, url, id))
       futureCosts.push(await measureFutures(browser, url, id, RULES[id] ?? 'good'))
     }
@@ -106,13 +107,6 @@ async function measure(json: boolean): Promise<void> {
         [
           '  scrubbing with the view from above instead, frames a second',
           diagramCost.stageFrames.toFixed(0),
-          '',
-          '',
-          'reference',
-        ],
-        [
-          `  ${diagramCost.referenceLines} bare lines on a canvas of its size, read back, ms`,
-          diagramCost.referenceMs.toFixed(1),
           '',
           '',
           'reference',

@@ -16,11 +16,9 @@ const ROUND_MS = 600_000
 const WARM_UPS = 8
 const RUNS = 9
 const HASH_ITERATIONS = 20_000_000
-/** Limits, as multiples of the reference loop. */
+/** Limits, as multiples of the reference loop's CPU time. */
 const MILLION_FACTS_RATIO_MAX = 61
 const HOUR_RATIO_MAX = 1.3
-/** Below this share of a CPU, the results mostly reflect other load on the machine. */
-const PROCESSOR_SHARE_MIN = 0.85
 
 const json = parseJsonFlag(process.argv.slice(2))
 const { election } = missions
@@ -69,14 +67,16 @@ const results = Object.entries(titles).map(([id, title]) => {
   const ownRuns = runs[id as keyof typeof titles]
   const facts = rateOf(ownRuns)
   const cpu = rateOf(ownRuns, 'cpuMs')
-  const timesReal = rateOf(ownRuns.map(run => ({ ...run, work: (ROUNDS * ROUND_MS) / 1_000 })))
+  const timesReal = rateOf(
+    ownRuns.map(run => ({ ...run, work: (ROUNDS * ROUND_MS) / 1_000 })),
+    'cpuMs',
+  )
   return { id, title, facts, cpu, timesReal, hashesPerFact: referenceCpu.median / cpu.median }
 })
 const main = results.find(result => result.id === 'default')
-const processorShare = reference.median / referenceCpu.median
-const referenceMs = (1_000 * HASH_ITERATIONS) / reference.median
+const referenceMs = (1_000 * HASH_ITERATIONS) / referenceCpu.median
 const limits = [
-  checkRatio('A million facts', 1e9 / (main?.facts.median ?? NaN), referenceMs, MILLION_FACTS_RATIO_MAX),
+  checkRatio('A million facts', 1e9 / (main?.cpu.median ?? NaN), referenceMs, MILLION_FACTS_RATIO_MAX),
   checkRatio('A simulated hour', 3_600_000 / (main?.timesReal.median ?? NaN), referenceMs, HOUR_RATIO_MAX),
 ]
 const hourSamples = playHour()
@@ -101,7 +101,6 @@ printReport(
     })),
     limits,
     memory: { ...memory, samples: hourSamples },
-    processorShare,
     ok,
   },
   ['5 nodes, invariants, causes, digest', 'facts/s', 'min', 'max', 'facts/CPU s', 'x real time', 'hashed words a fact'],
@@ -121,11 +120,7 @@ printReport(
     '',
     'An hour under chaos in a process of its own, facts thrown away:',
     ...memoryLines(hourSamples),
-    `Promised: under ${RSS_MB_MAX} MB and flat; it took ${memory.rssMbMax.toFixed(0)} MB, and what is in use grew by ${memory.growthMb.toFixed(2)} MB: ${memory.ok ? 'kept' : 'missed'}.`,
-    ...(processorShare < PROCESSOR_SHARE_MIN
-      ? [
-          `This machine was busy: the bench had ${(processorShare * 100).toFixed(0)}% of a processor. Run it again when it is quiet; facts/CPU s hardly depend on that.`,
-        ]
-      : []),
+    `Required: under ${RSS_MB_MAX} MB and flat; it took ${memory.rssMbMax.toFixed(0)} MB, and what is in use grew by ${memory.growthMb.toFixed(2)} MB: ${memory.ok ? 'ok' : 'MISSED'}.`,
   ],
 )
+process.exitCode = ok ? 0 : 1

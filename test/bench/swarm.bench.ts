@@ -11,6 +11,7 @@ import { checkRatio, measureReferenceMs, printReport, formatCompact } from './me
 const { json, missions, rounds: SEEDS } = parseMissionArgs(10_000)
 const ROUND_MS = 300_000
 const THREADS = 2
+const WARM_UP_ROUNDS = 200
 /**
  * Limits for 10,000 rounds, as multiples of the reference loop. `logical-clocks` is slower because every operation is
  * sent to, and timestamped at, every node.
@@ -30,6 +31,8 @@ for (const mission of missions) {
     chaos: 'random',
   }
   const workerPool = new WorkerPool(THREADS)
+  // Starting and warming up the threads must not count, or a short run could not be scaled.
+  await playSeeds(workerPool, mission, plan, WARM_UP_ROUNDS)
   const startMs = performance.now()
   const startCpu = process.cpuUsage()
   const { facts } = await playSeeds(workerPool, mission, plan, SEEDS)
@@ -52,3 +55,4 @@ printReport(
   ]),
   ['', 'Scaled to 10,000 rounds:', ...results.map(({ limit }) => limit.text)],
 )
+process.exitCode = results.every(({ limit }) => limit.ok) ? 0 : 1

@@ -35,9 +35,6 @@ export interface DiagramCost {
   scrub: GestureCost
   /** Frame rate while scrubbing with the stage shown instead of the diagram. */
   stageFrames: number
-  /** Time to stroke `referenceLines` plain lines one by one on a canvas of the same size and read it back. */
-  referenceMs: number
-  referenceLines: number
 }
 
 const readCanvasData = (page: Page, name: string): Promise<string> =>
@@ -121,29 +118,6 @@ export async function measureDiagram(browser: Browser, url: string): Promise<Dia
   }
   const fullPan = await measureGesture(page, () => pan(page))
   const scrubbed = await measureGesture(page, () => scrub(page))
-  const referenceLines = 2_000
-  const referenceMs = await page.evaluate(count => {
-    const canvas = document.createElement('canvas')
-    const diagramCanvas = document.querySelector<HTMLCanvasElement>('.diagram-lower')
-    const context2d = canvas.getContext('2d')
-    const times: number[] = []
-    canvas.width = diagramCanvas?.width ?? 0
-    canvas.height = diagramCanvas?.height ?? 0
-    for (let run = 0; run < 9; run++) {
-      const startMs = performance.now()
-      context2d?.clearRect(0, 0, canvas.width, canvas.height)
-      for (let n = 0; n < count; n++) {
-        context2d?.beginPath()
-        context2d?.moveTo(n % canvas.width, 0)
-        context2d?.lineTo((n * 7) % canvas.width, canvas.height)
-        context2d?.stroke()
-      }
-      // Read a pixel back to force the queued drawing commands to run.
-      context2d?.getImageData(0, 0, 1, 1)
-      times.push(performance.now() - startMs)
-    }
-    return times.toSorted((a, b) => a - b)[4] ?? NaN
-  }, referenceLines)
   await page.keyboard.press('v')
   await page.locator('.diagram-plot').waitFor({ state: 'detached' })
   const frameRate = measureFrameRate(page, MEASURE_MS)
@@ -160,7 +134,5 @@ export async function measureDiagram(browser: Browser, url: string): Promise<Dia
     wholePan,
     scrub: scrubbed,
     stageFrames,
-    referenceMs,
-    referenceLines,
   }
 }

@@ -4,19 +4,21 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 
 /**
  * Parses `--mission ID` (repeatable), `--rounds N` and `--json`. Defaults to all missions and `defaultRounds`. Exits
- * with status 2 on any other argument.
+ * with status 2 on any other argument, and on `--rounds` if there is no `defaultRounds`.
  */
-export function parseMissionArgs(defaultRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
+export function parseMissionArgs(defaultRounds?: number): { json: boolean; missions: Mission[]; rounds: number } {
   const ids = Object.keys(missions)
+  const roundsUsage = defaultRounds === undefined ? '' : '[--rounds N] '
   const exitWithUsage = (): never => {
-    process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] [--rounds N] [--json]\n`)
+    process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] ${roundsUsage}[--json]\n`)
     process.exit(2)
   }
   try {
     const { values } = parseArgs({
       options: { json: { type: 'boolean' }, mission: { type: 'string', multiple: true }, rounds: { type: 'string' } },
     })
-    const rounds = Number(values.rounds ?? defaultRounds)
+    if (defaultRounds === undefined && values.rounds !== undefined) exitWithUsage()
+    const rounds = Number(values.rounds ?? defaultRounds ?? 1)
     return {
       json: values.json === true,
       missions: (values.mission ?? ids).map(id => (ids.includes(id) ? missions[id]! : exitWithUsage())),
