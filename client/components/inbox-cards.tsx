@@ -38,13 +38,10 @@ export interface ViolationItemProps {
   severity: string
   time: string
   sentence: string
-  /** Label of the button that shows the witness: the events that prove the violation. */
-  witnessLabel?: string
-  onWitness?: () => void
 }
 
-/** An entry in the list of invariant violations: time, description and a link to the events that prove it. */
-export function ViolationItem({ invariant, severity, time, sentence, witnessLabel, onWitness }: ViolationItemProps) {
+/** An entry in the list of invariant violations: invariant, severity, time and description. */
+export function ViolationItem({ invariant, severity, time, sentence }: ViolationItemProps) {
   return (
     <article class="violation">
       <header>
@@ -52,11 +49,6 @@ export function ViolationItem({ invariant, severity, time, sentence, witnessLabe
         <time>{time}</time>
       </header>
       <p>{sentence}</p>
-      {onWitness && (
-        <button type="button" class="link" onClick={onWitness}>
-          {witnessLabel}
-        </button>
-      )}
     </article>
   )
 }

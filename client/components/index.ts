@@ -7,15 +7,7 @@ export { MiniTopology, NodeGlyph, PacketGlyph } from './stage/glyphs.tsx'
 export type { NodeGlyphProps } from './stage/glyphs.tsx'
 export { Button, ShortcutButton, SegmentedControl, Slider } from './controls.tsx'
 export { ViolationItem, InboxCard, Notice } from './inbox-cards.tsx'
-export {
-  ClockDigits,
-  FaultChip,
-  InvariantStatus,
-  InvariantStatusIcon,
-  ConnectionBadge,
-  StatePanel,
-  TopBar,
-} from './panels.tsx'
+export { FaultChip, InvariantStatus, InvariantStatusIcon, ConnectionBadge, StatePanel, TopBar } from './panels.tsx'
 export { ClassCodeInput, formatClassCode } from './class/code-boxes.tsx'
 export { CopyableLink } from './class/copy-link.tsx'
 export { QrCode } from './class/qr-code.tsx'

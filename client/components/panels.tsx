@@ -5,7 +5,7 @@ import { Wordmark } from './stage/brand.tsx'
 import { texts } from '../texts/common.ts'
 import { crackPath } from '../stage/packet-paths.ts'
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
-import { formatClock, formatDuration } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 export interface TopBarProps {
   left?: ComponentChildren
@@ -29,22 +29,16 @@ export interface StatePanelProps {
     label: ComponentChildren
     value: ComponentChildren
     note?: ComponentChildren
-    storedIn?: 'disk' | 'memory' | null
   }[]
 }
 
-/** Lists a node's own state, and marks each item as on disk or in memory. */
+/** Shows labelled values side by side, each with an optional note. */
 export function StatePanel({ items }: StatePanelProps) {
   return (
     <dl class="state-panel">
       {items.map(item => (
         <div>
-          <dt>
-            {item.storedIn && (
-              <Icon name={item.storedIn} sizePx={14} label={item.storedIn === 'disk' ? texts.onDisk : texts.inMemory} />
-            )}
-            {item.label}
-          </dt>
+          <dt>{item.label}</dt>
           <dd>
             <b>{item.value}</b>
             {item.note && <small>{item.note}</small>}
@@ -136,26 +130,6 @@ export function ConnectionBadge({ state, latencyMs = null }: ConnectionBadgeProp
       <Icon name="plug" />
       <span>{texts.network[state]}</span>
       {latencyMs !== null && <span class="mono">{Math.round(latencyMs)} ms</span>}
-    </span>
-  )
-}
-
-export interface ClockDigitsProps {
-  valueMs: number
-  note?: ComponentChildren
-  tenths?: boolean
-  sizePx?: number
-}
-
-/** A clock with fixed-width digits. */
-export function ClockDigits({ valueMs, note, tenths = true, sizePx = 28 }: ClockDigitsProps) {
-  return (
-    <span class="clock-digits">
-      <Icon name="clock" sizePx={22} />
-      <time class="mono" style={{ fontSize: `${sizePx}px` }}>
-        {tenths ? formatClock(valueMs) : formatDuration(valueMs)}
-      </time>
-      {note && <small>{note}</small>}
     </span>
   )
 }

@@ -9,7 +9,7 @@ import { isMissing } from '../needs.ts'
 import { setUpApp } from './browser.ts'
 import { findAxeViolations } from '../shots/axe.ts'
 
-/** Reference screenshots of the style guide. `UPDATE_VISUAL=1 npm test` regenerates them. */
+/** Reference screenshots of the style guide. `UPDATE_VISUAL=1 npm run test:integration -- styleguide` renews them. */
 const FOLDER = join(import.meta.dirname, 'styleguide')
 const PARTS = ['bar', 'nodes', 'packets', 'judge', 'keys', 'inbox', 'faults', 'state-panel', 'timeline', 'fog']
 const THEMES = ['dark', 'light']

@@ -51,7 +51,6 @@ export interface NodeGlyphProps {
   fill?: StageNode['fill']
   state?: StageNode['state']
   isOwn?: boolean
-  selected?: boolean
   isLeader?: boolean
   badge?: string | null
   ring?: { fraction: number } | null
@@ -172,14 +171,6 @@ export function NodeGlyph(props: NodeGlyphProps) {
             {props.badge}
           </text>
         </g>
-      )}
-      {props.selected && (
-        <path
-          d="M-44-28V-44H-28M28-44H44V-28M44 28V44H28M-28 44H-44V28"
-          fill="none"
-          stroke="var(--accent-ink)"
-          stroke-width="4"
-        />
       )}
     </svg>
   )

@@ -42,8 +42,6 @@ export function CardSamples() {
           severity="severe"
           time="Heron 02:36.2"
           sentence="A, partitioned since 02:14, answered blue to get color."
-          witnessLabel="Show the witness, 5 facts"
-          onWitness={noop}
         />
         <h3>Partition</h3>
         <PartitionGlyph label="a partition" />

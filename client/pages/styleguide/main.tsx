@@ -3,7 +3,6 @@ import '../../style/styleguide.css'
 import { signal } from '@preact/signals'
 import {
   Button,
-  ClockDigits,
   ClassCodeInput,
   ConnectionBadge,
   FogPanel,
@@ -89,7 +88,6 @@ export function ControlSamples() {
       />
       <div class="guide-row">
         <QrCode text="http://netsplit.local/K7M4QX" />
-        <ClockDigits valueMs={141_000} note="your clock" />
       </div>
     </section>
   )
@@ -136,7 +134,6 @@ const NODE_SAMPLES: readonly (NodeGlyphProps & { name: string })[] = [
   { name: 'bot', glyph: 'C', shape: 'square', badge: 'T2' },
   { name: 'paused', glyph: 'C', state: 'paused', badge: 'T3' },
   { name: 'crashed', glyph: 'C', state: 'crashed', badge: 'T3' },
-  { name: 'selected', glyph: 'C', selected: true },
   { name: 'heard', glyph: 'C', ring: { fraction: 0.7 } },
   { name: 'suspected', glyph: 'C', state: 'suspected' },
   { name: 'never heard', glyph: 'C', state: 'silent' },
@@ -229,8 +226,8 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
           items={[
             { label: 'You are', value: 'C', note: 'Brisk Otter' },
             { label: 'Role', value: 'Follower' },
-            { label: 'Term', value: 2, storedIn: 'disk' },
-            { label: 'Timeout', value: '18 s', storedIn: 'memory' },
+            { label: 'Term', value: 2 },
+            { label: 'Timeout', value: '18 s' },
           ]}
         />
       </div>
