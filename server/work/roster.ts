@@ -14,7 +14,7 @@ import {
   withToken,
 } from '#shared/classroom/students.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import type { StudentCredentials, StudentMerge, EnrolmentResult, ListedPerson, ListResult } from '#shared/wire/work.ts'
+import type { StudentCredentials, StudentMerge, EnrolmentResult, ListedPerson } from '#shared/wire/work.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Newcomer } from '../class/attendance/newcomers.ts'
@@ -184,21 +184,13 @@ export class Roster {
   }
 
   /** Adds people to the class list, and updates the names of those who are on it. */
-  async addToList(context: WorkContext, people: readonly ListedPerson[], coInstructorKey: string): Promise<ListResult> {
+  async addToList(context: WorkContext, people: readonly ListedPerson[], coInstructorKey: string): Promise<void> {
     const newToken = (): StoredToken => {
       const id = newStudentId()
       return { id, tokenHash: hashSecret(derivePersonalToken(coInstructorKey, { id })) }
     }
-    let before: readonly Student[] = []
-    const { students } = await this.change(context, record => {
-      before = record.students
-      return addToClassList(record, people, newToken, this.#classes.clock.nowMs())
-    })
+    await this.change(context, record => addToClassList(record, people, newToken, this.#classes.clock.nowMs()))
     this.#classes.find(context.code)?.changed()
-    return {
-      added: students.length - before.length,
-      renamed: before.filter(({ name }, index) => name !== students[index]?.name).length,
-    }
   }
 
   /**

@@ -236,12 +236,6 @@ export interface ListedPerson {
   name: string
 }
 
-/** How many people of an uploaded list were new, and how many known ones had a different name. */
-export interface ListResult {
-  added: number
-  renamed: number
-}
-
 /** The credentials for the personal link of each student on the class list, in roster order. */
 export interface PersonalLinks {
   links: readonly StudentCredentials[]

@@ -10,7 +10,6 @@ import type {
   EarlierVersionWithContent,
   EnrolmentResult,
   ListedPerson,
-  ListResult,
   PersonalLinks,
   StudentMerge,
   StudentCredentials,
@@ -195,7 +194,7 @@ export const removeStudents = (access: ClassAccess, students: readonly string[])
   fetchWorkJson(access, '/students', { method: 'DELETE', body: { students } })
 
 /** Adds people to the class list, and updates the names of those whose key is known. Removes and merges nobody. */
-export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<ListResult>> =>
+export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/list', { method: 'POST', body: { people } })
 
 /** Sets whether enrolling for work with a typed name is refused. */

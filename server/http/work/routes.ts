@@ -42,9 +42,10 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
 
   router.post(
     `${WORK_PATH}/list`,
-    requireRole('instructor', async ({ context, requester, body }) =>
-      workService.roster.addToList(context, (await body(parseClassList)).people, requester.coInstructorKey),
-    ),
+    requireRole('instructor', async ({ context, requester, body }) => {
+      await workService.roster.addToList(context, (await body(parseClassList)).people, requester.coInstructorKey)
+      return {}
+    }),
   )
 
   router.put(

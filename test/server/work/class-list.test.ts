@@ -75,8 +75,8 @@ describe('the class list', () => {
       { key: '2', name: '王伟' },
       { key: '3', name: 'María de los Ángeles Fernández de Córdoba y Álvarez de Toledo' },
     ]
-    expect(await unwrap(api.addToClassList(instructor, list))).toEqual({ added: 3, renamed: 1 })
-    expect(await unwrap(api.addToClassList(instructor, list.slice(1)))).toEqual({ added: 0, renamed: 0 })
+    await unwrap(api.addToClassList(instructor, list))
+    await unwrap(api.addToClassList(instructor, list.slice(1)))
     const students = await roster()
     expect(students.flatMap(({ listKey, name }) => (listKey === undefined ? [] : { key: listKey, name }))).toEqual(list)
     expect(students.map(({ joinedBy }) => joinedBy)).toEqual(['list', 'work', 'list', 'list', 'list'])
