@@ -10,11 +10,6 @@ export interface SearchBudget {
   shouldStop?(): boolean
 }
 
-/**
- * The default step budget. It suffices for any history from a classroom game, and bounds the work on untrusted ones.
- */
-export const DEFAULT_STEP_BUDGET = 20_000_000
-
 /** Counts the steps that a search takes, and tells it when its `SearchBudget` is exhausted. */
 export class StepMeter {
   private remaining: number

@@ -40,11 +40,7 @@ export class FactPacker {
   }
 }
 
-/** Packs all facts of one cluster, which must be complete and in order. */
-export const packFacts = (facts: readonly Fact[]): PackedFact[] => {
-  const packer = new FactPacker()
-  return facts.map(fact => packer.pack(fact))
-}
+/** Unpacks all facts of one cluster, which must be complete and in order. */
 export const unpackFacts = (facts: readonly PackedFact[]): Fact[] => {
   const packer = new FactPacker()
   return facts.map(fact => packer.unpack(fact))

@@ -100,11 +100,6 @@ export function resumeSimulation(deps: SimulationDeps, world: World): Simulation
   }
 }
 
-/** Returns an independent simulation with the same past. */
-export function forkSimulation(deps: SimulationDeps, sim: Simulation): Simulation {
-  return resumeSimulation(deps, cloneJson(sim.world))
-}
-
 /** Returns the seat whose timer is due first. Ties go to the lower seat. */
 function earliestTimer(run: Run): number {
   const dueTimes = run.timerAtMs

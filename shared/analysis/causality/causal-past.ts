@@ -50,12 +50,6 @@ export class CausalHistory {
     return nodeFacts[partitionPoint(nodeFacts, n => n <= until) - 1] ?? null
   }
 
-  /** Returns true if `fact` is in the node's causal past as of fact `until`. */
-  couldKnow(node: NodeId, fact: FactNo, until: FactNo): boolean {
-    const last = this.lastFactOf(node, until)
-    return last !== null && this.isInPast(fact, last)
-  }
-
   /** Returns the node's first fact that has `fact` in its causal past, or null if there is none. */
   firstAwareAt(node: NodeId, fact: FactNo): FactNo | null {
     const nodeFacts = this.#factsBySeat[this.#seats.get(node) ?? -1] ?? []

@@ -15,9 +15,7 @@
 // result through `graded-decisions.ts`.
 
 import { watchReplayInSteps } from '../watch-replay.ts'
-import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
-import { runToCompletion } from '../../recording/run-to-completion.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { Simulation } from '../../sim/simulation.ts'
@@ -402,10 +400,6 @@ export function* computeDecisionQualityInSteps(
   )
   return watcher.result()
 }
-
-/** Computes decision quality for a whole recording synchronously. */
-export const computeDecisionQuality = (recording: Recording, mission: Mission): SeatDecisionQuality[] =>
-  runToCompletion(computeDecisionQualityInSteps(recording, mission, recordingEndMs(recording)))
 
 /** Returns whether a decision is to do nothing when something had to be done. */
 export const isLate = ({ choice, isSound }: Decision): boolean => !isSound && choice === 'nothing'

@@ -43,12 +43,6 @@ export function completeAction({ protocol }: Mission, self: Self, action: Partia
   return { ...durable, ...spec?.autofill?.(self, subjectOf(self, action)), ...action }
 }
 
-/** Returns whether a correct node could choose this option, or one of the options that it leads to. */
-export function isOptionAllowed(mission: Mission, self: Self, { event }: Situation, option: CardOption): boolean {
-  if (option.choice === 'wait') return mission.protocol.allows(self, event, 'nothing')
-  return actionsOf([option]).some(action => mission.protocol.allows(self, event, completeAction(mission, self, action)))
-}
-
 /**
  * Returns the events that a rule may still act on. Of a message's duplicates, only the latest is included. A message
  * that one rule has handled may still await another, as when a heartbeat was acknowledged but its term not adopted.

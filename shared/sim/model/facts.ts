@@ -236,5 +236,3 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
   ended: 0,
 } satisfies { [K in FactKind]: 0 }) as FactKind[]
 export type FactOf<K extends FactKind, S extends MissionTypes = MissionTypes> = Extract<Fact<S>, { kind: K }>
-/** A fact without its number and time. */
-export type FactDraft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never

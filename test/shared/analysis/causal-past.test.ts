@@ -62,7 +62,8 @@ describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id 
         n % 2 === 0
           ? draw('event', n, facts.length - 1)
           : Math.max(0, Math.min(facts.length - 1, until - 60 + draw('near', n, 80)))
-      expect([n, knowledge.couldKnow(node, event, until)]).toEqual([n, past.has(event)])
+      const last = knowledge.lastFactOf(node, until)
+      expect([n, last !== null && knowledge.isInPast(event, last)]).toEqual([n, past.has(event)])
       if (past.has(event)) known++
       if (facts[event]!.node === null) nodelessCount++
     }

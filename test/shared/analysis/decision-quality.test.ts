@@ -1,9 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import {
-  computeDecisionQuality,
-  countMoves,
-  qualitySummaryForSeat,
-} from '#shared/analysis/decisions/decision-quality.ts'
+import { countMoves, qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import { DECISION_TIMEOUT_MS } from '#shared/analysis/decisions/offers.ts'
@@ -15,6 +11,7 @@ import { play } from './scripted-students.ts'
 import type { PlayOptions } from './scripted-students.ts'
 import { sampleCases } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
+import { computeDecisionQuality } from './decisions.ts'
 
 const SEEDS = sampleCases([1, 3, 2, 4, 5, 6], 2)
 const testedMissions = Object.entries(engineMissions)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { computeDecisionQuality, countMoves, isLate } from '#shared/analysis/decisions/decision-quality.ts'
+import { countMoves, isLate } from '#shared/analysis/decisions/decision-quality.ts'
 import { countGradedMoves, gradeDecisionsInSteps } from '#shared/analysis/decisions/graded-decisions.ts'
 import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { isSoundWait } from '#shared/analysis/decisions/waits.ts'
@@ -18,6 +18,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { isWait, WAIT_KIND } from '#shared/sim/model/wait.ts'
 import { answerCorrectly, playCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
+import { computeDecisionQuality } from './decisions.ts'
 
 type Act = Extract<Input, { kind: 'act' }>
 

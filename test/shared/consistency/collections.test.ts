@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { checkHistory } from '#shared/consistency/index.ts'
 import { realTimeOrder, programOrder } from '#shared/consistency/linearizable/order.ts'
 import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import type { Json } from '#shared/sim/model/json.ts'
@@ -8,6 +7,7 @@ import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 import { largeHistory } from './large.ts'
 import { randomHistory, referenceObjects } from './random.ts'
 import type { ReferenceObject } from './random.ts'
+import { checkHistory } from './check-history.ts'
 
 const COUNT = sampleSize({ test: 250, soak: 50_000 })
 

@@ -2,7 +2,6 @@
 // repository: see `outsideFolder`.
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { checkHistory } from '#shared/consistency/index.ts'
 import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
@@ -11,7 +10,7 @@ import { createOnlineChecker, onlineVerdict } from '#shared/consistency/online/i
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { parseHistory } from '#shared/consistency/parse/index.ts'
 import type { HistoryParseOptions } from '#shared/consistency/parse/index.ts'
-import { StepMeter, DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
 import { isMissing } from '../../needs.ts'
 import { runCliProcess } from '../../server/cli/run.ts'
 import { loadHistory } from './load.ts'
@@ -19,6 +18,7 @@ import { eventsOf, feedEvents } from './online/events.ts'
 import { OUTSIDE_HISTORIES, outsideHistories } from './parse/outside.ts'
 import type { OutsideFile } from './parse/outside.ts'
 import { formatJepsenHistory } from './parse/print-jepsen.ts'
+import { checkHistory, DEFAULT_STEP_BUDGET } from './check-history.ts'
 
 const WITNESS_STEPS = 10_000_000
 const knownVerdict = ({ expected }: OutsideFile): string => (expected.linearizable === true ? 'fine' : 'violated')

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { withFailedOperations } from '#shared/consistency/failed-operations.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { checkHistory, checks } from '#shared/consistency/index.ts'
+import { checks } from '#shared/consistency/index.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
@@ -19,6 +19,7 @@ import { compareWithOracle } from './oracles/witness.ts'
 import { hasOrder } from './orders/has-order.ts'
 import { randomHistory, SMALL_SIZES, referenceObjects } from './random.ts'
 import type { ReferenceObject } from './random.ts'
+import { checkHistory } from './check-history.ts'
 
 const COUNT = sampleSize({ test: 150, soak: 30_000 })
 const SEEDS = seedsUpTo(COUNT)

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { checkHistory } from '#shared/consistency/index.ts'
 import type { History } from '#shared/consistency/history.ts'
 import { parseHistory } from '#shared/consistency/parse/index.ts'
 import { historyOf } from '#shared/export/history.ts'
@@ -20,6 +19,7 @@ import { roundOf, shop, exportText } from './shop.ts'
 import type { Shop, ShopOperation } from './shop.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { randomWorkloadOf } from '../sim/probe.ts'
+import { checkHistory } from '../consistency/check-history.ts'
 
 /**
  * A round must get the same verdict from the online invariant, from the checker of its whole history, and from

@@ -3,9 +3,10 @@ import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { forkSimulation, startSimulation } from '#shared/sim/simulation.ts'
+import { startSimulation, resumeSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
+import { cloneJson } from '#shared/sim/model/json.ts'
 
 /** CPU time budget for one cluster. A room halts up to twelve clusters synchronously, which blocks the server. */
 const RELEASE_MS_MAX = 80
@@ -45,7 +46,7 @@ test('releases thousands of held messages quickly, in the order in which they we
   const held = sim.world.heldMessages.map(({ packet }) => packetId(packet))
   expect(held.length).toBeGreaterThan(5_000)
   const cpuTimesMs = Array.from({ length: TRIES }, () => {
-    const other = forkSimulation(deps, sim)
+    const other = resumeSimulation(deps, cloneJson(sim.world))
     facts.length = 0
     // Measure CPU time, because other processes may share the machine.
     const before = process.cpuUsage()

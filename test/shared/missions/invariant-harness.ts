@@ -1,9 +1,12 @@
 import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { FactDraft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
+import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import { violationErrors } from '../invariants/contract.ts'
+
+/** A fact without its number and time. */
+export type FactDraft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never
 
 interface ReportedViolation {
   invariant: string

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { FactPacker, packFacts, unpackFacts } from '#shared/recording/packed-facts.ts'
+import { FactPacker, unpackFacts } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { engineMissions } from '../../missions.ts'
+import { packFacts } from './pack-facts.ts'
 
 function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'random'): Fact[] {
   const facts: Fact[] = []

@@ -2,12 +2,12 @@ import type { Model } from '#shared/consistency/model.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import type { checkHistory } from '#shared/consistency/index.ts'
 import type { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { bruteLinearizable } from './brute-force.ts'
 import type { Sizes } from '../random.ts'
 import { randomHistory, SMALL_SIZES, referenceObjects } from '../random.ts'
+import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
 
 /** Far more than small histories need. */
 const STEPS = 1_000_000
@@ -77,14 +77,14 @@ export function compareSearch(
 
 /** Compares a whole-history check, which creates its own models, with brute force. */
 export function compareCheck(
-  check: typeof checkHistory,
+  check: ConsistencyCheck,
   type: string,
   seeds: readonly number[],
   sizes?: Sizes,
 ): ComparisonResult {
   return compare(
     type,
-    ({ init }, operations) => check({ model: { type, init }, operations }, 'linearizable', { steps: STEPS }).verdict,
+    ({ init }, operations) => check.run({ model: { type, init }, operations }, { steps: STEPS }).verdict,
     seeds,
     sizes,
     false,

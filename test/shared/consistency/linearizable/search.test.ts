@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { checkHistory } from '#shared/consistency/index.ts'
+import type { checks } from '#shared/consistency/index.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'
@@ -196,8 +196,8 @@ describe('comparison with brute force detects mutations of the search', () => {
     ],
   ]
   test.each(modelMutations)('in a model: %s (%s)', async (_, type, change) => {
-    const compared = await withMutations('index.ts', [change], (mutant: { checkHistory: typeof checkHistory }) =>
-      compareCheck(mutant.checkHistory, type, SEEDS, MEDIUM_SIZES),
+    const compared = await withMutations('index.ts', [change], (mutant: { checks: typeof checks }) =>
+      compareCheck(mutant.checks['linearizable']!, type, SEEDS, MEDIUM_SIZES),
     )
     expect(compared.seed).not.toBeNull()
   })

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import { checkHistory } from '#shared/consistency/index.ts'
 import { findViolatingSuffix } from '#shared/consistency/linearizable/suffix.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import type { Precedes } from '#shared/consistency/linearizable/order.ts'
@@ -25,6 +24,7 @@ import {
 } from './witnesses.ts'
 import type { SuffixModule, RulesModule } from './witnesses.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { checkHistory } from '../check-history.ts'
 
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 500, soak: 100_000 })

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { weakerChecks } from '#shared/consistency/index.ts'
-import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { historyFromLines } from '../oracles/notation.ts'
+import { DEFAULT_STEP_BUDGET } from '../check-history.ts'
 
 const checks: readonly [string, ConsistencyCheck][] = Object.entries(weakerChecks)
 const defaultBudget = { steps: DEFAULT_STEP_BUDGET }

@@ -1,15 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { checkHistory } from '#shared/consistency/index.ts'
 import { ednLiteral } from '#shared/consistency/json.ts'
 import { parseHistory } from '#shared/consistency/parse/index.ts'
 import type { ParseHistoryResult, HistoryParseOptions } from '#shared/consistency/parse/index.ts'
-import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { jepsenFormat } from '#shared/export/jepsen.ts'
 import { shop, exportText, randomRound } from '../../export/shop.ts'
 import { formatEvent, formatJepsenHistory } from './print-jepsen.ts'
 import { randomHistory, referenceObjects } from '../random.ts'
+import { checkHistory, DEFAULT_STEP_BUDGET } from '../check-history.ts'
 
 const defaultOptions: HistoryParseOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
 const read = (text: string, options: Partial<HistoryParseOptions> = {}): ParseHistoryResult =>

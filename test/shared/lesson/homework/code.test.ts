@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { computeDecisionQuality, countMoves } from '#shared/analysis/decisions/decision-quality.ts'
+import { countMoves } from '#shared/analysis/decisions/decision-quality.ts'
 import { verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
@@ -19,6 +19,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 import { CodeFinder } from '#shared/lesson/homework/code/find.ts'
+import { computeDecisionQuality } from '../../analysis/decisions.ts'
 
 const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
 

@@ -8,7 +8,6 @@ import { qualityPercentOf, hasTrustedCounts } from '#shared/lesson/homework/resu
 import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { parsePoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summarizeStudent, buildTermTable } from '#shared/lesson/term/table.ts'
-import { packFacts } from '#shared/recording/packed-facts.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
@@ -18,6 +17,7 @@ import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { homework, labelContext, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
+import { packFacts } from '../../recording/pack-facts.ts'
 
 describe('computeRoundMetrics', () => {
   const mission = missions['election']!

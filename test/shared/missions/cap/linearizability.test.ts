@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { checkHistory } from '#shared/consistency/index.ts'
-import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { describeChain, describeFact } from '#shared/describe/facts.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { exportFormats } from '#shared/export/index.ts'
@@ -13,6 +11,7 @@ import type { HistorySpec } from '#shared/sim/model/mission.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { exportText, randomRound } from '../../export/shop.ts'
+import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
 
 const cap = missions['cap']!
 

@@ -2,8 +2,6 @@
 // clients see something impossible. So the clients' history is checked separately, against the model of their object.
 
 import { describe, expect, test } from 'vitest'
-import { checkHistory } from '#shared/consistency/index.ts'
-import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -13,6 +11,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { misconceptionPlan } from './misconceptions.ts'
 import { reproCommand } from './rounds.ts'
+import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
 
 const CORRECT_SEEDS = sampleSize({ test: 6, soak: 300 })
 const MISCONCEPTION_SEEDS = sampleSize({ test: 1, soak: 30 })

@@ -2,7 +2,7 @@
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
-import { actionsOf, isOptionAllowed, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
 import { mark, rect, text } from '#shared/missions/kit/board.ts'
@@ -16,6 +16,7 @@ import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { messageOfferKey } from '#shared/analysis/decisions/offers.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const SIZES = [WIDE_BOARD, COMPACT_BOARD]
 const SCREEN_WORDS_MAX = 60

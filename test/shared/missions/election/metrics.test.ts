@@ -6,11 +6,12 @@ import type { Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
+import type { FactDraft } from '../invariant-harness.ts'
 
 const election = missions['election'] as Mission
 const metrics = election.scoring.metrics as Record<'leaderless' | 'recovery' | 'split-votes' | 'two-believe', Metric>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { ElectionTypes, Self } from '#shared/missions/election/state.ts'
@@ -12,6 +12,7 @@ import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { textsOf } from '../board-errors.ts'
 import { measurePace } from '../pace.ts'
 import { nodeA } from './node.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 type Step = ScriptStep<ElectionTypes>
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
@@ -8,6 +8,7 @@ import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { textsOf } from '../board-errors.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['exactly-once']!
 const play = mission.play

@@ -6,8 +6,9 @@ import { metrics } from '#shared/missions/heartbeat/metrics.ts'
 import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { FactDraft } from '../invariant-harness.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const cluster = { nodes: nodeIds(3), timings: heartbeat.setup.timings('L2'), majority: 2 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { heartbeat } from '#shared/missions/heartbeat/index.ts'
@@ -15,6 +15,7 @@ import { answerCorrectly, playCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['heartbeat']!
 const play = heartbeat.play

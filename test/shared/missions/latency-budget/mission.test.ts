@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { latencyBudget } from '#shared/missions/latency-budget/index.ts'
@@ -12,6 +12,7 @@ import type { Level, NodeId, MissionTypes } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['latency-budget']!
 

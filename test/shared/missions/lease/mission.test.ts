@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
-import { checkHistory } from '#shared/consistency/index.ts'
-import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { describeChain } from '#shared/describe/facts.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
@@ -27,6 +25,8 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
+import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['lease']!
 /** The kinds of message that each action responds to. */

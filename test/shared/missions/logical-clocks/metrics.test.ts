@@ -3,8 +3,9 @@ import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
 import { metrics } from '#shared/missions/logical-clocks/metrics.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
 import { entry } from './fixtures.ts'
+import type { FactDraft } from '../invariant-harness.ts'
 
 const cluster = { nodes: nodeIds(3), timings: logicalClocks.setup.timings('L2'), majority: 2 }
 

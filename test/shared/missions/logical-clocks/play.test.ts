@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missingFields } from '#client/model/student/missing-fields.ts'
-import { actionsOf, completeAction, isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
@@ -12,6 +12,7 @@ import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { ackMessage, compare, entry, node, operationMessage, place } from './fixtures.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const play = logicalClocks.play

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
-import { actionsOf, isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['logical-clocks']!
 /** The mission with more clients than L1 has, so that several cards are open at once. */

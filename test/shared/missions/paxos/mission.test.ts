@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { checkHistory } from '#shared/consistency/index.ts'
-import { DEFAULT_STEP_BUDGET } from '#shared/consistency/verdict.ts'
 import { describeChain } from '#shared/describe/facts.ts'
 import { describeChain as describeChainInSpanish } from '#shared/describe/facts-es.ts'
 import { historyOf } from '#shared/export/history.ts'
@@ -20,6 +18,7 @@ import { playWithStudents } from '../../debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { flight, proposer } from './proposer.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
+import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
 
 const mission = missions['paxos']!
 

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { optionOf } from '#client/model/student/coach-lesson.ts'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createPlay } from '#shared/missions/paxos/play/index.ts'
 import { english } from '#shared/missions/paxos/play/en.ts'
 import type { AcceptorState, Action, Self } from '#shared/missions/paxos/state.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { flight, proposer } from './proposer.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['paxos']!
 const play = createPlay(english)

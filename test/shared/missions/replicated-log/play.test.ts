@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Self } from '#shared/missions/replicated-log/state.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
@@ -7,6 +7,7 @@ import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { appendEntries, createNode, mission } from './node.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const cardsOf = (self: Self) => situationsOf(mission, 'L2', self)
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createPracticeRound } from '#client/solo/solo-game.ts'
-import { isOptionAllowed, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { optionOf } from '#client/model/student/coach-lesson.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
@@ -10,6 +10,7 @@ import type { Self } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import { A, B, E, sharding, startCluster } from './students.ts'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 type Cluster = ReturnType<typeof startCluster>
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { computeDecisionQuality, isLate } from '#shared/analysis/decisions/decision-quality.ts'
-import { isOptionAllowed } from '#shared/analysis/decisions/situations.ts'
+import { isLate } from '#shared/analysis/decisions/decision-quality.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { answerCorrectly, playCards } from '../card-students.ts'
+import { computeDecisionQuality, isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['truetime']!
 

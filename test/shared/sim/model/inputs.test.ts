@@ -7,7 +7,7 @@ import { parseFields } from '#shared/sim/model/fields.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
-import { forkSimulation, resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
+import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { createHarness, probe } from '../probe.ts'
 
@@ -155,7 +155,10 @@ describe('a fork', () => {
     act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     sim.runUntil(10_000)
     const forkFacts: string[] = []
-    const other = forkSimulation({ mission, faults, sink: fact => forkFacts.push(JSON.stringify(fact)) }, sim)
+    const other = resumeSimulation(
+      { mission, faults, sink: fact => forkFacts.push(JSON.stringify(fact)) },
+      cloneJson(sim.world),
+    )
     const from = facts.length
     other.runUntil(30_000)
     sim.runUntil(30_000)

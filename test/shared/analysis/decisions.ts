@@ -1,0 +1,21 @@
+// Judges decisions in tests: the options of a decision card, and the moves in a recording.
+
+import { computeDecisionQualityInSteps } from '#shared/analysis/decisions/decision-quality.ts'
+import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { actionsOf, completeAction } from '#shared/analysis/decisions/situations.ts'
+import { recordingEndMs } from '#shared/recording/format.ts'
+import type { Recording } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Self } from '#shared/sim/model/types.ts'
+import type { CardOption, Situation } from '#shared/sim/model/view/play.ts'
+
+/** Returns whether a correct node could choose this option, or one of the options that it leads to. */
+export function isOptionAllowed(mission: Mission, self: Self, { event }: Situation, option: CardOption): boolean {
+  if (option.choice === 'wait') return mission.protocol.allows(self, event, 'nothing')
+  return actionsOf([option]).some(action => mission.protocol.allows(self, event, completeAction(mission, self, action)))
+}
+
+/** Computes decision quality for a whole recording synchronously. */
+export const computeDecisionQuality = (recording: Recording, mission: Mission): SeatDecisionQuality[] =>
+  runToCompletion(computeDecisionQualityInSteps(recording, mission, recordingEndMs(recording)))
