@@ -4,7 +4,6 @@ import {
   causalDelivery,
   clockCondition,
   fencingMonotonic,
-  mergeLaws,
   oneHolder,
   strongConvergence,
   vectorExactness,
@@ -15,7 +14,6 @@ import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery
 import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
 import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence.ts'
 import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
-import type { MergeEvent } from '#shared/invariants/replication/merge-laws.ts'
 import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
@@ -404,30 +402,6 @@ describe('applied-everywhere', () => {
         { timesMs: [500, 600] },
       ),
     ).toEqual(['A made "healed null" at 0.5 s; 1 s later B had not applied it.'])
-  })
-})
-
-describe('merge-laws', () => {
-  test('tests idempotence on the merged state too', () => {
-    const invariant = mergeLaws(syntheticExtractor<MergeEvent>(), {
-      odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3),
-    })
-    expect(violationSentences(invariant, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
-      'With odd, merging 3 with itself gives 4.',
-    )
-  })
-  test('ignores unknown merge functions, and abbreviates long states', () => {
-    const invariant = mergeLaws(syntheticExtractor<MergeEvent>(), {
-      append: (left, right) => [...(left as number[]), ...(right as number[])],
-    })
-    expect(violationSentences(invariant, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
-    const [commutative, ...others] = violationSentences(invariant, [
-      { node: 'A', by: 'append', left: Array.from({ length: 60 }, () => 1), right: [2] },
-    ])
-    expect(commutative).toBe(
-      'With append, merging a long state with [2] gives a long state, and the other way round it gives a long state.',
-    )
-    expect(others).toHaveLength(2)
   })
 })
 

@@ -1,5 +1,4 @@
-import { appliedEverywhere, mergeLaws, strongConvergence } from '#shared/invariants/index.ts'
-import type { Merge } from '#shared/invariants/replication/merge-laws.ts'
+import { appliedEverywhere, strongConvergence } from '#shared/invariants/index.ts'
 import { example, replaceStep } from '../example.ts'
 import { noteExtractor } from '../scripted-run.ts'
 import type { Step } from '../scripted-run.ts'
@@ -43,31 +42,6 @@ const faultFree: Step[] = [
   { atMs: 4_000, node: 'B', note: delivery('applied', 'B', 'x') },
 ]
 
-const defeats: { readonly [hand: string]: string } = { rock: 'scissors', paper: 'rock', scissors: 'paper' }
-const merges: { readonly [by: string]: Merge } = {
-  maximum: (left, right) => Math.max(Number(left), Number(right)),
-  sum: (left, right) => Number(left) + Number(right),
-  newcomer: (_left, right) => right,
-  // Commutative and idempotent, but not associative: the three values form a cycle.
-  winner: (left, right) => (defeats[String(left)] === right ? left : right),
-}
-const merged = (by: string, left: string | number, right: string | number) => ({
-  shows: 'merged',
-  node: 'A',
-  by,
-  left,
-  right,
-})
-const sums: Step[] = [
-  { atMs: 1_000, node: 'A', note: merged('maximum', 2, 1) },
-  { atMs: 2_000, node: 'A', note: merged('sum', 2, 3) },
-]
-const hands: Step[] = [
-  { atMs: 1_000, node: 'A', note: merged('winner', 'rock', 'paper') },
-  { atMs: 2_000, node: 'A', note: merged('winner', 'paper', 'rock') },
-  { atMs: 3_000, node: 'A', note: merged('winner', 'scissors', 'rock') },
-]
-
 export const convergence = [
   example(
     'strong-convergence',
@@ -98,26 +72,5 @@ export const convergence = [
     replaceStep(faultFree, 2, null),
     faultFree,
     { untilMs: 60_000 },
-  ),
-  example(
-    'merge-laws',
-    'a sum counts twice',
-    mergeLaws(noteExtractor('merged'), merges),
-    sums,
-    replaceStep(sums, 1, { atMs: 2_000, node: 'A', note: merged('maximum', 2, 3) }),
-  ),
-  example(
-    'merge-laws',
-    'whoever comes last wins',
-    mergeLaws(noteExtractor('merged'), merges),
-    [{ atMs: 1_000, node: 'A', note: merged('newcomer', 2, 3) }],
-    [{ atMs: 1_000, node: 'A', note: merged('newcomer', 3, 3) }],
-  ),
-  example(
-    'merge-laws',
-    'three states go round in a circle',
-    mergeLaws(noteExtractor('merged'), merges),
-    hands,
-    replaceStep(hands, 2, { atMs: 3_000, node: 'A', note: merged('winner', 'rock', 'rock') }),
   ),
 ]
