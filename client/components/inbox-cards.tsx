@@ -16,13 +16,13 @@ export interface InboxCardProps {
 /** Shows one message of a node's inbox. */
 export function InboxCard({ packet, sentence, explanation = null, kind, age }: InboxCardProps) {
   return (
-    <article class="slip">
-      <div class="slip-head">
+    <article class="inbox-card">
+      <div class="inbox-card-head">
         <PacketGlyph {...packet} />
-        <span class="slip-words">
+        <span class="inbox-card-text">
           <b>{sentence}</b>
-          {explanation && <span class="slip-why">{explanation}</span>}
-          <span class="slip-foot mono">
+          {explanation && <span class="inbox-card-explanation">{explanation}</span>}
+          <span class="inbox-card-foot mono">
             <span>{kind}</span>
             <span>{age}</span>
           </span>

@@ -189,7 +189,7 @@ function LabeledPacket({ at, family, caption, width, height, hollow, pointsLeft 
         stroke-width={hollow ? 3.5 : 1.5}
       />
       <text
-        class="slip-words"
+        class="packet-caption"
         x={pointsLeft ? shift : -shift}
         font-size={height > 44 ? 22 : 18}
         fill={packetTextColour(family, hollow === true)}

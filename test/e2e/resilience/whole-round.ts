@@ -58,7 +58,7 @@ export async function playFullRound(
   })
   await expectOk(instructor.command({ kind: 'halt', cluster: null }))
   await browser.click('[aria-label="Messages"]')
-  await expectText('.drawer .slip')
+  await expectText('.drawer .inbox-card')
   if (endsEarly) await expectOk(instructor.command({ kind: 'end' }))
   await until('the end of the round', () => instructor.lobby.phase === 'debrief', 180_000)
   await expectText('.debrief-cluster', /Safety/)
