@@ -7,8 +7,8 @@ import type { NodePosition, StagePartition, StageNode, StageScene } from './scen
  */
 const LABEL_CLEARANCE_PX = 140
 /**
- * A shorter or narrower student stage has no room for an ellipse of labelled nodes. `small-round.css` repeats
- * `SHORT_STAGE_PX`: below it a node has one label line.
+ * A shorter or narrower student stage has no room for an ellipse of labelled nodes. Below `SHORT_STAGE_PX`, the
+ * layout leaves room for one label line.
  */
 const SHORT_STAGE_PX = 400
 const NARROW_STAGE_PX = 560
@@ -122,7 +122,7 @@ function layOutInRows(ids: readonly string[], r: number, width: number, height: 
 
 /**
  * Below `height` or `width`, a stage with a mission's drawing uses smaller nodes with one label line. Below the height
- * `unlabeled` it omits the labels, to keep the drawing readable. See `drawing.css`.
+ * `unlabeled` it omits the labels, to keep the drawing readable.
  */
 const FRAMED_BREAKPOINTS_PX = { height: 540, width: 680, unlabeled: 350 }
 
