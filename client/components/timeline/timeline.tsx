@@ -20,8 +20,6 @@ export interface TimelineProps {
   bands: readonly TimelineBand[]
   violations?: readonly { key: string; atMs: number; label: string }[]
   cursorMs?: number | null
-  /** The range that a detail view shows, drawn as a bracket. */
-  window?: { fromMs: number; toMs: number } | null
   ticks?: readonly { atMs: number; label: string }[]
   /** Makes the cursor a slider. The arrow keys move it by 1 s, Page Up and Page Down by 10 s. */
   onSeek?: (atMs: number) => void
@@ -70,7 +68,6 @@ export function Timeline({
   bands: allBands,
   violations: allViolations = [],
   cursorMs = null,
-  window = null,
   ticks: allTicks = [],
   onSeek,
   onViolation,
@@ -205,12 +202,6 @@ export function Timeline({
           </span>
         )
       })}
-      {window && (
-        <span
-          class="timeline-window"
-          style={{ left: percent(window.fromMs), width: `calc(${percent(window.toMs)} - ${percent(window.fromMs)})` }}
-        />
-      )}
     </div>
   )
 }

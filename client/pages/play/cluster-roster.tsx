@@ -3,15 +3,7 @@ import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 
 /** Footer that lists the cluster's seats and what the class is waiting for. */
-export function ClusterRoster({
-  game,
-  note,
-  detail = game.isListed.value ? texts.changeLaptopByLink : texts.changeLaptopHint,
-}: {
-  game: StudentSession
-  note: string
-  detail?: string
-}) {
+export function ClusterRoster({ game, note }: { game: StudentSession; note: string }) {
   const place = game.seating.value
   return (
     <footer class="mates">
@@ -45,7 +37,7 @@ export function ClusterRoster({
       )}
       <p class="mates-note" role="status">
         <b>{note}</b>
-        <span>{detail}</span>
+        <span>{game.isListed.value ? texts.changeLaptopByLink : texts.changeLaptopHint}</span>
       </p>
     </footer>
   )

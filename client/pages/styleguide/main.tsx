@@ -238,7 +238,6 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
           onSeek={value => {
             cursorMs.value = value
           }}
-          window={{ fromMs: 120_000, toMs: 165_000 }}
           violations={[{ key: 'one', atMs: 156_000, label: 'no-stale-serve violated at 02:36' }]}
           ticks={[
             { atMs: 60_000, label: '1:00' },
