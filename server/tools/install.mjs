@@ -202,8 +202,8 @@ function requireInstallScripts() {
 
 /**
  * Installs packages at their locked versions if any is missing, and verifies the result. `scope` is `serve`, for what
- * building the pages and running the server need, or `all`. All output goes to stderr. Exits the process if the packages
- * cannot be installed. An install that succeeded but was incomplete is not repeated.
+ * building the pages and running the server need, or `all`. All output goes to stderr. Exits the process if the
+ * packages cannot be installed. An install that succeeded but was incomplete is not repeated.
  */
 export async function ensureInstalled(scope) {
   const missing = missingPackages(scope)
