@@ -6,7 +6,9 @@ import express from 'express'
 import type { Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { buildSite } from '#server/tools/build-site.ts'
+import { formatSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { isMissing } from '../needs.ts'
+import { taskOf } from '../shared/lesson/homework/solved.ts'
 import { REPO_ROOT } from '../tools/repo-root.ts'
 import { LAPTOP_VIEWPORT, setUpApp } from './browser.ts'
 import { answerClient, followTour, pressPartition } from './demo/steps.ts'
@@ -102,6 +104,16 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     expect(unwanted).toEqual([])
   }, 240_000)
 
+  test('refuses to start homework that was set with another version of its mission', async () => {
+    const root = join(app.folder, 'version')
+    await buildSite(DIST, root)
+    const { exercise, mission } = taskOf('heartbeat')
+    const newerTask = { exercise, mission: { ...mission, version: mission.version + 1 } }
+    const page = await openBlankPage()
+    await page.goto(formatSiteLink((await serveFiles(root)).origin, newerTask, 'Day 1'))
+    await page.getByText('different versions of the game').waitFor()
+  })
+
   test('updates when its only tab opens a page, and leaves a second site on the origin alone', async () => {
     const root = join(app.folder, 'update')
     const dist = join(app.folder, 'dist')
@@ -122,11 +134,14 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     const versionOf = (tab: Page) => tab.locator('body').getAttribute('data-version')
     const isUpdateWaiting = () => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
 
+    const secondTab = await page.context().newPage()
+    await visitUntilStored(secondTab, `${origin}/a/`)
     await deploy('a', 'new')
     await page.reload()
     await expect.poll(isUpdateWaiting, { timeout: WAIT_MS }).toBe(true)
-    const secondTab = await page.context().newPage()
     await visitUntilStored(secondTab, `${origin}/a/`)
+    // The picture loads a second after the page, and needs more of the old deployment's files.
+    await secondTab.locator('.join-round').waitFor()
     expect([await versionOf(page), await versionOf(secondTab), await isUpdateWaiting()]).toEqual(['old', 'old', true])
 
     await secondTab.close()
