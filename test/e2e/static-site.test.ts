@@ -59,6 +59,8 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     const instructor = await app.visit((await createClassWithHomework(app.served.url)).tab)
     await press(instructor, 'Set homework')
     await instructor.getByLabel('Mission').selectOption('heartbeat')
+    await instructor.getByRole('radio', { name: 'L1' }).click()
+    await instructor.getByLabel('Seed').fill('4711')
     await instructor.getByRole('checkbox', { checked: true }).uncheck()
     await instructor.getByLabel('One question to take home').check()
     await instructor.getByLabel('Static site').fill('example.org')

@@ -161,6 +161,7 @@ export function AssignForm({
           <input
             class="field"
             inputMode="url"
+            size={40}
             value={siteText}
             aria-invalid={site === null}
             onInput={event => setSiteText(event.currentTarget.value)}

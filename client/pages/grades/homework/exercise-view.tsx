@@ -64,7 +64,7 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
               </a>
             </CopyableLink>
           )}
-          {!work.students.some(isListed) && (
+          {site === undefined && !work.students.some(isListed) && (
             <p>
               {texts.noList.text} <a href={gradesPath(access.code, access.key, 'students')}>{texts.noList.link}</a>
             </p>
