@@ -50,6 +50,8 @@ export function healthRoutes(
   })
 
   const gauges = createGauges(classes)
+  // The process metrics wake the event loop every 10 ms to measure its lag, so they run only if they can be read.
+  if (metricsToken !== '') collectDefaultMetrics({ register: gauges })
   const renderMetrics = cachedBriefly(async () => `${await gauges.metrics()}\n${await metricsRegistry.metrics()}`)
   const guesses = new GuessLimit()
   const tokenHash = hashSecret(metricsToken)
@@ -106,7 +108,5 @@ function createGauges(classes: ClassRegistry): Registry {
   gauge('netsplit_rounds_running', 'Rounds in progress that are not paused.', () =>
     sum(({ round }) => (round?.running === true ? 1 : 0)),
   )
-  // Process metrics: memory, handles, garbage collection and event loop lag.
-  collectDefaultMetrics({ register: gauges })
   return gauges
 }

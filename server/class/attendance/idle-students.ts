@@ -13,6 +13,8 @@ import type { Seats } from './seats.ts'
  * stalled, which must not count against the students.
  */
 const CHECK_GAP_MS_MAX = 2_000
+/** Minimum interval between two checks of a running round, in wall-clock ms. A check evaluates every seat's rules. */
+const CHECK_GAP_MS_MIN = 900
 /** Idle time before a student is reported to the instructor, in wall-clock ms. Shorter waits count as thinking. */
 const REPORT_AFTER_MS = 10_000
 /** Granularity of the reported idle time, in wall-clock ms. */
@@ -62,6 +64,7 @@ export class IdleStudents {
   check(wallMs: number): void {
     const elapsedMs = Math.min(wallMs - this.#lastCheckMs, CHECK_GAP_MS_MAX)
     const { record, round, connections } = this.#context
+    if (round?.running === true && elapsedMs < CHECK_GAP_MS_MIN) return
     this.#lastCheckMs = wallMs
     if (record.phase !== 'round' || round === null) this.#idle.clear()
     else if (round.running) {
