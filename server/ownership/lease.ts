@@ -11,7 +11,7 @@
 import { logger } from '../infra/logger.ts'
 import type { Store } from '../store/types.ts'
 
-const LEASE_MS = 5_000
+export const LEASE_MS = 5_000
 /** Time from the start of one renewal to the start of the next, so that a slow or failed one is followed at once. */
 const RENEW_MS = 1_000
 /** Allowance for drift between this machine's clock and the database's. */

@@ -6,7 +6,7 @@ import {
   checkAll,
   largestOfModel,
   generateKeyValue,
-  generateMillionOps,
+  generateRegisterHistories,
 } from './checker/histories.ts'
 import {
   checkRatio,
@@ -42,7 +42,7 @@ const firstRunMs = fixtures.map(item => timed(() => checkAll([item])).ms)
 const etcd = hasExternal ? fixtures.filter(({ name }) => name.includes('etcd_')) : fixtures
 const [kv] = largestOfModel(fixtures, 'kv')
 const large = generateKeyValue()
-const millionOps = generateMillionOps()
+const millionOps = generateRegisterHistories(1_000_000)
 
 const runs = runInterleaved(
   {

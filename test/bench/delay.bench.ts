@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { isUnreliable } from './delay/stall-detector.ts'
 import { matchDeliveries } from './delay/match.ts'
 import type { Delivery } from './delay/match.ts'
-import { REFERENCE, runReferenceProcess, startReference } from './delay/reference.ts'
+import { REFERENCE, referenceErrorMs, runReferenceProcess, startReference } from './delay/reference.ts'
 import { LoadClass } from './delay/load-class.ts'
 import type { LoadPlan, PlannedFault } from './delay/load-class.ts'
 import {
@@ -34,9 +34,8 @@ import { parseJsonFlag, printReport } from './measure.ts'
 
 const WARM_UP_MS = 15_000
 const MEASURE_MS = 75_000
-const MEAN_MS_MAX = 2
-const P99_MS_MAX = 10
-const EARLY_MS_MAX = 2
+/** Limits, as multiples of the error that a bare `setTimeout` has at the 99th percentile in the same run. */
+const LIMITS = { mean: 1, p99: 5, early: 1 }
 const LATE_MS = 10
 
 const latencyFault = (extraMs: number, share: number, shape: string): PlannedFault => ({
@@ -122,17 +121,18 @@ async function measure(): Promise<void> {
     const allDeliveries = results.flatMap(({ deliveries }) => deliveries)
     const all = computeErrorStats(allDeliveries)
     const reliable = computeErrorStats(allDeliveries.filter(isReliable))
+    const unitMs = referenceErrorMs(referenceDeliveries)
+    const ratios = {
+      mean: Math.abs(all.meanMs) / unitMs,
+      p99: all.p99Ms / unitMs,
+      early: reliable.worstEarlyMs / unitMs,
+    }
     const isOk =
-      all.count > 0 &&
-      Math.abs(all.meanMs) <= MEAN_MS_MAX &&
-      all.p99Ms <= P99_MS_MAX &&
-      reliable.count > 0 &&
-      reliable.worstEarlyMs <= EARLY_MS_MAX
+      reliable.count > 0 && ratios.mean <= LIMITS.mean && ratios.p99 <= LIMITS.p99 && ratios.early <= LIMITS.early
     const students = PLANS.reduce((sum, item) => sum + item.students, 0)
     const resources = {
       cpuShare: (after.cpuMs - before.cpuMs) / elapsedMs,
       rssMb: after.rssMb,
-      serverLoop: after.loop,
       ownLoop: ownLoop,
       loadAverage: [loadBefore, loadAverage()],
     }
@@ -143,7 +143,19 @@ async function measure(): Promise<void> {
     }
     printReport(
       json,
-      { bench: 'delay', playedMs: elapsedMs, students, ok: isOk, ...all, reliable, classes, reference, ...resources },
+      {
+        bench: 'delay',
+        playedMs: elapsedMs,
+        students,
+        ok: isOk,
+        ratios,
+        limits: LIMITS,
+        ...all,
+        reliable,
+        classes,
+        reference,
+        ...resources,
+      },
       ['measured less requested, in ms', 'messages', 'mean', '50%', '99%', '99.9%', 'latest', 'earliest', 'late > 10'],
       [
         ...classes.map(item => rowOf(`${item.title}, ${item.students}`, item)),
@@ -158,8 +170,8 @@ async function measure(): Promise<void> {
         "message to the frame that told the receiver's page that it came; requested: the travel time that was drawn, over the speed.",
         'Stamped in time: both frames were, as far as this process knows by the beats that it did not miss. The rest it may have seen late, and then a delay seems short.',
         `Left out by the facts: ${results.reduce((sum, item) => sum + item.deferred, 0)} that a paused node got later; with a bot at one end, or before or after the time: not counted.`,
-        `Server: ${(resources.cpuShare * 100).toFixed(0)}% of a core, ${resources.rssMb.toFixed(0)} MB, event loop late by ${formatLoopLag(after.loop)}. This process: ${formatLoopLag(ownLoop)}. Load average ${resources.loadAverage.map(item => item.toFixed(1)).join(', then ')}.`,
-        `Wanted: mean within ${MEAN_MS_MAX} ms, 99% within ${P99_MS_MAX} ms, never more than ${EARLY_MS_MAX} ms early where stamped in time. ${isOk ? 'ok' : 'NOT OK'}`,
+        `Server: ${(resources.cpuShare * 100).toFixed(0)}% of a core, ${resources.rssMb.toFixed(0)} MB. This process's event loop was late by ${formatLoopLag(ownLoop)}. Load average ${resources.loadAverage.map(item => item.toFixed(1)).join(', then ')}.`,
+        `As multiples of the 99% error of bare setTimeout (${unitMs.toFixed(2)} ms): mean ${ratios.mean.toFixed(1)} (limit ${LIMITS.mean}), 99% ${ratios.p99.toFixed(1)} (limit ${LIMITS.p99}), earliest where stamped in time ${ratios.early.toFixed(1)} (limit ${LIMITS.early}). ${isOk ? 'ok' : 'NOT OK'}`,
       ],
     )
   } finally {

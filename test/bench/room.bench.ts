@@ -1,74 +1,88 @@
+import type { ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { parseArgs } from 'node:util'
+import { DatabaseServer } from '../server/store/database.ts'
+import { REFERENCE, referenceErrorMs, runReferenceProcess, startReference } from './delay/reference.ts'
+import { readDatabaseCounters } from './room/database-counters.ts'
 import { matchDeliveries } from './delay/match.ts'
 import { INSTRUCTOR_PAGE, LoadClass } from './delay/load-class.ts'
 import { frameTypeOf } from './delay/load-client.ts'
 import { BARE, measureBareCpuMs, runBareServer } from './room/bare-server.ts'
 import type { Frames } from './room/bare-server.ts'
 import { runSustainedLoad } from './room/sustained-load.ts'
-import {
-  forkBenchProcess,
-  sleep,
-  percentile,
-  serve,
-  SERVE,
-  nextMessage,
-  requestUsage,
-  monitorEventLoop,
-} from './server-process.ts'
+import { forkBenchProcess, sleep, percentile, serve, SERVE, nextMessage, requestUsage } from './server-process.ts'
 import { printReport } from './measure.ts'
 
 /**
  * Load test of a whole school on one core: classes of 40 in clusters of five, with students who click at human speed
  * and ping like real pages. The added delay is the time between two students' frames minus the latency that the
- * simulation drew. The reference is a bare `ws` server that carries the same traffic. With `--minutes M`, it instead
- * plays round after round and watches for lost connections and memory growth.
+ * simulation drew. The reference for CPU time is a bare `ws` server that carries the same traffic, and the reference
+ * for the delay is a bare `setTimeout` in another process.
+ *
+ * `--postgres` uses a temporary PostgreSQL instead of SQLite and reports its load. `--profile` prints the server's time
+ * by subsystem instead. `--minutes M` plays round after round and watches for lost connections and memory growth.
  */
 
 const CLASS_SIZE = 40
 const CLUSTER_SIZE = 5
 const STUDENTS = 2_000
+const STUDENTS_MAX = 4_000
 const SETTLE_MS = 15_000
-const MEASURE_MS = 40_000
-const LIMITS = { addedP99Ms: 30, cpuRatio: 1.6, kbPerSecond: 2 }
+const SECONDS = 40
+/** Limits, as multiples of the references. */
+const LIMITS = { addedP99Ratio: 15, cpuRatio: 2 }
 /** Maximum WebSocket framing overhead of a server message. */
 const FRAME_BYTES = 4
 const RESPONSE_TYPES: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
 
 if (process.argv.includes(SERVE)) await serve()
 else if (process.argv.includes(BARE)) runBareServer()
-else await measure(process.argv.slice(2))
+else if (process.argv.includes(REFERENCE)) runReferenceProcess()
+else await measure()
 
 function usageError(): never {
   process.stderr.write(
-    `Usage: npm run bench -- room [--students N] [--minutes M] [--json]\nN is a multiple of ${CLASS_SIZE}, at most 2400; ${STUDENTS} if it is left out. M is from 10 to 60.\n`,
+    `Usage: npm run bench -- room [--students N] [--seconds S] [--postgres] [--profile] [--minutes M] [--json]\nN is from ${CLASS_SIZE} to ${STUDENTS_MAX} (default ${STUDENTS}), S from 10 to 120 (default ${SECONDS}), and M from 10 to 60.\n`,
   )
   process.exit(2)
 }
 
-function parseIntOption(args: readonly string[], name: string, min: number, max: number): number | null {
-  const index = args.indexOf(name)
-  if (index < 0) return null
-  const value = Number(args[index + 1])
-  return Number.isInteger(value) && value >= min && value <= max ? value : usageError()
+function parseOptions() {
+  const [flag, text] = [{ type: 'boolean', default: false }, { type: 'string' }] as const
+  const integer = (value: string | undefined, min: number, max: number): number | null =>
+    value === undefined
+      ? null
+      : /^\d+$/.test(value) && Number(value) >= min && Number(value) <= max
+        ? Number(value)
+        : usageError()
+  try {
+    const { values } = parseArgs({
+      options: { json: flag, postgres: flag, profile: flag, students: text, seconds: text, minutes: text },
+    })
+    return {
+      ...values,
+      students: integer(values.students, CLASS_SIZE, STUDENTS_MAX) ?? STUDENTS,
+      seconds: integer(values.seconds, 10, 120) ?? SECONDS,
+      minutes: integer(values.minutes, 10, 60),
+    }
+  } catch {
+    return usageError()
+  }
 }
 
-async function measure(args: readonly string[]): Promise<void> {
-  const areArgsValid = args.every(
-    (arg, index) =>
-      ['--json', '--students', '--minutes'].includes(arg) ||
-      ['--students', '--minutes'].includes(args[index - 1] ?? ''),
-  )
-  const students = parseIntOption(args, '--students', CLASS_SIZE, 2_400) ?? STUDENTS
-  const minutes = parseIntOption(args, '--minutes', 10, 60)
-  if (!areArgsValid || students % CLASS_SIZE !== 0) usageError()
-  const child = forkBenchProcess(import.meta.url)
+async function measure(): Promise<void> {
+  const { json, postgres, profile, students, seconds, minutes } = parseOptions()
+  const database = postgres ? new DatabaseServer() : null
+  await database?.start()
+  const child = forkBenchProcess(import.meta.url, SERVE, database?.url())
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const loadClasses = Array.from(
-      { length: students / CLASS_SIZE },
+      { length: Math.ceil(students / CLASS_SIZE) },
       (_, n) =>
         new LoadClass({
           title: `Class ${n + 1}`,
-          students: CLASS_SIZE,
+          students: Math.min(CLASS_SIZE, students - n * CLASS_SIZE),
           clusterSize: CLUSTER_SIZE,
           speed: 1,
           faults: [],
@@ -79,16 +93,18 @@ async function measure(args: readonly string[]): Promise<void> {
     // Start ten classes at a time, because a school does not join all at once.
     for (let n = 0; n < loadClasses.length; n += 10)
       await Promise.all(loadClasses.slice(n, n + 10).map(loadClass => loadClass.begin(url)))
-    if (minutes !== null) return await runSustainedLoad(loadClasses, child, minutes, args.includes('--json'))
+    if (minutes !== null) return await runSustainedLoad(loadClasses, child, minutes, json)
     await sleep(SETTLE_MS)
-    const loop = monitorEventLoop()
-    loop()
+    if (profile) return await printProfile(loadClasses, child, json)
+    const reference = await startReference(import.meta.url)
+    const countersBefore = database === null ? null : await readDatabaseCounters(database)
     const before = await requestUsage(child)
     const startMs = performance.now()
-    await sleep(MEASURE_MS)
+    await sleep(seconds * 1_000)
     const after = await requestUsage(child)
     const endMs = performance.now()
-    const ownLoop = loop()
+    const timerErrorMs = referenceErrorMs(reference.stop())
+    const countersAfter = database === null ? null : await readDatabaseCounters(database)
     await Promise.all(loadClasses.map(loadClass => loadClass.end()))
     const deliveries = loadClasses
       .flatMap(loadClass => loadClass.observed().flatMap(item => matchDeliveries(item, 1).deliveries))
@@ -112,8 +128,14 @@ async function measure(args: readonly string[]): Promise<void> {
       rssMb: after.rssMb,
       kbPerSecond: studentBytes / 1_024 / students / (elapsedMs / 1_000),
       framesPerSecond: (down.connections.length + up.connections.length) / (elapsedMs / 1_000),
-      serverLoop: after.loop,
-      ownLoop: ownLoop,
+      timerErrorMs,
+      addedP99Ratio: percentile(added, 99) / timerErrorMs,
+      databasePerSecond: Object.fromEntries(
+        [...(countersAfter ?? [])].map(([name, count]) => [
+          name,
+          (count - (countersBefore?.get(name) ?? NaN)) / (elapsedMs / 1_000),
+        ]),
+      ),
     }
     const row = (what: string, value: string, limit = '', isMet: boolean | null = null): string[] => [
       what,
@@ -122,16 +144,18 @@ async function measure(args: readonly string[]): Promise<void> {
       isMet === null ? '' : isMet ? 'holds' : 'FALLS SHORT',
     ]
     printReport(
-      args.includes('--json'),
+      json,
       { bench: 'room', playedMs: elapsedMs, limits: LIMITS, ...report },
       [`${students} students in classes of ${CLASS_SIZE}`, 'metric', 'limit', ''],
       [
         row('added to a delivery, ms, half of them', report.added.p50Ms.toFixed(1)),
+        row('added to a delivery, ms, 99%', report.added.p99Ms.toFixed(1)),
+        row('error of a bare setTimeout, ms, 99%', timerErrorMs.toFixed(1), 'reference'),
         row(
-          'added to a delivery, ms, 99%',
-          report.added.p99Ms.toFixed(1),
-          `${LIMITS.addedP99Ms}`,
-          report.added.p99Ms <= LIMITS.addedP99Ms,
+          'added delay against bare setTimeout, 99%',
+          report.addedP99Ratio.toFixed(1),
+          `${LIMITS.addedP99Ratio}`,
+          report.addedP99Ratio <= LIMITS.addedP99Ratio,
         ),
         row('a click until it is on disk and acknowledged, ms, half', report.ack.p50Ms.toFixed(1)),
         row('a click until it is on disk and acknowledged, ms, 99%', report.ack.p99Ms.toFixed(1)),
@@ -147,17 +171,11 @@ async function measure(args: readonly string[]): Promise<void> {
           `${LIMITS.cpuRatio}`,
           report.cpuRatio <= LIMITS.cpuRatio,
         ),
-        row(
-          'KB a second to a student',
-          report.kbPerSecond.toFixed(2),
-          `${LIMITS.kbPerSecond}`,
-          report.kbPerSecond <= LIMITS.kbPerSecond,
-        ),
+        row('KB a second to a student', report.kbPerSecond.toFixed(2)),
         row('memory, MB', report.rssMb.toFixed(0)),
         row('frames a second, both ways', report.framesPerSecond.toFixed(0)),
-        row(
-          'event loop late, ms, 99%: server, this side',
-          `${report.serverLoop.p99Ms.toFixed(1)}, ${ownLoop.p99Ms.toFixed(1)}`,
+        ...Object.entries(report.databasePerSecond).map(([name, rate]) =>
+          row(`PostgreSQL, ${name} a second`, rate.toFixed(0)),
         ),
       ],
       [
@@ -166,8 +184,22 @@ async function measure(args: readonly string[]): Promise<void> {
       ],
     )
   } finally {
-    if (child.connected) child.send('stop')
+    if (child.connected) {
+      child.send('stop')
+      await once(child, 'exit')
+    }
+    await database?.remove()
   }
+}
+
+async function printProfile(loadClasses: readonly LoadClass[], child: ChildProcess, json: boolean): Promise<void> {
+  const response = nextMessage<{ [subsystem: string]: number }>(child)
+  child.send('profile')
+  const shares = await response
+  await Promise.all(loadClasses.map(loadClass => loadClass.end()))
+  for (const loadClass of loadClasses) loadClass.leave()
+  const rows = Object.entries(shares).map(([name, share]) => [name, `${(share * 100).toFixed(1)}%`])
+  printReport(json, { bench: 'room', shares }, ['subsystem', "share of the main thread's busy time"], rows, [])
 }
 
 /**

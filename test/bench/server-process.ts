@@ -7,6 +7,7 @@ import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { fileURLToPath } from 'node:url'
 import { startServer } from '#server/start.ts'
 import { serverFlags } from '#server/tools/child.mjs'
+import { profileBySubsystem } from './room/profile.ts'
 
 /** Runs the server in its own process, so that benchmarks measure its resource use alone. */
 
@@ -21,15 +22,20 @@ export interface LoopDelay {
   p99Ms: number
   worstMs: number
 }
-/** CPU time since the process started, current memory, and event loop delay since the previous request. */
+/** CPU time of all threads since the process started, and current memory. */
 export interface Usage {
   cpuMs: number
   rssMb: number
-  loop: LoopDelay
+}
+
+export function readUsage(): Usage {
+  const { user, system } = process.cpuUsage()
+  return { cpuMs: (user + system) / 1_000, rssMb: process.memoryUsage.rss() / 1_048_576 }
 }
 
 /**
  * Monitors this process's event loop. Each call of the returned function reports the period since the previous call.
+ * It wakes the process every millisecond, so do not use it in one whose CPU time is measured.
  */
 export function monitorEventLoop(): () => LoopDelay {
   const histogram = monitorEventLoopDelay({ resolution: LOOP_RESOLUTION_MS })
@@ -46,11 +52,16 @@ export function monitorEventLoop(): () => LoopDelay {
   }
 }
 
-/** Runs the server, reports its port to the parent, and answers `requestUsage`, `heap` and `stop` messages. */
+/** Runs the server, reports its port to the parent, and answers `usage`, `heap`, `profile` and `stop` messages. */
 export async function serve(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
-  const running = await startServer({ port: 0, host: '127.0.0.1', folder })
-  const loop = monitorEventLoop()
+  const running = await startServer({
+    port: 0,
+    host: '127.0.0.1',
+    folder,
+    databaseUrl: process.argv[3],
+    trustedProxies: 'loopback',
+  })
   process.send?.(running.port)
   process.on('message', message => {
     if (message === 'stop') {
@@ -64,18 +75,17 @@ export async function serve(): Promise<void> {
       globalThis.gc?.()
       return void process.send?.(process.memoryUsage().heapUsed / 1_048_576)
     }
-    const { user, system } = process.cpuUsage()
-    process.send?.({
-      cpuMs: (user + system) / 1_000,
-      rssMb: process.memoryUsage().rss / 1_048_576,
-      loop: loop(),
-    } satisfies Usage)
+    if (message === 'profile') return void profileBySubsystem().then(shares => process.send?.(shares))
+    process.send?.(readUsage())
   })
 }
 
-/** Runs a benchmark file as a child process with `flag`. A server gets the same Node options as under `npm start`. */
-export function forkBenchProcess(url: string, flag = SERVE): ChildProcess {
-  return fork(fileURLToPath(url), [flag], {
+/**
+ * Runs a benchmark file as a child process with `flag`. A server gets the same Node options as under `npm start`, and
+ * uses SQLite unless `databaseUrl` is given.
+ */
+export function forkBenchProcess(url: string, flag = SERVE, databaseUrl?: string): ChildProcess {
+  return fork(fileURLToPath(url), databaseUrl === undefined ? [flag] : [flag, databaseUrl], {
     execArgv: flag === SERVE ? [...serverFlags, '--expose-gc'] : [],
     env: { ...process.env, LOG_LEVEL: 'warn' },
   })

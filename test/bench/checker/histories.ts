@@ -120,15 +120,15 @@ export const largestOfModel = (fixtures: readonly HistoryFixture[], type: string
     .slice(0, 1)
 
 /**
- * Generates a million answered operations by 30 clients on one register, with unique written values. In the `wrong`
+ * Generates `count` answered operations by 30 clients on one register, with unique written values. In the `wrong`
  * variant, the last read returns the first read's value.
  */
-export function generateMillionOps(): { right: HistoryFixture; wrong: HistoryFixture } {
+export function generateRegisterHistories(count: number): { right: HistoryFixture; wrong: HistoryFixture } {
   const operations = operationsOf(
     generateTraffic(1, {
       clients: 30,
       keys: 1,
-      operations: 1_000_000,
+      operations: count,
       values: null,
       lostPerMille: 0,
       wrongPerMille: 0,
@@ -142,7 +142,7 @@ export function generateMillionOps(): { right: HistoryFixture; wrong: HistoryFix
     operation === stale ? { ...operation, result: first!.result } : operation,
   )
   return {
-    right: { name: 'a million, right', history: { model, operations }, linearizable: true },
-    wrong: { name: 'a million, wrong', history: { model, operations: corrupted }, linearizable: false },
+    right: { name: `${count}, right`, history: { model, operations }, linearizable: true },
+    wrong: { name: `${count}, wrong`, history: { model, operations: corrupted }, linearizable: false },
   }
 }

@@ -53,6 +53,8 @@ export interface FrameSize {
  */
 const unread: { frame: Frame; read(frame: Frame): void }[] = []
 let isReading = false
+/** Numbers the instructors' addresses, because the server limits the new classes of one address. */
+let classCount = 0
 
 function deferRead(frame: Frame, read: (frame: Frame) => void): void {
   unread.push({ frame, read })
@@ -90,7 +92,7 @@ export class LoadClass {
   /** Opens the class, joins the students and starts a round. */
   async begin(url: string): Promise<void> {
     const { title, students } = this.plan
-    const { code, secret } = await openClassAt(url, title)
+    const { code, secret } = await openClassAt(url, title, { 'x-forwarded-for': `192.0.2.${++classCount}` })
     this.#instructor = await LoadClient.join(url, code, { role: 'instructor', secret }, frame =>
       this.#handleInstructorFrame(frame),
     )

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { createServer, connect } from 'node:net'
 import type { AddressInfo } from 'node:net'
-import { forkBenchProcess, nextMessage } from '../server-process.ts'
+import { forkBenchProcess, nextMessage, percentile } from '../server-process.ts'
 import { timestampUncertaintyMs } from './stall-detector.ts'
 import type { Delivery } from './match.ts'
 
@@ -38,6 +38,14 @@ export function runReferenceProcess(): void {
     })
   })
   server.listen(0, '127.0.0.1', () => process.send?.((server.address() as AddressInfo).port))
+}
+
+/** Returns the 99th percentile of the reference's absolute error in ms, the unit of the limits on delays. */
+export function referenceErrorMs(deliveries: readonly Delivery[]): number {
+  return percentile(
+    deliveries.map(({ requestedMs, measuredMs }) => Math.abs(measuredMs - requestedMs)),
+    99,
+  )
 }
 
 /** Starts the reference process. `stop` ends it and returns the measurements. */

@@ -2,8 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { WebSocket, WebSocketServer } from 'ws'
-import { forkBenchProcess, sleep, nextMessage, requestUsage } from '../server-process.ts'
-import type { Usage } from '../server-process.ts'
+import { forkBenchProcess, sleep, nextMessage, readUsage, requestUsage } from '../server-process.ts'
 
 /**
  * Flag that starts the reference for the load test: a `ws` server that only sends frames of the same sizes, at the same
@@ -42,14 +41,7 @@ export function runBareServer(): void {
   server.on('listening', () => process.send?.((server.address() as AddressInfo).port))
   process.on('message', (message: 'usage' | 'stop' | Frames) => {
     if (message === 'stop') process.exit(0)
-    if (message === 'usage') {
-      const { user, system } = process.cpuUsage()
-      return void process.send?.({
-        cpuMs: (user + system) / 1_000,
-        rssMb: process.memoryUsage().rss / 1_048_576,
-        loop: { p50Ms: 0, p99Ms: 0, worstMs: 0 },
-      } satisfies Usage)
-    }
+    if (message === 'usage') return void process.send?.(readUsage())
     replay(message, index =>
       connections[message.connections[index] ?? -1]?.send(Buffer.alloc(message.bytes[index] ?? 0)),
     )

@@ -136,10 +136,10 @@ export async function joinAt(url: string, code: string, options: JoinOptions): P
   return page
 }
 
-export async function openClassAt(url: string, title = 'Distributed systems'): Promise<CreatedClass> {
+export async function openClassAt(url: string, title = 'Distributed systems', headers = {}): Promise<CreatedClass> {
   const response = await fetch(`${url}/api/classes`, {
     method: 'POST',
-    headers: { 'content-type': 'application/json' },
+    headers: { 'content-type': 'application/json', ...headers },
     body: JSON.stringify({ title }),
   })
   return (await response.json()) as CreatedClass
