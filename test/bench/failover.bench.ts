@@ -66,6 +66,7 @@ try {
       `${lost.length} of ${acknowledged} acknowledged actions lost. Limit: ${LEASES_MAX} leases. ${isOk ? 'ok' : 'NOT OK'}`,
     ],
   )
+  process.exitCode = isOk ? 0 : 1
 } finally {
   programs.killAll()
   rmSync(folder, { recursive: true, force: true })

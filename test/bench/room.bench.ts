@@ -183,6 +183,7 @@ async function measure(): Promise<void> {
         `${(elapsedMs / 1_000).toFixed(0)} s of rounds at L2 and the usual speed, ${added.length} deliveries between two students. All students are in this one process, whose own delays are in the metrics.`,
       ],
     )
+    process.exitCode = report.cpuRatio <= LIMITS.cpuRatio && report.addedP99Ratio <= LIMITS.addedP99Ratio ? 0 : 1
   } finally {
     if (child.connected) {
       child.send('stop')

@@ -40,7 +40,7 @@ export async function runSustainedLoad(
     { bench: 'room', students, rounds, acts, lost, heapMb, growth },
     [`${students} students for ${rounds} rounds of 5 minutes`, 'metric', 'limit', ''],
     [
-      ['lines lost', `${lost}`, '0', lost === 0 ? 'holds' : 'FALLS SHORT'],
+      ['connections lost', `${lost}`, '0', lost === 0 ? 'holds' : 'FALLS SHORT'],
       [`heap after round ${WARM_UP_ROUNDS}, MB`, (heapMb[WARM_UP_ROUNDS - 1] ?? NaN).toFixed(1), '', ''],
       [
         'growth of the heap since then',

@@ -29,7 +29,7 @@ export const skipCoachButton = (page: Page): Locator => page.getByRole('button',
 /** Opens the coach from a class's lobby or first briefing. */
 export async function openCoach(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Practise a few situations' }).click()
-  await page.getByText('Practice 1 of 3').waitFor()
+  await page.getByText(/Practice 1 of \d/).waitFor()
 }
 
 /** In a class's first briefing of a mission and role, skips the coach and waits for the rules. */
