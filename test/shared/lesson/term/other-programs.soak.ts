@@ -107,7 +107,7 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     ['es-MX', ',', 2058, { ...labelContext, language: 'es', t: spanish }],
     ['de-CH', ';', 2055, labelContext],
   ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language, context) => {
-    const { careless: unescaped, ...actual } = openInLibreOffice(
+    const { unescaped, ...actual } = openInLibreOffice(
       {
         ...filesFor(locale, context),
         unescaped: `2024-03-04${separator}=1+1${separator}7${csvDialectFor(locale).decimalMark === ',' ? '.' : ','}5\r\n`,
@@ -122,7 +122,7 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     expect(actual['students']?.slice(1, 4)).toEqual([
       ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100, verified, "'007"],
       ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75, verified, "'008"],
-      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null, unverified],
+      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null, unverified, null],
     ])
     for (const [table, text] of Object.entries(filesFor('en', context))) {
       // The time of a violation is correctly detected as a time.
