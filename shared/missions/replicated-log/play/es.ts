@@ -62,7 +62,7 @@ export const spanish: PlayText = {
     accept: 'Aceptar',
     reject: 'Rechazar',
     truncate: 'Borrar y aceptar',
-    requestVote: (node, term) => `${node} pide tu voto en el mandato ${term}.`,
+    requestVote: (node, term) => `${node} pide tu voto (mandato ${term}).`,
     lateRequestVote: (node, term) => `Llega tarde: ${node} pedía tu voto en el mandato ${term}.`,
     alreadyLeads: node => `${node} ya lidera.`,
     votedFor: node => `Votaste por ${node}.`,
