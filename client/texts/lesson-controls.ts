@@ -103,7 +103,6 @@ export const english = {
   },
   share: {
     title: 'Share',
-    button: 'Share links',
     join: 'Students join here',
     projector: 'The projector view',
     projectorNote: 'It has no names and no controls.',

@@ -99,7 +99,6 @@ export const texts: Translation<typeof english> = {
   },
   share: {
     title: 'Compartir',
-    button: 'Compartir enlaces',
     join: 'Los estudiantes entran aquí',
     projector: 'La vista del proyector',
     projectorNote: 'No tiene nombres ni botones.',
