@@ -1,7 +1,7 @@
 import { courseEntries } from '#shared/missions/registry.ts'
 import { expectOk, joinAt, openClassAt, startRound, until } from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
-import { showClassActions } from '../e2e/instructor/steps.ts'
+import { showClassActions, showDrawerSection } from '../e2e/instructor/steps.ts'
 
 /** Tours the course map: for a new class, after two missions in Spanish with the light theme, and in solo practice. */
 export async function tourCourse({ url, capture, visit }: TourContext): Promise<void> {
@@ -24,7 +24,8 @@ export async function tourCourse({ url, capture, visit }: TourContext): Promise<
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
   }
   await instructorView.goto(`${url}/instructor?lang=es#${code}`)
-  await instructorView.getByRole('button', { name: 'Mapa del curso' }).click()
+  const drawer = await showDrawerSection(instructorView, 'Próxima ronda')
+  await drawer.getByRole('combobox', { name: 'Misión' }).selectOption('course-map')
   await instructorView.getByText('Jugadas: 2').waitFor()
   await instructorView.getByRole('radio', { name: /^Elección/ }).check()
   await capture('course-played-light-es', instructorView, true)

@@ -87,7 +87,7 @@ export async function tourInstructorDialogs({
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('dialog').waitFor({ state: 'hidden' })
   await showSection(instructorView, 'class')
-  await instructorView.getByRole('button', { name: 'Share links' }).click()
+  await instructorView.getByRole('button', { name: 'Share', exact: true }).click()
   await instructorView.getByRole('dialog').waitFor()
   await capture('instructor-share', instructorView)
   await instructorView.keyboard.press('Escape')

@@ -68,11 +68,12 @@ export async function tourQuestions({ url, capture, visit }: TourContext): Promi
 
   await press('Ask')
   await instructorView.getByRole('radio', { name: 'Before and after' }).click()
-  await press('Open')
+  // Both surveys can be opened now, and the pre-course one comes first.
+  await instructorView.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).first().click()
   for (const [index] of CORRECT_OPTIONS.entries()) {
     await student.locator('h3:focus', { hasText: `Question ${index + 1} of 8` }).waitFor()
     await student.keyboard.press('5')
-    await student.getByText('your answer').waitFor()
+    await student.getByText('your answer', { exact: true }).waitFor()
     if (index === 2) await capture('asking-survey', student)
     await student.keyboard.press('Enter')
   }
