@@ -1,5 +1,27 @@
-/** The ES2023 features that Chrome 109 lacks. Every page and worker imports this first. */
-import 'core-js/modules/es.array.to-reversed.js'
-import 'core-js/modules/es.array.to-sorted.js'
-import 'core-js/modules/es.array.to-spliced.js'
-import 'core-js/modules/es.array.with.js'
+// Adds the array methods of ES2023 that Chrome 109 lacks (ECMA-262, "Change Array by copy"). Every page and worker
+// imports this first. They are written out because core-js adds 3,800 files to the first install for these four.
+
+const methods = {
+  toReversed(this: unknown[]): unknown[] {
+    return [...this].reverse()
+  },
+  toSorted(this: unknown[], compare?: (a: unknown, b: unknown) => number): unknown[] {
+    return [...this].sort(compare)
+  },
+  toSpliced(this: unknown[], ...args: [start: number, deleteCount: number, ...items: unknown[]]): unknown[] {
+    const copy = [...this]
+    copy.splice(...args)
+    return copy
+  },
+  with(this: unknown[], index: number, value: unknown): unknown[] {
+    const position = index < 0 ? index + this.length : index
+    if (position < 0 || position >= this.length) throw new RangeError(`Invalid index: ${index}`)
+    const copy = [...this]
+    copy[position] = value
+    return copy
+  },
+}
+
+for (const [name, value] of Object.entries(methods))
+  if (!(name in Array.prototype))
+    Object.defineProperty(Array.prototype, name, { value, writable: true, configurable: true })
