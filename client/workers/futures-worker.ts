@@ -1,7 +1,6 @@
 // A worker that simulates what-if continuations of a round. A fork branches off the round at some instant, and each of
 // its futures is one numbered run from there. The worker receives the round once, then requests for batches of futures.
 
-import '../boot/polyfills.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
@@ -51,11 +50,11 @@ async function handleRun(request: Extract<FuturesRequest, { kind: 'run' }>): Pro
   }
 }
 
-addEventListener('message', ({ data }: MessageEvent<FuturesRequest>) => {
+export function receive({ data }: MessageEvent<FuturesRequest>): void {
   if (data.kind === 'run') {
     void handleRun(data).then(response => postMessage(response))
     return
   }
   round = { round: data.round, mission: loadMission(data.round.recording.header.missionId) }
   runners.clear()
-})
+}

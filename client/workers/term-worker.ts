@@ -1,6 +1,5 @@
 // A worker that analyses recordings, given as text, for the table of a class's results over the academic term.
 
-import '../boot/polyfills.ts'
 import { config } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 
@@ -16,17 +15,16 @@ export interface TermRequest {
 export type TermResponse = RoundMetrics | null
 
 async function handleRequest({ text, storedFacts }: TermRequest): Promise<TermResponse> {
-  // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
-  // lost.
+  // The import is dynamic so that Zod is configured before the schemas are defined.
   const { computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
   return computeRoundMetrics(text, storedFacts)
 }
 
-addEventListener('message', ({ data }: MessageEvent<TermRequest>) => {
+export function receive({ data }: MessageEvent<TermRequest>): void {
   void handleRequest(data)
     .catch((error: unknown): TermResponse => {
       console.error(error)
       return null
     })
     .then(response => postMessage(response))
-})
+}

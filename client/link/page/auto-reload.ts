@@ -61,16 +61,3 @@ export function reloadForMissingFile(): void {
   }
   void pollServer()
 }
-
-/**
- * Reloads the page if a worker's script fails to load, which the browser reports only as an error event without a
- * message.
- */
-export function reloadOnWorkerLoadFailure(worker: Worker): Worker {
-  worker.addEventListener('error', ({ message }) => {
-    if (message) return
-    reloadForMissingFile()
-    reportError(new Error('a worker did not start'))
-  })
-  return worker
-}

@@ -1,7 +1,7 @@
 import type { ForkPlan } from '#shared/fork/change.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import type { FuturesResponse, FuturesRequest } from '../../workers/futures-worker.ts'
-import { reloadOnWorkerLoadFailure } from '../../link/page/auto-reload.ts'
+import { startWorker } from '../../link/page/start-worker.ts'
 
 /** The pool's interface to a worker. */
 export interface WorkerHandle {
@@ -112,9 +112,7 @@ export class WorkerPool {
 export function createWorkers(): WorkerHandle[] {
   const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency))
   return Array.from({ length: count }, () => {
-    const worker = reloadOnWorkerLoadFailure(
-      new Worker(new URL('../../workers/futures-worker.ts', import.meta.url), { type: 'module' }),
-    )
+    const worker = startWorker('futures')
     const handle: WorkerHandle = {
       post: message => worker.postMessage(message),
       onResponse: () => undefined,

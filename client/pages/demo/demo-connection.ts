@@ -8,7 +8,7 @@ import type {
   Moment,
   TourStatus,
 } from '#shared/wire/demo.ts'
-import { reloadOnWorkerLoadFailure } from '../../link/page/auto-reload.ts'
+import { startWorker } from '../../link/page/start-worker.ts'
 import { texts } from '../../texts/demo.ts'
 import { language } from '../../texts/language.ts'
 
@@ -61,9 +61,7 @@ export class DemoConnection {
   }
 
   #start(): Worker {
-    const worker = reloadOnWorkerLoadFailure(
-      new Worker(new URL('../../../server/demo/worker.ts', import.meta.url), { type: 'module' }),
-    )
+    const worker = startWorker('demo')
     worker.addEventListener('message', ({ data }: MessageEvent<MessageFromDemo>) => {
       if (worker !== this.#worker) return
       if (data.kind === 'opened') this.keys.value = data.keys
