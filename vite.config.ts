@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, join, relative } from 'node:path'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, defineConfig } from 'vite'
 import type { CSSOptions, Plugin, Rolldown } from 'vite'
@@ -196,8 +196,11 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: 'debrief', roots: [DEBRIEF], only: /\.tsx?$/, minShareCount: 2 },
 ]
 
+const topPrefix = top.replaceAll('\\', '/')
+/** Returns a module's path within the project. Grouping calls it very often, so it avoids `path.relative`. */
+const pathOf = (id: string): string => id.replaceAll('\\', '/').replace(topPrefix, '')
+
 function toCodeSplittingGroup({ name, roots, only = /./, minShareCount = 1 }: ChunkGroup) {
-  const pathOf = (id: string): string => relative(top, id).replaceAll('\\', '/')
   const nameOf = (id: string, context: Rolldown.ChunkingContext): string | null => {
     if (!only.test(pathOf(id))) return null
     // A set also iterates over what is added to it meanwhile.

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
   existsSync,
@@ -14,6 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pinnedNode, top } from './install.mjs'
+import { runProcess } from './process.mjs'
 
 // The worker of the demo class is built from `server`.
 const sources = ['client', 'server', 'shared', 'package-lock.json', 'tsconfig.json', 'vite.config.ts']
@@ -51,7 +51,7 @@ export const oddCharacter = /[#?%*$[\]{}]/.exec(top)?.[0]
 function runVite(folder, nodeFlags = []) {
   const program = join(folder, 'node_modules', 'vite', 'bin', 'vite.js')
   const config = ['--config', join(folder, 'vite.config.ts'), '--configLoader', 'native']
-  return spawnSync(pinnedNode, [...nodeFlags, program, 'build', ...config, '--logLevel', 'warn'], {
+  return runProcess(pinnedNode, [...nodeFlags, program, 'build', ...config, '--logLevel', 'warn'], {
     cwd: folder,
     stdio: ['ignore', 2, 2],
     // Always build for production, even when called from tests or in development.
@@ -63,12 +63,12 @@ function runVite(folder, nodeFlags = []) {
  * Runs Vite through a temporary symlink, to hide a path such as `#1 Distributed` from it. On Windows, a junction needs
  * no special privileges.
  */
-function runViteThroughLink() {
+async function runViteThroughLink() {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-'))
   const link = join(folder, 'top')
   symlinkSync(top, link, 'junction')
   try {
-    return runVite(link, ['--preserve-symlinks', '--preserve-symlinks-main'])
+    return await runVite(link, ['--preserve-symlinks', '--preserve-symlinks-main'])
   } finally {
     unlinkSync(link)
     rmdirSync(folder)
@@ -79,14 +79,14 @@ function runViteThroughLink() {
  * Builds the pages into dist/ if their sources have changed since the last build. All output goes to stderr. Exits the
  * process if the build fails.
  */
-export function ensureBuilt() {
+export async function ensureBuilt() {
   const hash = sourceHash()
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return
   process.stderr.write('Building the pages ...\n')
-  const vite = oddCharacter === undefined ? runVite(top) : runViteThroughLink()
-  if (vite.status !== 0) {
+  const exitCode = await (oddCharacter === undefined ? runVite(top) : runViteThroughLink())
+  if (exitCode !== 0) {
     process.stderr.write('The pages could not be built; the reason is above.\n')
-    process.exit(vite.status || 1)
+    process.exit(exitCode)
   }
   mkdirSync(join(top, 'dist'), { recursive: true })
   writeFileSync(stamp, hash)

@@ -59,14 +59,14 @@ function bench(name, ...args) {
 }
 
 const commands = {
-  start: (...args) => (ensureBuilt(), runOnPinnedNode([...serverFlags, join('server', 'main.ts'), ...args])),
-  build: () => (ensureBuilt(), 0),
-  'build:site': (...args) => (ensureBuilt(), runOnPinnedNode(['server/tools/build-site.ts', ...args])),
-  prepack: () => (ensureBuilt(), runOnPinnedNode(['server/tools/compile.ts'])),
+  start: (...args) => runOnPinnedNode([...serverFlags, 'server/tools/start.mjs', ...args]),
+  build: () => ensureBuilt().then(() => 0),
+  'build:site': (...args) => ensureBuilt().then(() => runOnPinnedNode(['server/tools/build-site.ts', ...args])),
+  prepack: () => ensureBuilt().then(() => runOnPinnedNode(['server/tools/compile.ts'])),
   dev: program('server/tools/dev.mjs'),
-  netsplit: (...args) => {
+  netsplit: async (...args) => {
     const serves = isServeCommand(args)
-    if (serves) ensureBuilt()
+    if (serves) await ensureBuilt()
     return runOnPinnedNode([...(serves ? serverFlags : []), join('server', 'cli.ts'), ...args])
   },
   typecheck: program('node_modules/typescript/bin/tsc'),

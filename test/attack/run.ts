@@ -32,7 +32,7 @@ function parseArgs(args: readonly string[]): { names: string[]; frames: number }
 
 const { names, frames } = parseArgs(process.argv.slice(2))
 process.env[browsers.chromium.variable] = ensureBrowser(browsers.chromium) ?? ''
-ensureBuilt()
+await ensureBuilt()
 const harness = await AttackHarness.open()
 const rows: string[][] = []
 let succeeded = 0

@@ -161,7 +161,7 @@ function toRow(result: Result): string[] {
 
 async function measure(): Promise<void> {
   const { json, parts, mission } = parseOptions()
-  ensureBuilt()
+  await ensureBuilt()
   const referenceMs = measureReferenceMs()
   const server = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()

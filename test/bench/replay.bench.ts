@@ -31,7 +31,7 @@ else await measure()
 
 async function measure(): Promise<void> {
   const { json, missions } = parseMissionArgs()
-  ensureBuilt()
+  await ensureBuilt()
   const child = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()
   try {

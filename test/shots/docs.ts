@@ -200,7 +200,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
 }
 
 ensureFfmpeg()
-ensureBuilt()
+await ensureBuilt()
 mkdirSync(FOLDER, { recursive: true })
 drawing.everyFrame = true
 const server = await startTestServer()

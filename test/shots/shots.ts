@@ -73,7 +73,7 @@ function parseArgs(args: readonly string[]): Options {
 }
 
 const { walk, only, part, outputDir, mock } = parseArgs(process.argv.slice(2))
-ensureBuilt()
+await ensureBuilt()
 mkdirSync(outputDir, { recursive: true })
 const server = await startTestServer()
 const browser = await launch()

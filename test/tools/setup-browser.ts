@@ -2,8 +2,8 @@ import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser, findBrowser } from './browsers.ts'
 
 /** Vitest global setup of the browser journeys: builds the pages and finds or installs Chromium. Throws without it. */
-export default function setUpBrowser(): void {
-  ensureBuilt()
+export default async function setUpBrowser(): Promise<void> {
+  await ensureBuilt()
   if ((findBrowser(browsers.headless) ?? findBrowser(browsers.chromium)) !== null) return
   if ((ensureBrowser(browsers.headless) ?? ensureBrowser(browsers.chromium)) === null)
     throw new Error(

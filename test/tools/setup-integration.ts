@@ -6,8 +6,8 @@ import { ensurePgBouncer, ensurePostgres, postgresVariable } from './postgres.ts
  * Vitest global setup of the integration tier and the soak: builds the pages, and finds or installs the browsers,
  * PostgreSQL and PgBouncer. Tests that need a missing program are skipped.
  */
-export default function setUpIntegration(): void {
-  ensureBuilt()
+export default async function setUpIntegration(): Promise<void> {
+  await ensureBuilt()
   for (const browser of Object.values(browsers))
     if (ensureBrowser(browser) === null)
       console.log(`${browser.title} not found: install it or set ${browser.variable}.`)

@@ -100,3 +100,12 @@ test('an interrupted install is repeated', () => {
   for (const path of ['.package-lock.json', 'vitest/program']) rmSync(join(project, 'node_modules', path))
   expect([installFor('all').status, has('vitest/program')]).toEqual([0, true])
 })
+
+test('a plain install follows if the registry has no archive at the usual address', () => {
+  const npm = run('sh', ['-c', 'command -v npm']).stdout.trim()
+  const script = `#!/bin/sh\ncase "$*" in *--ignore-scripts*) echo 'code E404'; exit 1;; esac\nexec '${npm}' "$@"\n`
+  mkdirSync(join(project, 'other'))
+  writeFileSync(join(project, 'other/npm'), script, { mode: 0o755 })
+  const { status } = installFor('serve', { PATH: `${join(project, 'other')}:${process.env['PATH']}` })
+  expect([status, has('.bin/node'), has('vitest')]).toEqual([0, true, true])
+})
