@@ -44,7 +44,7 @@ export async function buildSite(dist: string, folder: string, projectUrl = ''): 
     throw new Error(`Expected the project's URL, such as https://example.org/netsplit, but got "${projectUrl}".`)
   const files = new Map<string, string | Buffer>()
   for (const name of readdirSync(join(dist, 'assets')).toSorted())
-    if (!name.endsWith('.gz')) files.set(`assets/${name}`, readFileSync(join(dist, 'assets', name)))
+    files.set(`assets/${name}`, readFileSync(join(dist, 'assets', name)))
 
   const head = `<link rel="home" href="./"><meta name="static-site" content="${projectUrl}">`
   const readPage = (name: string, script = '<script defer src="./register.js"></script>'): string =>

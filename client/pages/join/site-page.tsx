@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { VERSION } from '#shared/version.ts'
 import { Icon } from '../../components/icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { currentPath, pathTo, projectUrl } from '../../link/page/paths.ts'
@@ -90,7 +91,10 @@ export function SitePage({ title, picture, languages }: SitePageProps) {
           <p>{texts.privacy}</p>
           <OfflineStatus />
         </section>
-        <p class="join-links">{languages}</p>
+        <p class="join-links">
+          {languages}
+          <span translate={false}>v{VERSION}</span>
+        </p>
       </footer>
     </div>
   )
