@@ -274,6 +274,8 @@ export default defineConfig(({ command }) => ({
     // Browsers without `modulepreload` just load the same files a little later.
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      // File hashes depend on module paths relative to this directory, which must be the symlink if there is one.
+      cwd: top,
       // Suppresses the plugin timing warning, which a first start on a busy machine would print.
       checks: { bundlerTimings: false },
       input: pages.map(page => join(client, page)),
