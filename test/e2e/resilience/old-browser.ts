@@ -50,7 +50,7 @@ export async function emulateOldestBrowser(context: BrowserContext): Promise<voi
   const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData
   const script = `(${String(deleteFeatures)})(${JSON.stringify([api, javascript['builtins']!].flatMap(features => findTooNewFeatures(features)))});`
   await context.addInitScript(script)
-  await context.route('**/assets/*-worker-*.js', async route => {
+  await context.route(/\/assets\/worker-[\w-]{8}\.js$/, async route => {
     const response = await route.fetch()
     await route.fulfill({ contentType: 'text/javascript', body: script + (await response.text()) })
   })
