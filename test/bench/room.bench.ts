@@ -29,8 +29,8 @@ const STUDENTS = 2_000
 const STUDENTS_MAX = 4_000
 const SETTLE_MS = 15_000
 const SECONDS = 40
-/** Limits, as multiples of the references. */
-const LIMITS = { addedP99Ratio: 15, cpuRatio: 2 }
+/** The limits on time are multiples of the references. The traffic to a student does not depend on the machine. */
+const LIMITS = { addedP99Ratio: 15, cpuRatio: 2, kbPerSecond: 2 }
 /** Maximum WebSocket framing overhead of a server message. */
 const FRAME_BYTES = 4
 const RESPONSE_TYPES: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
@@ -171,7 +171,12 @@ async function measure(): Promise<void> {
           `${LIMITS.cpuRatio}`,
           report.cpuRatio <= LIMITS.cpuRatio,
         ),
-        row('KB a second to a student', report.kbPerSecond.toFixed(2)),
+        row(
+          'KB a second to a student',
+          report.kbPerSecond.toFixed(2),
+          `${LIMITS.kbPerSecond}`,
+          report.kbPerSecond <= LIMITS.kbPerSecond,
+        ),
         row('memory, MB', report.rssMb.toFixed(0)),
         row('frames a second, both ways', report.framesPerSecond.toFixed(0)),
         ...Object.entries(report.databasePerSecond).map(([name, rate]) =>
@@ -183,7 +188,8 @@ async function measure(): Promise<void> {
         `${(elapsedMs / 1_000).toFixed(0)} s of rounds at L2 and the usual speed, ${added.length} deliveries between two students. All students are in this one process, whose own delays are in the metrics.`,
       ],
     )
-    process.exitCode = report.cpuRatio <= LIMITS.cpuRatio && report.addedP99Ratio <= LIMITS.addedP99Ratio ? 0 : 1
+    const limited = Object.keys(LIMITS) as (keyof typeof LIMITS)[]
+    process.exitCode = limited.every(name => report[name] <= LIMITS[name]) ? 0 : 1
   } finally {
     if (child.connected) {
       child.send('stop')
