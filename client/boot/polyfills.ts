@@ -1,5 +1,5 @@
 // Adds the array methods of ES2023 that Chrome 109 lacks (ECMA-262, "Change Array by copy"). Every page and worker
-// imports this first. They are written out because core-js adds 3,800 files to the first install for these four.
+// imports this first. core-js has them too, but would add 3,800 files to the first install.
 
 const methods = {
   toReversed(this: unknown[]): unknown[] {

@@ -74,6 +74,8 @@ const failureMarker = join(modules, '.netsplit-incomplete')
 const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 200 : 3_000
 
 const readJson = path => JSON.parse(readFileSync(path, 'utf8'))
+/** Returns the name of the package at a path of the lock file. */
+const nameAt = path => path.replace(/^.*node_modules\//, '')
 const manifest = () => readJson(join(top, 'package.json'))
 
 function installedVersion(folder) {
@@ -183,12 +185,12 @@ function mergeInto(target, source) {
 }
 
 /**
- * Adds each archive's usual address in the user's registry to a lock file. Ours names no registry, so npm would first
- * download every package's list of versions, which takes a quarter of its time.
+ * Adds each archive's usual address in the user's registry to a lock file. package-lock.json has no addresses, so npm
+ * would first download every package's list of versions, which takes a quarter of the install's time.
  */
 function addAddresses(lock, settings) {
   for (const [path, entry] of Object.entries(lock.packages)) {
-    const name = entry.name ?? path.replace(/^.*node_modules\//, '')
+    const name = entry.name ?? nameAt(path)
     const registry = settings[`${name.split('/')[0]}:registry`] ?? settings.registry
     if (path !== '' && registry !== undefined)
       entry.resolved ??= `${registry.replace(/\/$/, '')}/${name}/-/${name.split('/').at(-1)}-${entry.version}.tgz`
@@ -288,6 +290,6 @@ export async function ensureInstalled(scope) {
   if (stillMissing === undefined) return
   mkdirSync(modules, { recursive: true })
   writeFileSync(failureMarker, lockHash)
-  const name = stillMissing.replace(/^.*node_modules\//, '')
+  const name = nameAt(stillMissing)
   fail(`npm did not install all of ${name}; check the settings in \`npm config list\`, then run: ${MANUAL_INSTALL}`)
 }

@@ -160,18 +160,18 @@ async function measure(): Promise<void> {
       [
         ...classes.map(item => rowOf(`${item.title}, ${item.students}`, item)),
         rowOf(`all ${students}`, all),
-        rowOf('  timestamped in time', reliable),
+        rowOf('  reliable timestamps', reliable),
         rowOf('bare setTimeout', reference),
-        rowOf('  timestamped in time', reference.reliable),
+        rowOf('  reliable timestamps', reference.reliable),
       ],
       [
         '',
         `${(elapsedMs / 1_000).toFixed(0)} s with ${students} students at L2 who acted ${results.reduce((sum, item) => sum + item.acts, 0)} times. Measured: from the frame that told the sender's page that its node sent a`,
         "message to the frame that told the receiver's page that it came; requested: the travel time that was drawn, over the speed.",
-        'Timestamped in time: both frames were, as far as this process knows from the timer ticks that it did not miss. The rest it may have seen late, and then a delay seems short.',
+        'Reliable timestamps: this process was not stalled when either frame arrived. A stall can make a delay seem too short.',
         `Left out by the facts: ${results.reduce((sum, item) => sum + item.deferred, 0)} that a paused node got later; with a bot at one end, or before or after the time: not counted.`,
         `Server: ${(resources.cpuShare * 100).toFixed(0)}% of a core, ${resources.rssMb.toFixed(0)} MB. This process's event loop was late by ${formatLoopLag(ownLoop)}. Load average ${resources.loadAverage.map(item => item.toFixed(1)).join(', then ')}.`,
-        `As multiples of the 99% error of bare setTimeout (${unitMs.toFixed(2)} ms): mean ${ratios.mean.toFixed(1)} (limit ${LIMITS.mean}), 99% ${ratios.p99.toFixed(1)} (limit ${LIMITS.p99}), earliest where timestamped in time ${ratios.early.toFixed(1)} (limit ${LIMITS.early}). ${isOk ? 'ok' : 'NOT OK'}`,
+        `As multiples of the 99% error of bare setTimeout (${unitMs.toFixed(2)} ms): mean ${ratios.mean.toFixed(1)} (limit ${LIMITS.mean}), 99% ${ratios.p99.toFixed(1)} (limit ${LIMITS.p99}), earliest with reliable timestamps ${ratios.early.toFixed(1)} (limit ${LIMITS.early}). ${isOk ? 'ok' : 'NOT OK'}`,
       ],
     )
     process.exitCode = isOk ? 0 : 1

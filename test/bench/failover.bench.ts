@@ -2,6 +2,7 @@
 // Node.js process that only listens. The reference for failover is the lease, which has to expire first.
 
 import { spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,7 +11,7 @@ import { LEASE_MS } from '#server/ownership/lease.ts'
 import { ServerProcesses } from '../server/harness/server-process.ts'
 import { runFailoverTest } from '../server/ownership/two-servers.ts'
 import { DatabaseServer } from '../server/store/database.ts'
-import { median, parseJsonFlag, printReport } from './measure.ts'
+import { checkRatio, median, parseJsonFlag, printReport } from './measure.ts'
 
 const STARTS = 3
 /** Three kills, then one stall. */
@@ -45,9 +46,10 @@ try {
     programs,
     await database.emptyUrl(),
     FAILURES,
-    max => Math.floor(Math.random() * max),
+    max => randomInt(max),
   )
-  const isOk = lost.length === 0 && Math.max(...failoverTimesMs) <= LEASES_MAX * LEASE_MS
+  const limit = checkRatio('Slowest failover', Math.max(...failoverTimesMs), LEASE_MS, LEASES_MAX)
+  const isOk = lost.length === 0 && limit.ok
   const row = (name: string, ms: number, referenceMs: number): string[] => [
     name,
     ms.toFixed(0),
@@ -61,10 +63,7 @@ try {
       ...Object.entries(startMs).map(([name, ms]) => row(`start-up, ${name}`, ms, startMs['bare Node.js'])),
       ...failoverTimesMs.map((ms, n) => row(`failover ${n + 1}, until everybody has rejoined`, ms, LEASE_MS)),
     ],
-    [
-      '',
-      `${lost.length} of ${acknowledged} acknowledged actions lost. Limit: ${LEASES_MAX} leases. ${isOk ? 'ok' : 'NOT OK'}`,
-    ],
+    ['', `${lost.length} of ${acknowledged} acknowledged actions were lost.`, limit.text],
   )
   process.exitCode = isOk ? 0 : 1
 } finally {

@@ -49,12 +49,10 @@ function usageError(): never {
 
 function parseOptions() {
   const [flag, text] = [{ type: 'boolean', default: false }, { type: 'string' }] as const
-  const integer = (value: string | undefined, min: number, max: number): number | null =>
-    value === undefined
-      ? null
-      : /^\d+$/.test(value) && Number(value) >= min && Number(value) <= max
-        ? Number(value)
-        : usageError()
+  const integer = (value: string | undefined, min: number, max: number): number | null => {
+    if (value === undefined) return null
+    return /^\d+$/.test(value) && Number(value) >= min && Number(value) <= max ? Number(value) : usageError()
+  }
   try {
     const { values } = parseArgs({
       options: { json: flag, postgres: flag, profile: flag, students: text, seconds: text, minutes: text },
