@@ -2,10 +2,11 @@ import { existsSync, readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { build, defineConfig } from 'vite'
+import { defineConfig } from 'vite'
 import type { CSSOptions, Plugin, Rolldown } from 'vite'
 import { replaceHasSelectors } from './client/boot/has-selector.ts'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
+import { injectBootScripts, loadLazyFiles, loadWorkerFiles } from './server/tools/loader-plugin.ts'
 
 const top = fileURLToPath(new URL('.', import.meta.url))
 const client = join(top, 'client')
@@ -114,35 +115,6 @@ function injectFallbackTexts(): Plugin {
   }
 }
 
-/** Inserts `client/boot` before each page's own script. It is built separately, for browsers without module support. */
-function injectBootScript(): Plugin {
-  let src: string | null = null
-  return {
-    name: 'inject-boot-script',
-    async renderStart() {
-      const { output } = (await build({
-        configFile: false,
-        logLevel: 'warn',
-        root: client,
-        resolve: { preserveSymlinks },
-        build: {
-          write: false,
-          target: 'es2015',
-          rolldownOptions: {
-            input: join(client, 'boot/main.ts'),
-            output: { format: 'iife' },
-            checks: { bundlerTimings: false },
-          },
-        },
-      })) as Rolldown.RolldownOutput
-      src = `./${this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source: output[0].code }))}`
-    },
-    // There is no boot script in development, where errors appear in the console.
-    transformIndexHtml: html =>
-      src === null ? html : html.replace('</title>', `</title><script defer src="${src}"></script>`),
-  }
-}
-
 /** Adds a fallback for each rule that uses `:has()`, for browsers without it: see `client/boot/has-selector.ts`. */
 const postcss: CSSOptions['postcss'] = {
   plugins: [
@@ -187,6 +159,7 @@ const MISSIONS = readdirSync(join(top, 'shared/missions'))
  * `shared/`: in one chunk, each would wait for the other.
  */
 const CHUNK_GROUPS: readonly ChunkGroup[] = [
+  { name: 'loader', roots: ['client/link/loader/lazy-import.ts'] },
   { name: 'first', roots: ['client/pages/join/main.tsx'], minShareCount: 2 },
   { name: 'second', roots: [PLAY_PAGE], only: /^shared\/|@preact\// },
   { name: 'common', roots: [PLAY_PAGE], only: /^client\/(link|localized|components\/hooks)\//, minShareCount: 2 },
@@ -240,7 +213,14 @@ export default defineConfig(({ command }) => ({
   // (`server/http/site/pages.ts`).
   base: './',
   appType: 'mpa',
-  plugins: [trimPhaser(), withoutSdkStorage(), prettyPaths(), injectFallbackTexts(), injectBootScript()],
+  plugins: [
+    trimPhaser(),
+    withoutSdkStorage(),
+    prettyPaths(),
+    injectFallbackTexts(),
+    injectBootScripts(),
+    loadLazyFiles(),
+  ],
   css: { postcss },
   resolve: {
     preserveSymlinks,
@@ -271,8 +251,6 @@ export default defineConfig(({ command }) => ({
     // The pages contain other projects' code, and the npm package distributes them.
     license: { fileName: 'third-party-licenses.md' },
     chunkSizeWarningLimit: 1200,
-    // Browsers without `modulepreload` just load the same files a little later.
-    modulePreload: { polyfill: false },
     rolldownOptions: {
       // File hashes depend on module paths relative to this directory, which must be the symlink if there is one.
       cwd: top,
@@ -284,7 +262,7 @@ export default defineConfig(({ command }) => ({
     },
   },
   // Workers load missions by dynamic import, which needs the ES format.
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [loadWorkerFiles()] },
   server: {
     port: 5173,
     proxy: {

@@ -1,7 +1,6 @@
 /**
  * Runs before every page, as a classic script that ten-year-old browsers can parse, so that no page fails silently.
- * Reports missing browser features, scripts that failed to load and uncaught errors. It does not depend on the page's
- * code.
+ * Reports missing browser features and uncaught errors. It does not depend on the page's code.
  */
 import './polyfills.ts'
 import { texts } from '../texts/boot.ts'
@@ -41,16 +40,11 @@ if (missingFeatures.length > 0)
 /** Tests whether a URL or stack trace refers to this origin. Extensions and translators inject their own scripts. */
 const isSameOrigin = (source: unknown): boolean => String(source).includes(location.origin)
 
-addEventListener(
-  'error',
-  ({ target, error, filename, message }) => {
-    if (target instanceof HTMLScriptElement && isSameOrigin(target.src)) showError(texts.missing, '')
-    // Browsers report a resize that is deferred to the next frame as an error. It is harmless.
-    else if (isSameOrigin(filename) && !message.includes('ResizeObserver loop'))
-      showError(texts.failed, String(error ?? message))
-  },
-  true,
-)
+addEventListener('error', ({ error, filename, message }) => {
+  // Browsers report a resize that is deferred to the next frame as an error. It is harmless.
+  if (isSameOrigin(filename) && !message.includes('ResizeObserver loop'))
+    showError(texts.failed, String(error ?? message))
+})
 addEventListener('unhandledrejection', ({ reason }: { reason?: Partial<Error> }) => {
   const isForeign = reason?.stack?.includes('://') === true && !isSameOrigin(reason.stack)
   if (reason instanceof Error && reason.name !== 'AbortError' && !isForeign) showError(texts.failed, String(reason))

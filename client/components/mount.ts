@@ -1,7 +1,6 @@
 import { render } from 'preact'
 import type { ComponentChildren } from 'preact'
 import { restrictBrowserTranslation } from './browser-translation.ts'
-import { reloadForMissingFile } from '../link/page/auto-reload.ts'
 
 let root: HTMLElement | null = null
 
@@ -9,7 +8,6 @@ let root: HTMLElement | null = null
 function initRoot(): HTMLElement | null {
   const element = document.getElementById('app')
   if (element === null) return null
-  addEventListener('vite:preloadError', reloadForMissingFile)
   restrictBrowserTranslation(element)
   element.replaceChildren()
   return element

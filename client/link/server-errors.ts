@@ -3,7 +3,7 @@
 // for them.
 
 import { texts } from '../texts/errors.ts'
-import { preload } from './page/auto-reload.ts'
+import { preload } from './loader/lazy-import.ts'
 
 /** Longest time that an error waits for its text. */
 const TEXT_TIMEOUT_MS = 3_000

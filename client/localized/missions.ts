@@ -16,11 +16,10 @@ async function load(id: string): Promise<Mission | null> {
   return mission
 }
 
-/** Loads a mission, or resolves to null for an unknown id. Rejects on a network error, and can then be called again. */
+/** Loads a mission, or resolves to null for an unknown id. Rejects if its file is missing. */
 export function loadMission(id: string): Promise<Mission | null> {
   const pending = loading.get(id) ?? load(id)
   loading.set(id, pending)
-  pending.catch(() => loading.delete(id))
   return pending
 }
 
@@ -32,25 +31,17 @@ export function getMissionIfLoaded(id: string): Mission | null {
   const cached = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
   if (cached === null)
     loadMission(id).catch(() => {
-      /* The page reports the lost connection separately. */
+      /* The loader reports the failure. */
     })
   return cached
 }
 
-/** Delay before a failed load is retried. */
-const RETRY_DELAY_MS = 1_000
-const loadWithRetry = (id: string): Promise<unknown> =>
-  loadMission(id).catch(() =>
-    new Promise(resolve => {
-      setTimeout(resolve, RETRY_DELAY_MS)
-    }).then(() => loadWithRetry(id)),
-  )
-
 /**
- * Returns a promise that resolves once the mission has loaded and never rejects. Returns null if it is already loaded.
+ * Returns a promise that resolves once the mission has loaded, or null if it already has. The promise stays pending if
+ * the file is missing, because the loader then reloads the page.
  */
 export const waitForMission = (id: string): Promise<unknown> | null =>
-  getMissionIfLoaded(id) === null ? loadWithRetry(id) : null
+  getMissionIfLoaded(id) === null ? loadMission(id).catch(() => new Promise(() => {})) : null
 
 /** Loads all missions, keyed by id in registry order. */
 export async function loadAllMissions(): Promise<{ readonly [id: string]: Mission }> {

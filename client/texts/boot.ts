@@ -8,7 +8,6 @@ export const english = {
     `Use Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`,
   failed:
     'Something on this page has failed. Reload it: you keep your seat or your class. If it fails again, report this:',
-  missing: 'Part of this page did not load. Check your network, then reload the page.',
   reload: 'Reload',
   close: 'Close',
 }

@@ -6,6 +6,7 @@ export const english = {
   open: 'Practise a few situations',
   openAgain: 'Practise again',
   note: 'One minute. Nothing is scored, and the class does not wait for you.',
+  loading: 'Loading the practice.',
   notLoaded: 'The practice did not load. Check your network, then reload the page.',
   skip: 'Skip practice',
   paused: 'Paused',

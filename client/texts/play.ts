@@ -27,6 +27,7 @@ export const english = {
   light: 'Light colours',
   dark: 'Dark colours',
   networkNote: 'Your real connection to the server. It is not part of the game.',
+  loadingMission: 'Loading the mission.',
   connecting: 'Finding your class.',
   joinsAfterRound: 'Keep this page open. You will join when this round ends.',
   noSeatNow: 'Every seat of this round is taken. You play in the next one.',

@@ -2,6 +2,7 @@
 // so one entry point keeps the missions from being built and downloaded once per program.
 
 import '../boot/polyfills.ts'
+import { importChunks } from '../link/loader/import-chunks.ts'
 
 const PROGRAMS = {
   futures: () => import('./futures-worker.ts'),
@@ -11,9 +12,28 @@ const PROGRAMS = {
 }
 export type WorkerName = keyof typeof PROGRAMS
 
-const loading: Promise<{ receive(event: MessageEvent): void }> = PROGRAMS[self.name as WorkerName]()
+/** What a worker tells its page about its files. Its program's own messages are objects. */
+export type WorkerLoadState = 'started' | 'ready' | 'failed'
 
-// The listener is added before the program has loaded, because a message that arrives without a listener is lost.
-addEventListener('message', event => {
-  loading.then(program => program.receive(event)).catch(reportError)
-})
+const notifyPage = (state: WorkerLoadState): void => postMessage(state)
+
+/** The build calls this before every `import()` of a worker: see `server/tools/loader-plugin.ts`. */
+async function loadChunks(files: readonly string[]): Promise<void> {
+  const urls = files.map(file => new URL(file, location.href).href)
+  try {
+    await importChunks(urls, () => notifyPage('failed'))
+  } catch (error) {
+    notifyPage('failed')
+    throw error
+  }
+}
+
+async function run(): Promise<void> {
+  notifyPage('started')
+  const program: { receive(event: MessageEvent): unknown } = await PROGRAMS[self.name as WorkerName]()
+  addEventListener('message', event => void Promise.resolve(program.receive(event)).catch(reportError))
+  notifyPage('ready')
+}
+
+Object.assign(globalThis, { loadChunks })
+run().catch(reportError)

@@ -163,7 +163,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     const context = await app.browser.newContext()
     try {
       const page = await context.newPage()
-      await page.route('**/*.js', route => route.abort())
+      await page.route('**/*.js', route => route.fulfill({ contentType: 'text/javascript', body: '' }))
       await page.goto(app.served.url)
       const warning = page.locator('.is-late')
       expect(await warning.isVisible()).toBe(false)

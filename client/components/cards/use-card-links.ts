@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import type * as Links from './card-links.tsx'
-import { preload } from '../../link/page/auto-reload.ts'
+import { preload } from '../../link/loader/lazy-import.ts'
 
 /** Lazily loads the card link components. Returns null until they have loaded, and when offline. */
 export function useCardLinks(): typeof Links | null {

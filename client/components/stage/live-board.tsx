@@ -9,6 +9,7 @@ import { BoardHandles } from './board-handles.tsx'
 import type { Explored } from './board-handles.tsx'
 import { BoardPicture } from './board-picture.tsx'
 import { FogPanel } from './fog-panel.tsx'
+import { preload } from '../../link/loader/lazy-import.ts'
 import './live-board.css'
 
 const NOTHING_EXPLORED: Explored = {}
@@ -47,17 +48,15 @@ function BoardCanvas({ scene, inputs }: { scene: BoardScene; inputs: readonly un
   latest.current = scene
   const [isReady, setIsReady] = useState(false)
   useEffect(() => {
-    import('../../stage/board/mount-board.ts')
-      .then(({ mountBoard }) => {
-        if (container.current === null) return
-        renderer.current = mountBoard(
-          container.current,
-          () => latest.current,
-          () => setIsReady(true),
-        )
-      })
-      // The SVG picture stays, and the round can be played on it.
-      .catch(() => undefined)
+    void preload(async () => {
+      const { mountBoard } = await import('../../stage/board/mount-board.ts')
+      if (container.current === null) return
+      renderer.current = mountBoard(
+        container.current,
+        () => latest.current,
+        () => setIsReady(true),
+      )
+    })
     return () => renderer.current?.destroy()
   }, [])
   useEffect(() => renderer.current?.redraw(), inputs)

@@ -1,7 +1,5 @@
+import { download } from '../loader/download.ts'
 import { pathTo } from '../page/paths.ts'
-
-/** Delay before retrying when the server is unreachable or busy. */
-const RETRY_DELAY_MS = 2_000
 
 /**
  * Fetches a recording, or its stored facts, as text, and retries transient failures. Returns null if the server has
@@ -12,16 +10,6 @@ export async function fetchRecordingText(
   signal: AbortSignal,
   part: '' | '/facts' = '',
 ): Promise<string | null> {
-  while (!signal.aborted) {
-    const text = await fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}${part}`), { signal })
-      .then(response =>
-        response.ok ? response.text() : response.status === 429 || response.status >= 500 ? undefined : null,
-      )
-      .catch(() => undefined)
-    if (text !== undefined) return text
-    await new Promise(resolve => {
-      setTimeout(resolve, RETRY_DELAY_MS)
-    })
-  }
-  return null
+  const file = await download(pathTo(`/api/recordings/${encodeURIComponent(id)}${part}`), { signal }).catch(() => null)
+  return file?.status === 200 ? file.text : null
 }

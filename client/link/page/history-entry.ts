@@ -11,6 +11,8 @@ interface HistoryState {
   isNamesake?: boolean
   /** Unix time of the last automatic reload. */
   reloadedAtMs?: number
+  /** How many times in a row the page reloaded because its first files did not arrive. */
+  failedStarts?: number
 }
 
 export const getHistoryState = (): HistoryState => (history.state ?? {}) as HistoryState

@@ -4,7 +4,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient, NamesakeChoice } from '#shared/wire/messages.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { preload } from '../../link/page/auto-reload.ts'
+import { preload } from '../../link/loader/lazy-import.ts'
 import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
 import {

@@ -1,7 +1,7 @@
 import type { ForkPlan } from '#shared/fork/change.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import type { FuturesResponse, FuturesRequest } from '../../workers/futures-worker.ts'
-import { startWorker } from '../../link/page/start-worker.ts'
+import { startWorker } from '../../workers/start-worker.ts'
 
 /** The pool's interface to a worker. */
 export interface WorkerHandle {
@@ -112,13 +112,15 @@ export class WorkerPool {
 export function createWorkers(): WorkerHandle[] {
   const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency))
   return Array.from({ length: count }, () => {
-    const worker = startWorker('futures')
+    const starting = startWorker('futures')
     const handle: WorkerHandle = {
-      post: message => worker.postMessage(message),
+      post: message => void starting.then(worker => worker.postMessage(message)),
       onResponse: () => undefined,
-      terminate: () => worker.terminate(),
+      terminate: () => void starting.then(worker => worker.terminate()),
     }
-    worker.addEventListener('message', ({ data }: MessageEvent<FuturesResponse>) => handle.onResponse(data))
+    void starting.then(worker =>
+      worker.addEventListener('message', ({ data }: MessageEvent<FuturesResponse>) => handle.onResponse(data)),
+    )
     return handle
   })
 }

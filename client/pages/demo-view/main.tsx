@@ -1,9 +1,12 @@
 // One frame of the demo class. It cuts its window off from the server and from the browser's storage, and then loads a
 // real page into it: the one whose URL is in the fragment. That page is built and served as for any class, and does not
-// know that it is in the demo. This script imports no code, because the page's modules must not run before it has.
+// know that it is in the demo. This script imports only the loader, because the page's modules must run after it.
 
 import type { DemoResponse, MessageFromView, PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
 import type { Dial } from '../../link/room/join-room.ts'
+import { download } from '../../link/loader/download.ts'
+import { lazyImport } from '../../link/loader/lazy-import.ts'
+import { isAsset, listPageFiles } from '../../link/loader/page-files.ts'
 
 /** The time between two animation frames of a small view. */
 const SMALL_FRAME_MS = 400
@@ -99,7 +102,9 @@ function limitFrameRate(): void {
 function isolate(storedItems: Map<string, string>): void {
   Object.defineProperty(window, 'localStorage', { value: createMemoryStorage(storedItems) })
   Object.defineProperty(window, 'sessionStorage', { value: createMemoryStorage(new Map()) })
-  window.fetch = fetchFromDemoClass
+  const fetchFromNetwork = fetch.bind(window)
+  window.fetch = (input, init) =>
+    typeof input === 'string' && isAsset(input) ? fetchFromNetwork(input, init) : fetchFromDemoClass(input)
   globalThis.dialDemoClass = dialDemoClass
   redirectLinks()
 }
@@ -110,21 +115,16 @@ async function fetchPage({ pathname }: URL): Promise<Document> {
   const name = /^[a-z-]+/.exec(pathname.slice(root.pathname.length))?.[0] ?? 'index'
   // On the static site, the usual address of a class's page only explains that it needs a server.
   const folder = document.querySelector('meta[name="static-site"]') === null ? '' : 'demo-pages/'
-  const html = await (await fetch(new URL(`${folder}${name}.html`, root))).text()
+  const { text: html } = await download(new URL(`${folder}${name}.html`, root).href)
   return new DOMParser().parseFromString(html.replaceAll('="./', `="${root.href}`), 'text/html')
 }
 
-/** Adds the styles and modules of a page to this document. The styles come first, since pages measure their layout. */
+/** Adds the styles and modules of a page to this document. */
 async function adopt(page: Document): Promise<void> {
   document.documentElement.dataset['theme'] = page.documentElement.dataset['theme']
   document.querySelector('link[rel="home"]')?.remove()
-  const links = [...page.querySelectorAll('link')].map(link => document.head.appendChild(document.importNode(link)))
-  const styles = links.filter(({ rel }) => rel === 'stylesheet')
-  await Promise.all(styles.map(link => new Promise(resolve => void (link.onload = link.onerror = resolve))))
-  for (const script of page.querySelectorAll('script[type="module"][src]'))
-    document.head.append(
-      Object.assign(document.createElement('script'), { type: 'module', src: script.getAttribute('src') }),
-    )
+  document.head.append(...page.querySelectorAll('link[rel="home"]'))
+  await lazyImport(async () => {}, listPageFiles(page))
 }
 
 const parameters = new URLSearchParams(location.hash.slice(1))

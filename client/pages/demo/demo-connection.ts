@@ -8,7 +8,7 @@ import type {
   Moment,
   TourStatus,
 } from '#shared/wire/demo.ts'
-import { startWorker } from '../../link/page/start-worker.ts'
+import { startWorker } from '../../workers/start-worker.ts'
 import { texts } from '../../texts/demo.ts'
 import { language } from '../../texts/language.ts'
 
@@ -28,7 +28,7 @@ export class DemoConnection {
     addEventListener('message', ({ origin, data, ports }: MessageEvent<MessageFromView>) => {
       if (origin !== location.origin || ports.length === 0) return
       if (data.kind === 'navigate') this.linkedUrl.value = new URL(data.url)
-      else this.#worker.postMessage(data satisfies MessageToDemo, [...ports])
+      else this.#post(data, [...ports])
     })
   }
 
@@ -42,7 +42,7 @@ export class DemoConnection {
   goTo(moment: Moment): void {
     const isAhead = MOMENTS.indexOf(moment) > MOMENTS.indexOf(this.moment.value)
     if (!isAhead || this.status.value?.isOnScript === false) {
-      this.#worker.terminate()
+      void this.#worker.then(worker => worker.terminate())
       this.keys.value = this.status.value = null
       this.#worker = this.#start()
       this.setVisitorPlaying(this.#isVisitorPlaying)
@@ -56,19 +56,21 @@ export class DemoConnection {
     this.#post({ kind: 'visitor-plays', on })
   }
 
-  #post(message: MessageToDemo): void {
-    this.#worker.postMessage(message)
+  #post(message: MessageToDemo, ports: MessagePort[] = []): void {
+    void this.#worker.then(worker => worker.postMessage(message, ports))
   }
 
-  #start(): Worker {
-    const worker = startWorker('demo')
-    worker.addEventListener('message', ({ data }: MessageEvent<MessageFromDemo>) => {
-      if (worker !== this.#worker) return
-      if (data.kind === 'opened') this.keys.value = data.keys
-      else this.#receiveStatus(data.status)
+  #start(): Promise<Worker> {
+    const starting = startWorker('demo').then(worker => {
+      worker.addEventListener('message', ({ data }: MessageEvent<MessageFromDemo>) => {
+        if (starting !== this.#worker) return
+        if (data.kind === 'opened') this.keys.value = data.keys
+        else this.#receiveStatus(data.status)
+      })
+      worker.postMessage({ kind: 'open', title: texts.title, language } satisfies MessageToDemo)
+      return worker
     })
-    worker.postMessage({ kind: 'open', title: texts.title, language } satisfies MessageToDemo)
-    return worker
+    return starting
   }
 
   #receiveStatus(status: TourStatus): void {

@@ -105,13 +105,12 @@ async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task
   try {
     const mission = await loadMission(exercise.mission)
     if (mission === null) return { ok: false, reason: texts.unopened.mission }
+    // Browsers fetch a font only on first use, so preload them all. A fallback replaces one that does not arrive.
+    for (const font of document.fonts) font.load().catch(() => undefined)
     await Promise.all([
       import('../../stage/board/mount-board.ts'),
       import('../play/coach/coach.tsx'),
       mission.debrief.counterfactual?.load(),
-      // Browsers fetch a font only on first use, so preload them all. If web fonts are blocked, fallback fonts are
-      // used.
-      Promise.allSettled(Array.from(document.fonts, font => font.load())),
     ])
     return { ok: true, value: { ...details, task: { exercise, mission } } }
   } catch {

@@ -6,6 +6,7 @@ import { Icon } from '../../components/icon.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Stage } from '../../components/stage/stage.tsx'
 import { loadTheme } from '../../link/storage/seats.ts'
+import { preload } from '../../link/loader/lazy-import.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { createDemoPlayer } from '../../model/cluster/demo.ts'
 import { momentOf, START_ROUND_FROM_MS, START_ROUND_MISSION } from '../../model/cluster/start-round.ts'
@@ -18,9 +19,10 @@ const FRAME_MS_MAX = 500
 /** The fog leaves the stage clear. `stretch` is the aspect ratio of the picture in `join.css`. */
 const CLEARINGS = [{ x: 0.5, y: 0.5, radius: 0.51, clearFraction: 0.8, stretch: 4 / 3, isRectangular: true }]
 
-/** Loads all that the picture needs, and returns the picture. Rejects on a network error. */
+/** Loads all that the picture needs, and returns the picture. Rejects if a file is missing. */
 export async function loadLiveRound(): Promise<VNode | null> {
-  const [mission] = await Promise.all([loadMission(START_ROUND_MISSION), import('../../stage/mount.ts')])
+  await preload(() => Promise.all([loadMission(START_ROUND_MISSION), import('../../stage/mount.ts')]))
+  const mission = await loadMission(START_ROUND_MISSION)
   return mission && <LiveRound mission={mission} />
 }
 

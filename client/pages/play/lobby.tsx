@@ -15,16 +15,17 @@ import { OwnHomework, OwnRounds, useOwnWork } from './own-rounds.tsx'
 import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { CoachButton } from './coach/use-coach.tsx'
 import type { CoachControl } from './coach/use-coach.tsx'
+import { preload } from '../../link/loader/lazy-import.ts'
 
 const STAGE_PRELOAD_DELAY_MS = 1_500
 
 /** Preloads the large stage bundle while the student reads. */
 export function usePreloadStage(): void {
   useEffect(() => {
-    // Ignore a failure: the stage retries when it is needed and reports its own errors.
-    const timer = setTimeout(() => {
-      import('../../stage/board/mount-board.ts').catch(() => undefined)
-    }, STAGE_PRELOAD_DELAY_MS)
+    const timer = setTimeout(
+      () => void preload(() => import('../../stage/board/mount-board.ts')),
+      STAGE_PRELOAD_DELAY_MS,
+    )
     return () => clearTimeout(timer)
   }, [])
 }

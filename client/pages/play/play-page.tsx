@@ -153,7 +153,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
       ) : game.seating.value === null && game.student.studentId.value !== null ? (
         <NoSeatScreen game={game} coach={coach} />
       ) : (
-        <Waiting game={game} text={texts.connecting} />
+        <Waiting game={game} text={texts.loadingMission} />
       )
     case 'debrief':
       return <ClassDebrief game={game} lobby={lobby} />

@@ -12,6 +12,7 @@ import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '../../texts/replay.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts as common } from '../../texts/common.ts'
+import { download } from '../../link/loader/download.ts'
 
 // Our Content-Security-Policy forbids `eval`, and even zod's probe for it would be reported as a violation.
 config({ jitless: true })
@@ -34,6 +35,8 @@ export type LoadState =
 
 /** Largest recording that is loaded. */
 const BYTES_MAX = RECORDING_CHARS_MAX
+/** Failed requests after which the page offers a button to try again. */
+const ATTEMPTS_MAX = 3
 
 let loadCount = 0
 
@@ -62,17 +65,14 @@ export async function loadRecordingById(
   await reportingErrors(onState, signal, async () => {
     onState({ state: 'fetching', statusText: texts.fetching(0, 0) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
-    const response = await fetch(path, { signal, headers: await resolveKeyHeadersFor(id) }).catch(() => {
-      throw new LoadError(texts.failed.network, true)
-    })
+    const response = await downloadText(path, signal, await resolveKeyHeadersFor(id), (share, bytes) =>
+      onState({ state: 'fetching', statusText: texts.fetching(share, bytes) }),
+    )
     if (response.status === 404 || response.status === 400) throw new LoadError(texts.failed.unknown)
     if (response.status === 410) throw new LoadError(texts.links.expired)
     if (response.status === 409) throw new LoadError(texts.failed.running, true)
-    if (!response.ok) throw new LoadError(texts.failed.network, true)
-    const text = await readBody(response, (share, bytes) =>
-      onState({ state: 'fetching', statusText: texts.fetching(share, bytes) }),
-    )
-    await openRecording(text, `${id}.jsonl`, onState, signal, id)
+    if (response.status !== 200) throw new LoadError(texts.failed.network, true)
+    await openRecording(response.text, `${id}.jsonl`, onState, signal, id)
   })
 }
 
@@ -132,33 +132,27 @@ async function reportingErrors(
 }
 
 /** Reads a response body as text. The progress share is null if the length is unknown. */
-async function readBody(
-  response: Response,
-  onProgress: (share: number | null, bytes: number) => void,
-): Promise<string> {
-  const reader = response.body?.getReader()
-  if (reader === undefined) return response.text()
-  // Content-Length gives the compressed size, so it cannot measure the progress of a compressed body.
-  const length = response.headers.has('content-encoding') ? NaN : Number(response.headers.get('content-length') ?? NaN)
-  const decoder = new TextDecoder()
-  let text = ''
-  let bytes = 0
-  for (;;) {
-    const part = await reader.read().catch(() => {
-      throw new LoadError(texts.failed.network, true)
-    })
-    if (part.done) return text + decoder.decode()
-    bytes += part.value.byteLength
+function downloadText(
+  path: string,
+  signal: AbortSignal,
+  headers: HeadersInit = {},
+  showProgress?: (share: number | null, bytes: number) => void,
+): Promise<{ status: number; text: string }> {
+  function onProgress(bytes: number, response: Response): void {
     if (bytes > BYTES_MAX) throw new LoadError(texts.failed.broken)
-    text += decoder.decode(part.value, { stream: true })
-    onProgress(length > 0 ? Math.min(1, bytes / length) : null, bytes)
+    // Content-Length gives the compressed size, so it cannot measure the progress of a compressed body.
+    const length = response.headers.has('content-encoding') ? 0 : Number(response.headers.get('content-length'))
+    showProgress?.(length > 0 ? Math.min(1, bytes / length) : null, bytes)
   }
+  return download(path, { signal, headers, onProgress, attemptsMax: ATTEMPTS_MAX }).catch((error: unknown) => {
+    throw error instanceof LoadError ? error : new LoadError(texts.failed.network, true)
+  })
 }
 
 /** Fetches the facts that the server stored for a round, or returns null if it has none. */
 async function fetchStoredFacts(id: string, signal: AbortSignal): Promise<string | null> {
-  const response = await fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/facts`), { signal }).catch(() => null)
-  return response?.ok === true ? readBody(response, () => undefined) : null
+  const { status, text } = await downloadText(pathTo(`/api/recordings/${encodeURIComponent(id)}/facts`), signal)
+  return status === 200 ? text : null
 }
 
 async function openRecording(

@@ -25,7 +25,7 @@ export function localProgress(): CourseProgress {
   return { course: selectedCourse.value, played: new Set(bestStars.keys()), bestStars }
 }
 
-/** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
+/** Loads the mission named in the URL, or else the next one in the course. Rejects if a file is missing. */
 export async function loadInitialMission(): Promise<Mission> {
   const requested = findCourseEntry(new URLSearchParams(location.search).get('mission') ?? '')
   const entry = requested ?? nextMission(courseEntries, localProgress()) ?? courseEntries[0]

@@ -6,11 +6,11 @@ import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/solo.ts'
 import { loadInitialMission, loadRoundModule } from './load.ts'
 import { SoloPage } from './solo-page.tsx'
+import { preload } from '../../link/loader/lazy-import.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
 mount(<SoloPage defaultMission={await loadInitialMission()} />)
 // Preload everything a round needs during setup, so that the page then works offline.
-Promise.all([loadRoundModule(), import('../../stage/board/mount-board.ts'), import('../play/coach/coach.tsx')]).catch(
-  () => undefined,
-)
+loadRoundModule().catch(() => undefined)
+void preload(() => Promise.all([import('../../stage/board/mount-board.ts'), import('../play/coach/coach.tsx')]))

@@ -7,7 +7,6 @@ export const texts: Translation<typeof english> = {
     `Usa Chrome o Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, o uno más nuevo.`,
   failed:
     'Algo ha fallado en esta página. Vuelve a cargarla: conservas tu puesto o tu clase. Si falla otra vez, informa de esto:',
-  missing: 'Un archivo de esta página no ha llegado. Revisa tu red y vuelve a cargar la página.',
   reload: 'Volver a cargar',
   close: 'Cerrar',
 }

@@ -5,6 +5,7 @@ export const texts: Translation<typeof english> = {
   open: 'Practica unas situaciones',
   openAgain: 'Practica otra vez',
   note: 'Un minuto. No puntúa, y la clase no te espera.',
+  loading: 'Cargando la práctica.',
   notLoaded: 'La práctica no se cargó. Revisa tu red y recarga la página.',
   skip: 'Saltar la práctica',
   paused: 'En pausa',

@@ -25,6 +25,7 @@ export const texts: Translation<typeof english> = {
   light: 'Colores claros',
   dark: 'Colores oscuros',
   networkNote: 'La red real entre este ordenador y el servidor. No es parte del juego.',
+  loadingMission: 'Cargando la misión.',
   connecting: 'Buscando tu clase.',
   joinsAfterRound: 'Deja esta página abierta. Entrarás cuando termine esta ronda.',
   noSeatNow: 'Todos los puestos de esta ronda están ocupados. Juegas en la siguiente.',

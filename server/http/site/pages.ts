@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { gzip } from 'node:zlib'
 import type { Express, Request, Response } from 'express'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
 import { sendError } from '../errors.ts'
@@ -34,7 +36,8 @@ export function pageRoutes(
   { dist, build, basePath }: { dist: string; build: string; basePath: string | undefined },
 ): void {
   const sendNotFound = (response: Response): void => sendError(response, 404, { code: 'not-found' })
-  const send = async (name: string, { path, headers }: Request, response: Response): Promise<void> => {
+  const send = async (name: string, request: Request, response: Response): Promise<void> => {
+    const { path, headers } = request
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
     if (html === null) return sendNotFound(response)
     const rootUrl =
@@ -42,14 +45,17 @@ export function pageRoutes(
         ? '../'.repeat(Math.min(STEPS_UP_MAX, path.slice(1).split('/').length - 1)) || './'
         : `${basePath}/`
     // The demo page frames this one, which can reach neither a real class nor the browser's storage.
-    if (name === 'demo-view') response.set(securityHeaders(headers.host, 'same-origin'))
+    const framing = name === 'demo-view' ? 'same-origin' : 'never'
     response
+      .set(securityHeaders(headers.host, framing, /<script>(.*?)<\/script>/s.exec(html)?.[1]))
       .setHeader('Cache-Control', 'no-cache')
-      .send(
-        html
-          .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}"></head>`)
-          .replaceAll('="./', `="${rootUrl}`),
-      )
+      .vary('Accept-Encoding')
+      .type('html')
+    const page = html
+      .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}"></head>`)
+      .replaceAll('="./', `="${rootUrl}`)
+    if (request.acceptsEncodings('gzip') === false) response.send(page)
+    else response.setHeader('Content-Encoding', 'gzip').send(await promisify(gzip)(page))
   }
 
   router.use('/assets', serveAssets(join(dist, 'assets')))

@@ -1,6 +1,7 @@
 // Same-origin checks and security headers.
 
 import type { Response } from 'express'
+import { hash } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 import { sendError } from '../errors.ts'
 import { RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
@@ -50,16 +51,18 @@ const FRAMING = {
 
 /**
  * Returns the security headers for every response. None requires HTTPS, because a classroom may reach a laptop over
- * plain HTTP. `host` is the request's `Host` header.
+ * plain HTTP. `host` is the request's `Host` header. `inlineScript` is the only inline script that may run.
  */
 export function securityHeaders(
   host = '',
   framing: keyof typeof FRAMING = 'never',
+  inlineScript?: string,
 ): { readonly [name: string]: string } {
   // Older versions of Safari do not treat a WebSocket to the page's own server as 'self'.
   const socketSources = HOSTNAME_PATTERN.test(host) ? ` ws://${host} wss://${host}` : ''
+  const scriptHash = inlineScript === undefined ? '' : ` 'sha256-${hash('sha256', inlineScript, 'base64')}'`
   return {
-    'Content-Security-Policy': `default-src 'self'; img-src 'self' data: blob:; connect-src 'self'${socketSources}; object-src 'none'; base-uri 'none'; frame-ancestors ${FRAMING[framing].ancestors}; form-action 'self'`,
+    'Content-Security-Policy': `default-src 'self'; script-src 'self'${scriptHash}; img-src 'self' data: blob:; connect-src 'self'${socketSources}; object-src 'none'; base-uri 'none'; frame-ancestors ${FRAMING[framing].ancestors}; form-action 'self'`,
     'X-Content-Type-Options': 'nosniff',
     'X-Frame-Options': FRAMING[framing].option,
     'Referrer-Policy': 'no-referrer',

@@ -66,9 +66,9 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await page.addInitScript(breakNormalize)
     await page.goto(`${app.served.url}/preflight`)
     await page.getByText('The game fails in this browser.').waitFor()
-    await page.route('**/assets/index-*.js', route => route.abort())
-    await page.goto(app.served.url)
-    expect(await page.locator('.trouble').innerText()).toContain('did not load')
+    await page.route('**/assets/index-*.js', route => route.fulfill({ status: 404 }))
+    await page.goto(app.served.url, { waitUntil: 'commit' })
+    await page.getByRole('alert').getByText('did not load').waitFor()
   })
 
   test('matches the same elements with each :has() fallback as with the native rule', async () => {

@@ -66,11 +66,10 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     const page = await newIsolatedPage(app.browser)
     let loads = 0
     page.on('request', request => void (loads += Number(request.isNavigationRequest())))
-    await page.route('**/assets/mount-*', route => route.fulfill({ status: 404 }))
+    await page.route('**/assets/round-module-*', route => route.fulfill({ status: 404 }))
     await page.goto(`${app.served.url}/solo`, { waitUntil: 'commit' })
     await until('the reload', () => loads > 1)
-    await page.waitForResponse('**/api/ping')
-    await page.waitForTimeout(500)
+    await page.getByRole('alert').getByRole('button', { name: 'Reload' }).waitFor()
     expect(loads).toBe(2)
   })
 
@@ -82,14 +81,17 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     const requestedUrls: string[] = []
     await page.goto(`${app.served.url}/play?code=${opened.code}#name=Ana`)
     await page.waitForURL(/seat=/)
-    await page.route('**/assets/in-class-*', route => route.abort())
+    await page.route('**/assets/in-class-*', route => route.fulfill({ status: 404 }))
     page.on('request', request => requestedUrls.push(request.url()))
     await startRound(instructor)
-    await until('the reveal to be asked for', () => requestedUrls.some(url => url.includes('/in-class-')))
+    await until(
+      'a second request for the debrief',
+      () => requestedUrls.filter(url => url.includes('/in-class-')).length > 1,
+    )
     await page.waitForTimeout(1_000)
     // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
-    expect(requestedUrls.filter(url => ['/api/ping', '/play'].includes(new URL(url).pathname))).toEqual([])
-    expect(await page.locator('.trouble').count()).toBe(0)
+    expect(requestedUrls.filter(url => new URL(url).pathname === '/play')).toEqual([])
+    expect(await page.locator('.trouble, .load-notice').count()).toBe(0)
     await expectOk(instructor.command({ kind: 'end' }))
   })
 

@@ -26,7 +26,7 @@ import { fetchSeatings } from '../../../link/api/rounds.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { fetchRecordingText } from '../../../link/api/recording-text.ts'
-import { startWorker } from '../../../link/page/start-worker.ts'
+import { startWorker } from '../../../workers/start-worker.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 import './term.css'
 import { classAndDate, fileStem } from '../../../link/storage/document-name.ts'
@@ -104,7 +104,8 @@ function computeTermResults(
 ): void {
   const jobs = ids.filter(id => !results.has(id))
   const runWorker = async (): Promise<void> => {
-    const worker = startWorker('term')
+    const worker = await startWorker('term')
+    if (signal.aborted) return worker.terminate()
     signal.addEventListener('abort', () => worker.terminate())
     for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
       const response = await runJob(job, worker, signal)

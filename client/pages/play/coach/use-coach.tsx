@@ -13,7 +13,7 @@ import type * as CoachModule from './coach.tsx'
 type CoachMode = 'first-time' | 'on-request' | 'never'
 
 export interface CoachControl {
-  /** Replaces the page while the coach is open. It is blank until the coach has loaded. */
+  /** Replaces the page while the coach is open. */
   screen: VNode | null
   /** Opens the coach. Null if the mission has not loaded. */
   open: (() => void) | null
@@ -49,7 +49,14 @@ export function useCoach(mission: Mission | null, seatRole: string | undefined, 
 
   function renderScreen(): VNode | null {
     if (!isOpen || mission === null || module === 'failed') return null
-    if (module === null) return <div class="play-screen" />
+    if (module === null)
+      return (
+        <div class="play-screen">
+          <p class="play-refused" role="status">
+            {texts.loading}
+          </p>
+        </div>
+      )
     return <module.Coach key={id} mission={mission} role={role} onDone={close} />
   }
   return {

@@ -1,0 +1,26 @@
+import type { WorkerLoadState, WorkerName } from './worker.ts'
+// oxlint-disable-next-line import/default -- Vite provides the URL of the worker's bundle.
+import workerUrl from './worker.ts?worker&url'
+import { downloadOnce, watchLoad } from '../link/loader/import-chunks.ts'
+import { reloadForMissingFile, waitForFiles } from '../link/loader/lazy-import.ts'
+
+async function start(name: WorkerName): Promise<Worker> {
+  await downloadOnce(workerUrl)
+  const worker = new Worker(workerUrl, { type: 'module', name })
+  const reaches = (state: WorkerLoadState): Promise<void> =>
+    new Promise(resolve => {
+      worker.addEventListener('message', event => {
+        if (event.data !== state) return
+        event.stopImmediatePropagation()
+        resolve()
+      })
+    })
+  // Only an entry point that failed to load reports an error without a message.
+  worker.addEventListener('error', ({ message }) => message || reloadForMissingFile())
+  void reaches('failed').then(reloadForMissingFile)
+  await Promise.all([watchLoad(reaches('started'), reloadForMissingFile), reaches('ready')])
+  return worker
+}
+
+/** Starts a Web Worker, and resolves once it has loaded the named program. Its files load like those of `import()`. */
+export const startWorker = (name: WorkerName): Promise<Worker> => waitForFiles([workerUrl], start(name))

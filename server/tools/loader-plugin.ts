@@ -1,0 +1,116 @@
+// Vite plugins that connect the built pages and workers to `client/link/loader` and `client/boot`.
+// See docs/decisions/28-one-loader-for-every-file.md.
+
+import { join, posix } from 'node:path'
+import { build, normalizePath } from 'vite'
+import type { Plugin, ResolvedConfig, Rolldown } from 'vite'
+
+/** The static imports of each chunk, by file name. */
+type ImportGraph = ReadonlyMap<string, readonly string[]>
+
+const graphOf = (files: readonly { fileName: string; imports?: string[] }[]): ImportGraph =>
+  new Map(files.map(({ fileName, imports = [] }) => [fileName, [...imports]]))
+
+/** Returns a chunk and everything that it imports, in the order of evaluation. Throws if the imports form a cycle. */
+function evaluationOrder(graph: ImportGraph, chunk: string): string[] {
+  const order = new Set<string>()
+  function visit(file: string, importers: readonly string[]): void {
+    if (importers.includes(file))
+      throw new Error(`Expected chunks without an import cycle, but got ${[...importers, file].join(' > ')}.`)
+    if (order.has(file)) return
+    for (const imported of graph.get(file) ?? []) visit(imported, [...importers, file])
+    order.add(file)
+  }
+  visit(chunk, [])
+  return [...order]
+}
+
+/** Returns the chunks that `importer` needs for a dynamic import, without those that ran before `importer` itself. */
+function chunksToLoad(graph: ImportGraph, chunk: string, importer: string): string[] {
+  const finished = evaluationOrder(graph, importer).slice(0, -1)
+  return evaluationOrder(graph, chunk).filter(file => !finished.includes(file))
+}
+
+/** Routes every `import()` of the pages through `lazyImport`, which takes the place of Vite's preload helper. */
+export function loadLazyFiles(): Plugin {
+  let root = ''
+  let graph: ImportGraph = new Map()
+  return {
+    name: 'load-lazy-files',
+    apply: 'build',
+    enforce: 'pre',
+    config: () => ({
+      build: {
+        modulePreload: {
+          polyfill: false,
+          // Vite removes chunks that hold only CSS after the graph was read, and `files` reflects that.
+          resolveDependencies: (chunk, files, { hostId, hostType }) =>
+            hostType === 'html'
+              ? files
+              : chunksToLoad(graph, chunk, hostId).filter(file => [chunk, hostId, ...files].includes(file)),
+        },
+      },
+    }),
+    configResolved: config => void (root = config.root),
+    load: {
+      filter: { id: /vite\/preload-helper\.js$/ },
+      handler: () =>
+        `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(root, 'link/loader/lazy-import.ts')))}`,
+    },
+    generateBundle: (_options, bundle) => void (graph = graphOf(Object.values(bundle))),
+    // WebKit never repeats a failed `modulepreload`, not even after a reload
+    // (https://bugs.webkit.org/show_bug.cgi?id=270357). Browsers ignore the renamed links, and the loader reads them.
+    transformIndexHtml: { order: 'post', handler: html => html.replaceAll('"modulepreload" crossorigin', '"chunk"') },
+  }
+}
+
+/** Makes every `import()` of a worker call `loadChunks` of `client/workers/worker.ts` first. */
+export function loadWorkerFiles(): Plugin {
+  return {
+    name: 'load-worker-files',
+    renderChunk(code, { fileName }, _options, { chunks }) {
+      const graph = graphOf(Object.values(chunks))
+      return code.replaceAll(/\bimport\("(\.\/[^"]+)"\)/g, (call, path: string) => {
+        const files = chunksToLoad(graph, posix.join(fileName, '..', path), fileName)
+        return `loadChunks(${JSON.stringify(files.map(file => posix.basename(file)))}).then(() => ${call})`
+      })
+    },
+  }
+}
+
+/** Bundles a file of `client` as a classic script. */
+async function bundleScript({ root, resolve }: ResolvedConfig, path: string, target: string): Promise<string> {
+  const { output } = (await build({
+    configFile: false,
+    logLevel: 'warn',
+    root,
+    resolve: { preserveSymlinks: resolve.preserveSymlinks },
+    build: {
+      write: false,
+      target,
+      rolldownOptions: { input: join(root, path), output: { format: 'iife' }, checks: { bundlerTimings: false } },
+    },
+  })) as Rolldown.RolldownOutput
+  return output[0].code.trim()
+}
+
+/**
+ * Inserts two classic scripts before each page's own: the inline guard of its files, and `client/boot`, which also runs
+ * in browsers without modules. Development has neither, and shows errors in the console.
+ */
+export function injectBootScripts(): Plugin {
+  let config: ResolvedConfig
+  let scripts = ''
+  return {
+    name: 'inject-boot-scripts',
+    apply: 'build',
+    configResolved: resolved => void (config = resolved),
+    async renderStart() {
+      const guard = await bundleScript(config, 'link/loader/page-guard.ts', 'es2021')
+      const source = await bundleScript(config, 'boot/main.ts', 'es2015')
+      const boot = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
+      scripts = `<script>${guard}</script><script defer src="./${boot}"></script>`
+    },
+    transformIndexHtml: html => html.replace('</title>', () => `</title>${scripts}`),
+  }
+}
