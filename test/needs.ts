@@ -9,6 +9,7 @@ import { findPgBouncer, findPostgres } from './tools/postgres.ts'
 export type Program =
   | keyof typeof browsers
   | 'bun'
+  | 'Xvfb'
   | 'postgres'
   | 'pgbouncer'
   | 'openssl'
@@ -28,6 +29,8 @@ export function isMissing(program: Program): boolean {
     case 'headless':
     case 'firefox':
       return findBrowser(browsers[program]) === null
+    case 'webkit':
+      return findBrowser(browsers.webkit) === null || isMissing('Xvfb')
     case 'bun':
       return findBun() === null
     case 'postgres':

@@ -12,7 +12,7 @@ export interface BrowserKind {
   /** Executable names to look for on `PATH`. */
   programs: readonly string[]
   defaultPaths: readonly string[]
-  debianPackage: string
+  debianPackages: readonly string[]
   /** Playwright's downloadable build, or null if the tests need the stock browser. */
   playwrightBuild: { id: string; path: () => string } | null
 }
@@ -21,7 +21,7 @@ export const browsers = {
   chromium: {
     title: 'Chrome or Chromium',
     variable: 'CHROMIUM_PATH',
-    debianPackage: 'chromium',
+    debianPackages: ['chromium'],
     programs: ['google-chrome', 'google-chrome-stable', 'chromium', 'chromium-browser'],
     defaultPaths: [
       '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
@@ -35,7 +35,7 @@ export const browsers = {
   headless: {
     title: "Chromium's headless shell",
     variable: 'CHROMIUM_HEADLESS_PATH',
-    debianPackage: 'chromium-headless-shell',
+    debianPackages: ['chromium-headless-shell'],
     programs: ['chromium-headless-shell', 'chrome-headless-shell'],
     defaultPaths: [],
     playwrightBuild: null,
@@ -43,13 +43,22 @@ export const browsers = {
   firefox: {
     title: 'Firefox',
     variable: 'FIREFOX_PATH',
-    debianPackage: 'firefox-esr',
+    debianPackages: ['firefox-esr'],
     programs: ['firefox-esr', 'firefox'],
     defaultPaths: [
       '/Applications/Firefox.app/Contents/MacOS/firefox',
       'C:\\Program Files\\Mozilla Firefox\\firefox.exe',
       'C:\\Program Files (x86)\\Mozilla Firefox\\firefox.exe',
     ],
+    playwrightBuild: null,
+  },
+  /** WebKitGTK has no headless mode, so it also needs a virtual display. */
+  webkit: {
+    title: 'WebKitWebDriver',
+    variable: 'WEBKIT_DRIVER_PATH',
+    debianPackages: ['webkit2gtk-driver', 'xvfb'],
+    programs: ['WebKitWebDriver'],
+    defaultPaths: [],
     playwrightBuild: null,
   },
 } as const satisfies Record<string, BrowserKind>
@@ -82,7 +91,7 @@ export function ensureBrowser(browser: BrowserKind): string | null {
   const found = findBrowser(browser)
   if (found !== null) return found
   if (canInstallDebianPackages()) {
-    installDebianPackage(browser.title, browser.debianPackage)
+    installDebianPackage(browser.title, ...browser.debianPackages)
     const installed = findBrowser(browser)
     if (installed !== null) return installed
   }

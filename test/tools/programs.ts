@@ -23,10 +23,10 @@ export function run(program: string, args: string[]): boolean {
 export const canInstallDebianPackages = (): boolean => process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')
 
 /**
- * Installs a Debian package. `title` is its display name. Failures are not reported: the caller looks for the program
+ * Installs Debian packages. `title` is their display name. Failures are not reported: the caller looks for the program
  * afterwards.
  */
-export function installDebianPackage(title: string, name: string): void {
-  process.stderr.write(`No ${title} here: installing the package ${name} ...\n`)
-  if (run('apt-get', ['update', '-qq'])) run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', name])
+export function installDebianPackage(title: string, ...names: string[]): void {
+  process.stderr.write(`No ${title} here: installing ${names.join(' and ')} ...\n`)
+  if (run('apt-get', ['update', '-qq'])) run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...names])
 }

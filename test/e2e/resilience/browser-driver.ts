@@ -10,20 +10,31 @@ import { LAPTOP_VIEWPORT } from '../page-pool.ts'
 /** Minimal browser interface, so that tests can also use browsers that Playwright cannot drive. */
 export interface BrowserDriver {
   goto(url: string): Promise<unknown>
-  /** Returns the text of all matching elements, one per line. */
-  read(selector: string): Promise<string>
+  /** Returns the text, or another property, of all matching elements, one per line. */
+  read(selector: string, property?: string): Promise<string>
   click(selector: string): Promise<unknown>
   press(key: string): Promise<unknown>
   /** Returns a PNG. */
   screenshot(): Promise<Buffer>
 }
 
-const read = (selector: string): string =>
-  [...document.querySelectorAll(selector)].map(element => element.textContent || element.tagName).join('\n')
+const read = ({ selector, property }: { selector: string; property: string }): string =>
+  [...document.querySelectorAll(selector)].map(element => Reflect.get(element, property) || element.tagName).join('\n')
+
+/** Returns the parameters of WebDriver's Execute Script command for `BrowserDriver.read`. */
+export const readScript = (selector: string, property = 'textContent'): object => ({
+  script: `return (${String(read)})(arguments[0])`,
+  args: [{ selector, property }],
+})
+
+/** Returns the parameters of WebDriver's Perform Actions command for `BrowserDriver.press`. */
+export const keyActions = (value: string): object => ({
+  actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value })) }],
+})
 
 export const playwrightDriver = (page: Page): BrowserDriver => ({
   goto: url => page.goto(url),
-  read: selector => page.evaluate(read, selector),
+  read: (selector, property = 'textContent') => page.evaluate(read, { selector, property }),
   click: selector => page.locator(selector).first().click(),
   press: key => page.keyboard.press(key),
   screenshot: () => page.screenshot(),
@@ -74,18 +85,14 @@ export async function marionetteDriver(executablePath: string): Promise<BrowserD
   await sendCommand('SetWindowRect', LAPTOP_VIEWPORT)
   return {
     goto: url => sendCommand('Navigate', { url }),
-    read: selector =>
-      sendCommand('ExecuteScript', { script: `return (${String(read)})(arguments[0])`, args: [selector] }),
+    read: (selector, property) => sendCommand('ExecuteScript', readScript(selector, property)),
     async click(value) {
       const [id] = Object.values(
         await sendCommand<Record<string, string>>('FindElement', { using: 'css selector', value }),
       )
       await sendCommand('ElementClick', { id })
     },
-    press: value =>
-      sendCommand('PerformActions', {
-        actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value })) }],
-      }),
+    press: key => sendCommand('PerformActions', keyActions(key)),
     screenshot: async () => Buffer.from(await sendCommand<string>('TakeScreenshot', { full: false }), 'base64'),
     close() {
       socket.destroy()

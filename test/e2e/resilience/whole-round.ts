@@ -6,6 +6,27 @@ import { WAIT_MS } from '../page-pool.ts'
 import type { BrowserDriver } from './browser-driver.ts'
 
 /**
+ * Returns a function that waits for an element with matching text, and fails if the page shows its error banner. It
+ * saves a numbered screenshot each time if `screenshotDir` is given.
+ */
+export function createExpectText(browser: BrowserDriver, screenshotDir?: string) {
+  let step = 0
+  return async (selector: string, pattern = /./, onMismatch?: () => Promise<unknown>): Promise<void> => {
+    const readText = async (): Promise<string> => {
+      const text = await browser.read(`${selector}, .trouble`)
+      if (!pattern.test(text)) await onMismatch?.()
+      return text
+    }
+    try {
+      await expect.poll(readText, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(pattern)
+      expect(await browser.read('.trouble')).toBe('')
+    } finally {
+      if (screenshotDir !== undefined) writeFileSync(join(screenshotDir, `${++step}.png`), await browser.screenshot())
+    }
+  }
+}
+
+/**
  * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its
  * forks. Then the report, projector view and instructor view are opened. No page may show an error. Saves a screenshot
  * of each step if `screenshotDir` is given.
@@ -19,20 +40,7 @@ export async function playFullRound(
     opened: { code, secret },
     instructor,
   } = await createTestClass(url, 0)
-  let step = 0
-  const expectText = async (selector: string, pattern = /./, onMismatch?: () => Promise<unknown>): Promise<void> => {
-    const readText = async (): Promise<string> => {
-      const text = await browser.read(`${selector}, .trouble`)
-      if (!pattern.test(text)) await onMismatch?.()
-      return text
-    }
-    try {
-      await expect.poll(readText, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(pattern)
-      expect(await browser.read('.trouble')).toBe('')
-    } finally {
-      if (screenshotDir !== undefined) writeFileSync(join(screenshotDir, `${++step}.png`), await browser.screenshot())
-    }
-  }
+  const expectText = createExpectText(browser, screenshotDir)
   await browser.goto(`${url}/${code}`)
   await expectText('.join-found b')
   await browser.click('[type="submit"]')

@@ -6,6 +6,10 @@ import type { Socket } from 'node:net'
 /** How the proxy treats WebSocket upgrades: it forwards them, rejects them at once or lets them hang. */
 export type SocketMode = 'open' | 'refused' | 'swallowed'
 
+/** How the proxy can spoil a response: it never sends it, closes it halfway, or answers with status 503. */
+export const RESPONSE_FAULTS = ['stalled', 'cut', '503'] as const
+export type ResponseFault = (typeof RESPONSE_FAULTS)[number]
+
 /** Simulates a school's proxy: it forwards HTTP requests and treats WebSockets according to `socketMode`. */
 export class BlockingProxy {
   socketMode: SocketMode
@@ -15,6 +19,8 @@ export class BlockingProxy {
   hostOverride: string | null = null
   /** Status with which the proxy itself answers join requests, or null to forward them. */
   joinStatusOverride: number | null = null
+  /** Chooses the fault for each HTTP request, or null to forward it. */
+  spoil: (path: string) => ResponseFault | null = () => null
   /** URLs requested outside `path`. */
   readonly requestsOutsidePath: string[] = []
   readonly #port: number
@@ -34,9 +40,16 @@ export class BlockingProxy {
       }
       if (this.joinStatusOverride !== null && path.startsWith('/matchmake/'))
         return void response.writeHead(this.joinStatusOverride, { 'content-type': 'text/html' }).end('<h1>Proxy</h1>')
+      const fault = this.spoil(path)
+      if (fault === 'stalled') return
+      if (fault === '503') return void response.writeHead(503).end()
       const upstreamRequest = httpRequest({ host: '127.0.0.1', port, method, path, headers }, upstreamResponse => {
         response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers)
-        upstreamResponse.pipe(response)
+        if (fault === null) upstreamResponse.pipe(response)
+        else
+          upstreamResponse.once('data', (chunk: Buffer) =>
+            response.write(chunk.subarray(0, chunk.length >> 1), () => response.destroy()),
+          )
       })
       upstreamRequest.on('error', () => response.destroy())
       request.pipe(upstreamRequest)

@@ -1,0 +1,38 @@
+import { describe, expect, test } from 'vitest'
+import { isMissing } from '../../needs.ts'
+import { setUpApp } from '../browser.ts'
+import { RESPONSE_FAULTS } from '../student/blocking-proxy.ts'
+import { visitThroughProxy } from './spoiled-visit.ts'
+
+const ROUND_MS_MAX = 20_000
+
+describe.each(['chromium', 'webkit'] as const)("each script request of a student's visit in %s", engine => {
+  const app = setUpApp('downloads')
+
+  test.skipIf(isMissing(engine)).each(RESPONSE_FAULTS)('can be %s, and the round appears within 20 s', async fault => {
+    const times = new Map<string, number>()
+    // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
+    for (;;) {
+      const paths: string[] = []
+      let spoiled: string | undefined
+      const roundMs = await visitThroughProxy(app, {
+        engine,
+        language: 'en',
+        spoil(path) {
+          paths.push(path)
+          const request = `${path}, request ${paths.filter(other => other === path).length}`
+          if (spoiled !== undefined || !path.endsWith('.js') || times.has(request)) return null
+          spoiled = request
+          return fault
+        },
+      }).catch((cause: unknown) => {
+        throw new Error(`The visit failed at ${spoiled}.`, { cause })
+      })
+      if (spoiled === undefined) break
+      times.set(spoiled, Math.round(roundMs))
+    }
+    process.stdout.write(`${engine}, ${fault}: ${times.size} requests, at most ${Math.max(...times.values())} ms\n`)
+    expect([...times.keys()].join()).toMatch(/boot-.*student-.*paxos-.*in-class-/)
+    expect([...times].filter(([, ms]) => ms > ROUND_MS_MAX)).toEqual([])
+  })
+})

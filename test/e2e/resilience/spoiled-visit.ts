@@ -1,0 +1,54 @@
+import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
+import type { TestApp } from '../browser.ts'
+import { newContext } from '../page-pool.ts'
+import { BlockingProxy } from '../student/blocking-proxy.ts'
+import { playwrightDriver } from './browser-driver.ts'
+import type { BrowserDriver } from './browser-driver.ts'
+import { openWebKit } from './webkit.ts'
+import { createExpectText } from './whole-round.ts'
+
+interface Visit {
+  engine: 'chromium' | 'webkit'
+  language: string
+  spoil: BlockingProxy['spoil']
+}
+
+async function openChromium({ browser }: TestApp): Promise<BrowserDriver & { close(): Promise<void> }> {
+  const context = await newContext(browser)
+  const page = await context.newPage()
+  return {
+    ...playwrightDriver(page),
+    goto: url => page.goto(url, { waitUntil: 'commit' }),
+    close: () => context.close(),
+  }
+}
+
+/**
+ * Takes a student with an empty cache from the start page to the debrief, behind a proxy that spoils requests. The
+ * student presses only Join. Returns the ms from opening the start page to seeing the round.
+ */
+export async function visitThroughProxy(app: TestApp, { engine, language, spoil }: Visit): Promise<number> {
+  const { opened, instructor } = await createTestClass(app.served.url, 0)
+  const proxy = Object.assign(await BlockingProxy.start(app.served.url, 'open'), { spoil })
+  const browser = await (engine === 'webkit' ? openWebKit() : openChromium(app))
+  const expectText = createExpectText(browser)
+  try {
+    const startMs = performance.now()
+    await browser.goto(`${proxy.url}/${opened.code}?lang=${language}`)
+    await expectText('.join-found b')
+    await browser.click('[type="submit"]')
+    await expectText('.lobby')
+    await expectOk(instructor.command({ kind: 'set-up', missionId: 'paxos', level: 'L2', clusterSize: 5 }))
+    await expectOk(instructor.command({ kind: 'brief' }))
+    await expectOk(instructor.command({ kind: 'start', chaos: false }))
+    await expectText('body:has(.round-timer) .live-board-picture')
+    const roundMs = performance.now() - startMs
+    await expectOk(instructor.command({ kind: 'end' }))
+    await expectText('.debrief-headline')
+    return roundMs
+  } finally {
+    await browser.close()
+    proxy.stop()
+    await instructor.command({ kind: 'close' })
+  }
+}
