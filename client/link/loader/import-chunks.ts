@@ -2,9 +2,9 @@
 //
 // 1. An import cannot be aborted, and the browser remembers a failed one until the page reloads. So every file is first
 //    downloaded into the HTTP cache, with retries, and the import finds it there.
-// 2. WebKit treats a module that is paused at a top-level `await` as finished when a second import reaches it, and
-//    runs that import's code while the exports are undefined (https://bugs.webkit.org/show_bug.cgi?id=242740). So each
-//    chunk is imported once, and only after the chunks that it depends on have finished.
+// 2. If two imports reach the same module at once, WebKit may resolve the second before that module has run
+//    (https://bugs.webkit.org/show_bug.cgi?id=242740). A top-level `await` in any of its dependencies is enough, even
+//    one that never executes. So each chunk is imported once, and only after its dependencies have finished.
 
 import { downloadAsset, reportProgress } from './download.ts'
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
+import { startTestServer } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { RESPONSE_FAULTS } from '../student/blocking-proxy.ts'
 import { visitThroughProxy } from './spoiled-visit.ts'
@@ -13,6 +14,9 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
     const times = new Map<string, number>()
     // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
     for (;;) {
+      // A server limits how many classes one address opens.
+      await app.served.stop()
+      app.served = await startTestServer()
       const paths: string[] = []
       let spoiled: string | undefined
       const roundMs = await visitThroughProxy(app, {

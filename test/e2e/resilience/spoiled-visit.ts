@@ -49,6 +49,5 @@ export async function visitThroughProxy(app: TestApp, { engine, language, spoil 
   } finally {
     await browser.close()
     proxy.stop()
-    await instructor.command({ kind: 'close' })
   }
 }
