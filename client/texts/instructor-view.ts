@@ -80,6 +80,8 @@ export const english = {
     violatedCount: (count: number, all: number): string => `Clusters with a violation: ${count} of ${all}`,
     notPlaying: (count: number): string => `${count} ${count === 1 ? 'student is' : 'students are'} not playing`,
     awayWho: (students: string): string => `Away: ${students}.`,
+    waitingWho: (students: string): string => `Waiting for a seat: ${students}.`,
+    andMore: (count: number): string => `and ${count} more`,
     saved: 'Saved for the debrief.',
     violated: (cluster: string, invariant: string): string => `${cluster} violated “${invariant}”`,
     selectToSee: (cluster: string): string => `Select ${cluster} to see it.`,

@@ -1,5 +1,5 @@
 import { deriveKeys, hashSecret, logger, newSeed, sleep } from '#platform'
-import { isListed, seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { isListed, seatOf, takeSeat, withSeat } from '#shared/classroom/seats.ts'
 import { withoutRemovedVoters } from '#shared/classroom/questions/questions.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
@@ -150,9 +150,6 @@ export class ClassSession implements CommandContext {
   get connectedIds(): ReadonlySet<string> {
     return new Set(this.connections.students.keys())
   }
-  get absent(): ReadonlySet<string> {
-    return this.seats.absent
-  }
   get instructorSecretHash(): string {
     return this.#config.instructorSecretHash
   }
@@ -175,7 +172,6 @@ export class ClassSession implements CommandContext {
   /** Checks whether a join would be admitted. Has no side effects. */
   checkAdmission(options: JoinOptions): Admission {
     return checkAdmission(this.record, this.#config.instructorSecretHash, options, {
-      absent: this.absent,
       connectedIds: this.connectedIds,
       devices: [...this.connections.instructors.keys()],
       canEvict: () => this.newcomers.findEvictable(this.record) !== null,
@@ -317,13 +313,14 @@ export class ClassSession implements CommandContext {
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
   }
 
-  /** Seats a returning student. If there is no seat for them, they sit out this round and their page receives none. */
+  /** Seats a returning student. If there is no seat for them, they wait for one. */
   async #seatStudent(id: string, isOnList: boolean): Promise<void> {
     let displacedId: string | null = null
     await this.recordStore.change(
       record => {
         displacedId = isOnList ? this.newcomers.findDisplaceable(record) : null
-        return takeSeat(record, id, displacedId === null ? this.absent : new Set([displacedId]))
+        const vacated = displacedId === null ? null : seatOf(record, displacedId)
+        return takeSeat(vacated === null ? record : withSeat(record, vacated, null), id)
       },
       record => {
         const place = seatOf(record, id)

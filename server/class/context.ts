@@ -22,8 +22,6 @@ export interface ClassContext {
   readonly connections: Connections
   /** Ids of the connected students. */
   readonly connectedIds: ReadonlySet<string>
-  /** Ids of disconnected students whose node a bot plays. A latecomer may take their seats. */
-  readonly absent: ReadonlySet<string>
   /**
    * False once the `ClassSession` has been disposed. No grace periods for disconnected students are started after that.
    */

@@ -1,5 +1,5 @@
 import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { formClusters, studentsToSeat } from '#shared/classroom/seats.ts'
+import { findWaitingStudents, formClusters, studentsToSeat } from '#shared/classroom/seats.ts'
 import { nameInGame } from '#shared/classroom/students.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
 import { CLUSTER_SIZE_MAX, STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
@@ -84,6 +84,8 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
     advancedMs < TIME_SYNC_INTERVAL_MS * others.speed &&
     Object.entries(others).every(([name, value]) => lobby[name as keyof typeof others] === value)
   assign(lobby, isOnlyTimeChanged && !forceTime ? others : { ...others, elapsedMs })
+  const waiting = findWaitingStudents(record, connectedIds).map(({ name }) => nameInGame(name))
+  assign(lobby, { waiting: JSON.stringify(waiting) })
   const clusters = lobbyClusters(context)
   const names = new Map(record.students.map(({ id, name }) => [id, name]))
   while (lobby.clusters.length > clusters.length) lobby.clusters.pop()

@@ -165,6 +165,8 @@ export class RoundLifecycle {
     await this.#class.recordStore.change(record => startDebrief(withResults(record, results)))
     // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
+    // A practice round returns to its briefing, which does not form the clusters again.
+    this.#inBackground(this.#class.seats.seatWaitingStudents())
     if (this.current !== null) await cacheFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
     if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
     this.sendRecordings()
@@ -175,6 +177,7 @@ export class RoundLifecycle {
 
   /** Notifies all pages that the round was ended while it was not in memory. */
   notifyEnded(): void {
+    this.#inBackground(this.#class.seats.seatWaitingStudents())
     this.sendRecordings()
     this.#class.questions.sendToAll()
     this.#class.changed()

@@ -1,4 +1,5 @@
-// Assigns students to clusters and seats.
+// Assigns students to clusters and seats. A seat stays with its student until the next briefing, even while they are
+// disconnected, so that they can return to it and are credited with what they played.
 
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, SeatedCluster } from './class-record.ts'
@@ -34,23 +35,20 @@ export interface SeatLocation {
   cluster: number
   seat: number
 }
-const NOBODY: ReadonlySet<string> = new Set()
 
-/**
- * Picks a seat for a latecomer. Prefers a bot's seat to an `absent` student's, and then the cluster with the fewest
- * students present. Returns null if every seat has a student who is present.
- */
-export function findFreeSeat(record: ClassRecord, absent = NOBODY): SeatLocation | null {
-  const places = record.clusters.flatMap(({ seats }, cluster) => {
-    const humans = seats.filter(occupant => occupant !== null && !absent.has(occupant)).length
-    return seats.flatMap((occupant, seat) =>
-      occupant === null || absent.has(occupant) ? [{ cluster, seat, humans, occupant }] : [],
-    )
-  })
-  const best = places.toSorted(
-    (a, b) => Number(a.occupant !== null) - Number(b.occupant !== null) || a.humans - b.humans || a.cluster - b.cluster,
-  )[0]
-  return best === undefined ? null : { cluster: best.cluster, seat: best.seat }
+/** Picks a bot's seat for a latecomer, in the cluster with the fewest students. Returns null if there is none. */
+export function findFreeSeat({ clusters }: ClassRecord): SeatLocation | null {
+  const freeCounts = clusters.map(({ seats }) => seats.filter(occupant => occupant === null).length)
+  const cluster = freeCounts.indexOf(Math.max(...freeCounts))
+  const seat = clusters[cluster]?.seats.indexOf(null) ?? -1
+  return seat < 0 ? null : { cluster, seat }
+}
+
+/** Returns the connected students who have no seat in the current briefing or round, in roster order. */
+export function findWaitingStudents(record: ClassRecord, connectedIds: ReadonlySet<string>): RosterEntry[] {
+  if (record.phase !== 'briefing' && record.phase !== 'round') return []
+  const seated = new Set(record.clusters.flatMap(({ seats }) => seats))
+  return record.students.filter(({ id }) => connectedIds.has(id) && !seated.has(id))
 }
 
 export function withSeat(record: ClassRecord, location: SeatLocation, student: string | null): ClassRecord {
@@ -68,8 +66,8 @@ export function withSeat(record: ClassRecord, location: SeatLocation, student: s
  * Seats a student who has no seat, or returns null if there is no room. During a briefing, adds a cluster if all are
  * full.
  */
-function trySeat(record: ClassRecord, student: string, absent: ReadonlySet<string>): ClassRecord | null {
-  const free = findFreeSeat(record, absent)
+function trySeat(record: ClassRecord, student: string): ClassRecord | null {
+  const free = findFreeSeat(record)
   if (free !== null) return withSeat(record, free, student)
   if (record.phase !== 'briefing') return null
   const students = record.clusters.flatMap(({ seats }) => seats.filter(occupant => occupant !== null))
@@ -77,21 +75,20 @@ function trySeat(record: ClassRecord, student: string, absent: ReadonlySet<strin
   return clusters === null ? null : { ...record, clusters }
 }
 
-/** Returns true if a new student could join. No seat is needed before clusters are formed or during a debrief. */
-export const canSeatNewStudent = (record: ClassRecord, absent = NOBODY): boolean =>
-  record.clusters.length === 0 || record.phase === 'debrief' || trySeat(record, '', absent) !== null
+/** Returns whether a briefing has as many clusters as a class can have, and all of them are full. */
+export const isBriefingFull = (record: ClassRecord): boolean =>
+  record.phase === 'briefing' && trySeat(record, '') === null
 
 /**
- * Gives a student a bot's seat or an absent student's. Does nothing if the student has a seat or no clusters exist yet.
- * Fails if the student is not on the roster or, outside a debrief, if the class is full.
+ * Gives a student a bot's seat. Does nothing if the student has a seat, or has to wait for the next briefing. Fails if
+ * the student is not on the roster, or if the briefing is full.
  */
-export function takeSeat(record: ClassRecord, student: string, absent = NOBODY): ClassChange {
+export function takeSeat(record: ClassRecord, student: string): ClassChange {
   if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   if (record.clusters.length === 0 || seatOf(record, student) !== null) return acceptChange(record)
-  const updated = trySeat(record, student, absent)
+  const updated = trySeat(record, student)
   if (updated !== null) return acceptChange(updated)
-  // No seat is needed during a debrief, because the next briefing forms the clusters again.
-  return record.phase === 'debrief' ? acceptChange(record) : rejectChange({ code: 'no-free-seat' })
+  return record.phase === 'briefing' ? rejectChange({ code: 'no-free-seat' }) : acceptChange(record)
 }
 
 /** Moves a student to another seat, swapping with its occupant. */

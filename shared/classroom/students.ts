@@ -28,19 +28,18 @@ export const areTypedNamesFull = ({ students }: ClassRecord): boolean =>
 
 /**
  * Adds a student to the roster, under a sanitised and distinct name. If clusters exist, the student immediately takes a
- * bot's seat or an `absent` student's.
+ * bot's seat, if there is one.
  */
 export function joinClass(
   record: ClassRecord,
   id: string,
   rawName: string,
   tokenHash: string,
-  absent?: ReadonlySet<string>,
   details?: JoinDetails,
 ): ClassChange {
   if (record.phase === 'closed') return rejectChange({ code: 'class-ended' })
   const added = addToRoster(record, id, rawName, tokenHash, details)
-  return !added.ok || record.clusters.length === 0 ? added : takeSeat(added.record, id, absent)
+  return !added.ok || record.clusters.length === 0 ? added : takeSeat(added.record, id)
 }
 
 /** Adds a student to the roster without a seat, even if the class has ended. Submitting work needs no seat. */

@@ -74,6 +74,8 @@ export const Lobby = schema(
     shown: t.string(),
     /** Number of connected students. */
     here: t.number(),
+    /** The names of the connected students who have no seat, as a JSON array. */
+    waiting: t.string(),
     clusters: t.array(LobbyCluster),
   },
   'Lobby',

@@ -52,6 +52,7 @@ import { othersWork } from './cases/work/others-work.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
 import { unpromptedActions } from './cases/work/unprompted-actions.ts'
+import { takenSeat } from './cases/seats/taken-seat.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -101,6 +102,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'typed-names': typedNames,
   'next-round': nextRound,
   'pushed-out': pushedOut,
+  'taken-seat': takenSeat,
   'slipping-back': rejoinRace,
   'seat-link': seatLink,
   'second-window': secondWindow,

@@ -45,7 +45,7 @@ export async function tourVariants({ browser, url, capture, visit }: TourContext
     await lightInstructor.locator('.mini-tear').first().waitFor()
     await capture('instructor-light', lightInstructor, true)
     const late = await visit(`/play?code=${code}#name=Late`)
-    await late.getByText('There is no free seat').waitFor()
+    await late.getByText('Every seat of this round is taken').waitFor()
     await capture('play-full', late)
     const secondTab = await lightContext.newPage()
     await secondTab.goto(`${url}/play?code=${code}`)

@@ -39,6 +39,8 @@ export interface LobbyView {
   elapsedMs: number
   durationMs: number
   here: number
+  /** The names of the connected students who have no seat. Absent outside a class. */
+  waiting?: readonly string[]
   sharedLaptops: boolean
   realNames: boolean
   scoresLive: boolean
@@ -85,6 +87,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,
     here: state.here,
+    waiting: JSON.parse(state.waiting || '[]') as string[],
     sharedLaptops: state.sharedLaptops,
     realNames: state.realNames,
     scoresLive: state.scoresLive,

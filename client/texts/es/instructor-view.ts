@@ -75,6 +75,8 @@ export const texts: Translation<typeof english> = {
     violatedCount: (count, all) => `Clústeres con una violación: ${count} de ${all}`,
     notPlaying: count => plural(count, 'estudiante no juega', 'estudiantes no juegan'),
     awayWho: students => `Sin conexión: ${students}.`,
+    waitingWho: students => `Esperando puesto: ${students}.`,
+    andMore: count => `y ${count} más`,
     saved: 'Guardado para el análisis.',
     violated: (cluster, invariant) => `${cluster} violó «${invariant}»`,
     selectToSee: cluster => `Elige ${cluster} para verlo.`,

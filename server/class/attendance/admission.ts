@@ -1,6 +1,6 @@
 import { matchesHash, newSeed, studentIdOf } from '#platform'
 import { cleanName, suggestName } from '#shared/classroom/names.ts'
-import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
+import { isBriefingFull, seatOf } from '#shared/classroom/seats.ts'
 import { areTypedNamesFull, findAbsentNamesakes } from '#shared/classroom/students.ts'
 import type { ClassRecord, StoredToken, Student } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -59,8 +59,6 @@ export function findStudentByToken(record: ClassRecord, token: string): Student 
 
 /** The live state of a class that admission depends on. */
 export interface AdmissionState {
-  /** Ids of disconnected students whose seats may be reassigned. */
-  absent: ReadonlySet<string>
   connectedIds: ReadonlySet<string>
   /** Device names of the connected instructor pages. */
   devices: readonly string[]
@@ -125,7 +123,7 @@ export function checkAdmission(
   if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)
   if (options.namesake === 'ask' && findAbsentNamesakes(record, name.name, state.connectedIds).length > 0)
     return refuse(JOIN_ERROR_CODES.namesake, { code: 'name-of-absent-student' })
-  if ((areTypedNamesFull(record) || !canSeatNewStudent(record, state.absent)) && !state.canEvict())
+  if ((areTypedNamesFull(record) || isBriefingFull(record)) && !state.canEvict())
     return refuse(JOIN_ERROR_CODES.full, { code: 'no-free-seat' })
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

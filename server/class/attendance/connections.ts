@@ -91,11 +91,6 @@ export class Connections {
     )
   }
 
-  /** Returns whether a disconnected student's grace period is still running. */
-  isInGracePeriod(student: string): boolean {
-    return this.#graceTimers.has(student)
-  }
-
   cancelGracePeriods(): void {
     for (const student of [...this.#graceTimers.keys()]) this.#cancelGracePeriod(student)
   }

@@ -3,11 +3,10 @@
 // any check that a page can. But a fake name is harmless until a real student finds no room, so every name is accepted
 // and eviction happens only then.
 //
-// A disconnected student who was connected only briefly can be evicted to free a roster entry or a seat. If the roster
-// is full, which does not happen in a real class, so can one who has been disconnected for a minute. Connected students
-// are never evicted, because the network with the most names may be the school's. Neither are students who have acted,
-// saved work or joined before a restart. (A latecomer may still take their seat once a bot plays it, in which case they
-// get another seat on returning.)
+// A disconnected student who was connected only briefly can be evicted to free a roster entry, or a seat in a full
+// briefing. If the roster is full, which does not happen in a real class, so can one who has been disconnected for a
+// minute. Connected students are never evicted, because the network with the most names may be the school's. Neither
+// are students who have acted, saved work or joined before a restart.
 //
 // Fake names that each hold a connection cannot be distinguished from students. The instructor is warned when the
 // roster is full, and can remove one name together with the later ones from the same network (`findAlike`).
@@ -16,7 +15,7 @@
 
 import { hashSecret, newSeatToken } from '#platform'
 import { joinClass, addToRoster, areTypedNamesFull, claimOf, removeStudent } from '#shared/classroom/students.ts'
-import { canSeatNewStudent, isListed, seatOf } from '#shared/classroom/seats.ts'
+import { findFreeSeat, isBriefingFull, isListed, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classroom/class-record.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -49,7 +48,7 @@ export interface Newcomer {
   isClaim: boolean
 }
 
-type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connectedIds' | 'absent' | 'connections'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connectedIds' | 'connections'>
 
 /** The result of adding a student. `evictedId` is the student who was evicted to make room, if any. */
 type JoinResult = { ok: true; id: string; token: string; evictedId: string | null } | { ok: false; reason: ServerError }
@@ -70,7 +69,7 @@ export class Newcomers {
    */
   findEvictable(record: ClassRecord, wantsSeat = true): string | null {
     const isFull = areTypedNamesFull(record)
-    const needsSeat = wantsSeat && !canSeatNewStudent(record, this.#context.absent)
+    const needsSeat = wantsSeat && isBriefingFull(record)
     if (!isFull && !needsSeat) return null
     const all = record.students.flatMap(student => {
       const { id } = student
@@ -118,8 +117,8 @@ export class Newcomers {
    * name with a seat. During a round that happens only if the typed names are full, which suggests fake names.
    */
   findDisplaceable(record: ClassRecord): string | null {
-    if (canSeatNewStudent(record, this.#context.absent)) return null
-    if (record.phase === 'round' && !areTypedNamesFull(record)) return null
+    const isCrowdedRound = record.phase === 'round' && areTypedNamesFull(record) && findFreeSeat(record) === null
+    if (!isCrowdedRound && !isBriefingFull(record)) return null
     return record.students.findLast(student => !isListed(student) && seatOf(record, student.id) !== null)?.id ?? null
   }
 
@@ -146,7 +145,7 @@ export class Newcomers {
       const claim = isClaim ? claimOf(before, name, this.#context.connectedIds) : {}
       const details = { joinedBy, joinedAtMs: recordStore.wallMs(), ...claim }
       return wantsSeat
-        ? joinClass(before, id, name, hashSecret(token), this.#context.absent, details)
+        ? joinClass(before, id, name, hashSecret(token), details)
         : addToRoster(before, id, name, hashSecret(token), details)
     })
     if (!result.ok) return result

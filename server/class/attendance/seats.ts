@@ -1,11 +1,14 @@
-import { seatOf } from '#shared/classroom/seats.ts'
+import { findWaitingStudents, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
 import type { PlayedBy, SeatReason } from '#shared/sim/model/types.ts'
 import { NotStoredError } from '../../round/class-log.ts'
 import type { ClassContext } from '../context.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 
-type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
+type Dependencies = Pick<
+  ClassContext,
+  'record' | 'recordStore' | 'round' | 'connections' | 'connectedIds' | 'isServed' | 'changed'
+>
 
 /**
  * Decides who plays each seat of a round: its student, or a bot if the student is absent or has a stand-in (a bot that
@@ -38,24 +41,18 @@ export class Seats {
       : round.playedBy(place.cluster, place.seat)
   }
 
-  /**
-   * Ids of disconnected students whose grace period has expired and whose node a bot plays. A student who is merely
-   * reloading the page is not included.
-   */
-  get absent(): ReadonlySet<string> {
-    const { record, round, connections } = this.#context
-    const absent = new Set<string>()
-    if (record.phase !== 'round' || round === null) return absent
-    for (const [cluster, { seats }] of record.clusters.entries())
-      for (const [seat, occupant] of seats.entries())
-        if (
-          occupant !== null &&
-          !connections.students.has(occupant) &&
-          !connections.isInGracePeriod(occupant) &&
-          round.playedBy(cluster, seat) === 'bot'
-        )
-          absent.add(occupant)
-    return absent
+  /** Gives the seats that have become available to the students who wait for one. */
+  async seatWaitingStudents(): Promise<void> {
+    const context = this.#context
+    for (const { id } of findWaitingStudents(context.record, context.connectedIds))
+      await context.recordStore.change(
+        record => takeSeat(record, id),
+        () => {
+          this.sendSnapshot(id)
+          context.changed()
+          this.handleConnect(id, true)
+        },
+      )
   }
 
   /**
@@ -64,7 +61,9 @@ export class Seats {
    */
   handleConnect(student: string, isNew: boolean): void {
     if (isNew) this.standIns.delete(student)
-    if (this.#playedBy(student) !== 'bot' || this.standIns.has(student)) return
+    const playedBy = this.#playedBy(student)
+    // The handover of a vacated seat to its bot may not have been applied yet, so a new student always takes over.
+    if (playedBy === null || (playedBy === 'student' && !isNew) || this.standIns.has(student)) return
     this.#setPlayer(student, 'student', isNew ? 'latecomer' : undefined)
     if (isNew) this.#notifyOfLatecomer(student)
   }

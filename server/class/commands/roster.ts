@@ -49,7 +49,7 @@ export async function removeFromRoster(
   return refusal
 }
 
-/** Cleans up after students are removed: disconnects them, hands their seats to bots and deletes their work. */
+/** Cleans up after students are removed: disconnects them, reassigns their seats and deletes their work. */
 export async function cleanUpRemoved(context: RosterContext, removed: readonly RemovedStudent[]): Promise<void> {
   // Disconnect all of them before the first `await`, so that a failed write cannot leave any connected.
   for (const { id } of removed) {
@@ -64,6 +64,7 @@ export async function cleanUpRemoved(context: RosterContext, removed: readonly R
       round.seatPages.leave(place.cluster, place.seat)
     await context.seats.syncPlayer(place)
   }
+  await context.seats.seatWaitingStudents()
   try {
     await context.recordStore.deleteOrphanedWork()
   } catch (error) {

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isMissing } from '../../needs.ts'
-import { createTestClass, expectOk, startRound } from '../../server/harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound } from '../../server/harness/classroom.ts'
 import { leadWithoutMajority, startLargeClass } from '../../server/harness/large-class.ts'
 import { setUpApp } from '../browser.ts'
 import { showSection, startDrawing } from './round-steps.ts'
@@ -26,6 +26,15 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     await startRound(instructor, 5, false, { mission, level: 'L2' })
     return { page: await visitRound(opened), opened, instructor, students }
   }
+
+  test('names who is away and who waits for a seat', async () => {
+    const { page, opened, students } = await openRound(5)
+    await students[0]?.leave()
+    await joinAt(app.served.url, opened.code, { role: 'student', name: 'Late' })
+    await expect
+      .poll(() => page.locator('.missing-students p').allTextContents())
+      .toEqual(['Away: Student 1.', 'Waiting for a seat: Late.'])
+  })
 
   test('shows at most 20 controls in a class of 40, with a fault and a violation', async () => {
     const largeClass = await startLargeClass(app.served.url, [[1]])

@@ -183,7 +183,7 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     await openCoach(page)
     const late = await app.laptop()
     await late.goto(`${app.served.url}/play?code=${code}#name=Late`)
-    await late.getByText('You will join when this round ends.').waitFor()
+    await late.getByText('Every seat of this round is taken.').waitFor()
     expect(await late.getByRole('link', { name: 'Learn on your own' }).getAttribute('href')).toBe('/solo')
     // The coach closes when the class moves on.
     await expectOk(instructor.command({ kind: 'end' }))

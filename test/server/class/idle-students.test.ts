@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
+import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { textOf } from '../harness/classroom.ts'
@@ -138,25 +139,26 @@ describe('idle students', () => {
     expect([players(), idle()]).toEqual(['student bot bot', []])
   })
 
-  test("gives an absent student's seat to a latecomer, and the returning student another seat", async () => {
-    const [ann, ben] = await play(['Ann', 'Ben', 'Cho'])
-    await advanceSeconds(20)
-    expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
-    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('no-free-seat')
+  test.each([1, 16, 120])('keeps the seat of a student who is away for %i s while a latecomer waits', async awayS => {
+    const [ann] = await play(['Ann', 'Ben', 'Cho'])
     ann?.leave()
-    await expect(FakePage.student(session, 'Dan').then(() => 'in')).rejects.toThrow('no-free-seat')
-    await advanceSeconds(11)
+    await advanceSeconds(awayS)
     const dan = await FakePage.student(session, 'Dan')
-    expect(session.record.clusters[0]?.seats[0]).toBe(dan.id)
-    await advanceSeconds(1)
-    expect(players()).toBe('student student student')
-    expect(dan.received.self?.[0]?.self.id).toBe('A')
-    ben?.leave()
-    await advanceSeconds(11)
     await ann?.rejoin()
-    expect(session.record.clusters[0]?.seats).toEqual([dan.id, ann?.id, expect.any(String)])
-    // All four remain on the roster, so each gets a seat at the next briefing.
-    expect(session.record.students).toHaveLength(4)
+    await advanceSeconds(1)
+    expect(players()).toMatch(/^student/)
+    expect(seatingOf(session.record, 1)?.clusters[0]?.[0]).toBe(ann?.id)
+    expect(dan.received.self).toBeUndefined()
+  })
+
+  test('seats a waiting student when a practice round ends', async () => {
+    await play(['Ann', 'Ben', 'Cho'])
+    await session.recordStore.change(record => ({ ok: true, record: { ...record, practiceRounds: [1] } }))
+    const dan = await FakePage.student(session, 'Dan')
+    await expectCommandOk({ kind: 'end' })
+    await until('the briefing', () => session.record.phase === 'briefing')
+    await session.recordStore.settled()
+    expect(session.record.clusters[1]?.seats).toContain(dan.id)
   })
 
   test('seats a student who joins during the briefing, in a new cluster if necessary', async () => {
@@ -217,20 +219,19 @@ describe('idle students', () => {
     await until('the bot', () => players().startsWith('bot'))
     ann?.leave()
     await advanceSeconds(2)
-    expect(session.absent.size).toBe(0)
     await ann?.rejoin()
     await advanceSeconds(2)
     expect(idle()).toMatchObject([{ seat: 0, hasStandIn: true }])
   })
 
-  test("resets the seat's decision quality for a latecomer and notifies the instructor", async () => {
+  test("gives a removed student's seat to a latecomer, resets its decision quality and notifies the instructor", async () => {
     const [ann] = await play(['Ann', 'Ben', 'Cho'])
     const decisionCount = (): number => session.round?.clusters[0]?.results.quality.result()[0]?.decisions.length ?? 0
     await until('a decision', () => decisionCount() > 0)
-    ann?.leave()
-    await advanceSeconds(11)
-    await FakePage.student(session, 'Dan')
+    const dan = await FakePage.student(session, 'Dan')
+    await expectCommandOk({ kind: 'remove', student: ann!.id })
     await advanceSeconds(1)
+    expect(dan.received.self?.[0]?.self.id).toBe('A')
     expect(decisionCount()).toBe(0)
     expect(textOf(instructor.received.notice?.at(-1))).toBe('A latecomer now plays node A of Heron.')
   })

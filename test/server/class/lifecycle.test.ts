@@ -103,22 +103,14 @@ describe('the class lifecycle', () => {
     for (const student of students) expect((await student.first('recordings')).recordings).toHaveLength(1)
   })
 
-  test("gives a latecomer a bot's seat in the cluster with the fewest students, or refuses if full", async () => {
-    const { opened, instructor, students } = await createTestClass(server.url, 5)
+  test("gives a latecomer a bot's seat in the cluster with the fewest students, or lets them wait", async () => {
+    const { opened, instructor } = await createTestClass(server.url, 5)
     await startRound(instructor, 3)
     const late = await joinAt(server.url, opened.code, { role: 'student', name: 'Late' })
     expect((await late.first('self')).self.id).toBe('C')
     await until('the bot gives way', () => instructor.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
-    await expect(joinAt(server.url, opened.code, { role: 'student', name: 'Too late' })).rejects.toMatchObject({
-      code: 409,
-      message: 'There is no free seat right now.',
-    })
-    // Once a bot plays for an absent student, the next latecomer takes that seat.
-    await expectOk(students[0]!.act({ kind: 'start-election' }))
-    await students[0]!.leave()
-    await until('the bot to take over', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
-    const later = await joinAt(server.url, opened.code, { role: 'student', name: 'Later' })
-    expect((await later.first('self')).self.id).toBe('A')
+    await joinAt(server.url, opened.code, { role: 'student', name: 'Too late' })
+    await expect.poll(() => instructor.lobby.waiting).toBe('["Too late"]')
     await expectOk(instructor.command({ kind: 'end' }))
   })
 

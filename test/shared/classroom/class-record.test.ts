@@ -109,7 +109,7 @@ describe('ClassRecord', () => {
     expect(findFreeSeat(record)).toEqual({ cluster: 1, seat: 2 })
     record = unwrap(joinClass(record, 'late', 'Late', 'hash'))
     expect(seatOf(record, 'late')).toEqual({ cluster: 1, seat: 2 })
-    expect(rejectionOf(joinClass(record, 'later', 'Later', 'hash'))).toBe('There is no free seat right now.')
+    expect(seatOf(unwrap(joinClass(record, 'later', 'Later', 'hash')), 'later')).toBeNull()
     expect(takeSeat(record, 's1')).toEqual({ ok: true, record })
     // A seat becomes available when its student is removed.
     record = unwrap(removeStudent(record, 's0'))

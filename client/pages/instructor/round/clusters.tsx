@@ -13,6 +13,9 @@ import { servedPercent } from './safety-panel.tsx'
 
 const texts = all.clusters
 
+/** Maximum number of names in one list of missing students. The rest are counted. */
+const NAMES_MAX = 4
+
 /** Lists the clusters with their nodes, safety and availability. They keep their places for the whole round. */
 export function LiveClusterList({ session, lobby, onSelect }: SessionProps & { onSelect: (index: number) => void }) {
   subscribeToTicks(session)
@@ -20,6 +23,7 @@ export function LiveClusterList({ session, lobby, onSelect }: SessionProps & { o
   const alerts = currentAlerts({ session, lobby })
   return (
     <ClusterList title={texts.count(clusters.length)}>
+      <MissingStudents lobby={lobby} />
       {clusters.map((cluster, index) => {
         const nowMs = cluster.clock.at(performance.now())
         const seats = lobby.clusters[cluster.cluster]?.seats ?? []
@@ -53,6 +57,20 @@ export function LiveClusterList({ session, lobby, onSelect }: SessionProps & { o
         )
       })}
     </ClusterList>
+  )
+}
+
+/** Names the students who are disconnected, and those who wait for a seat. */
+function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProps, 'lobby'>) {
+  const away = clusters.flatMap(({ seats }) => seats.filter(isAway).map(({ name }) => name))
+  const listNames = (names: readonly string[]): string =>
+    names.slice(0, NAMES_MAX).join(', ') +
+    (names.length > NAMES_MAX ? ` ${all.attention.andMore(names.length - NAMES_MAX)}` : '')
+  return (
+    <div class="missing-students" aria-live="polite">
+      {away.length > 0 && <p>{all.attention.awayWho(listNames(away))}</p>}
+      {waiting.length > 0 && <p>{all.attention.waitingWho(listNames(waiting))}</p>}
+    </div>
   )
 }
 

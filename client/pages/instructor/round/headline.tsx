@@ -75,7 +75,7 @@ export function Headline({ session, lobby }: SessionProps) {
   )
 }
 
-/** Sums up what is not urgent: earlier violations, and single students who are idle or away. */
+/** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
 function ClassStatus({ session, lobby }: SessionProps) {
   const clusters = session.classView.value?.clusters ?? []
   const violatedCount = clusters.filter(({ result }) => result.safety.causes > 0).length
@@ -84,7 +84,7 @@ function ClassStatus({ session, lobby }: SessionProps) {
     .flatMap(({ cluster, seat, hasStandIn }) => (hasStandIn ? (lobby.clusters[cluster]?.seats[seat] ?? []) : []))
     .filter(({ here }) => here)
   const namesOf = (seats: typeof away): string => formatList(seats.map(({ name }) => name))
-  const missingCount = away.length + idle.length
+  const missingCount = away.length + idle.length + (lobby.waiting?.length ?? 0)
   const isAssumptionBroken = clusters.some(({ result }) => result.safety.brokenAssumption !== undefined)
   const safetyNote = violatedCount > 0 || isAssumptionBroken ? texts.saved : texts.noViolation
   const studentStatus = missingCount > 0 ? texts.notPlaying(missingCount) : texts.nobody
@@ -92,8 +92,7 @@ function ClassStatus({ session, lobby }: SessionProps) {
     <>
       <h2>{violatedCount > 0 ? texts.violatedCount(violatedCount, clusters.length) : studentStatus}</h2>
       <p>
-        {safetyNote} {away.length > 0 && <b>{texts.awayWho(namesOf(away))}</b>}{' '}
-        {idle.length > 0 && texts.heldUp(namesOf(idle))}
+        {safetyNote} {idle.length > 0 && texts.heldUp(namesOf(idle))}
       </p>
     </>
   )
