@@ -7,6 +7,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
+import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { Round } from '../round/round.ts'
@@ -90,6 +91,8 @@ export class ClassSession implements CommandContext {
   readonly newcomers: Newcomers
   readonly seats: Seats
   readonly idle: IdleStudents
+  /** The joins of one page load run in order, so that each sees the student whom an earlier one added. */
+  readonly #joinQueues = new KeyedQueues()
   readonly #config: ClassSessionOptions
   readonly #sessionNotifier = new SessionNotifier(this)
   readonly commandDeduplicator: CommandDeduplicator
@@ -171,7 +174,7 @@ export class ClassSession implements CommandContext {
 
   /** Checks whether a join would be admitted. Has no side effects. */
   checkAdmission(options: JoinOptions): Admission {
-    return checkAdmission(this.record, this.#config.instructorSecretHash, options, {
+    return checkAdmission(this.record, this.#config.instructorSecretHash, this.newcomers.withIssuedToken(options), {
       connectedIds: this.connectedIds,
       devices: [...this.connections.instructors.keys()],
       canEvict: () => this.newcomers.findEvictable(this.record) !== null,
@@ -190,7 +193,12 @@ export class ClassSession implements CommandContext {
   }
 
   /** Admits a page and sends it the current state. Throws `JoinRefused`. */
-  async join(options: JoinOptions, page: Page): Promise<Identity> {
+  join(options: JoinOptions, page: Page): Promise<Identity> {
+    const admit = (): Promise<Identity> => this.#admit(this.newcomers.withIssuedToken(options), page)
+    return page.load === undefined ? admit() : this.#joinQueues.run(page.load, admit)
+  }
+
+  async #admit(options: JoinOptions, page: Page): Promise<Identity> {
     if (this.record.round > 0 && this.checkAdmission(options).ok) await this.#prepareFor(options.role)
     const who = this.#requireAdmission(options)
     this.network ||= page.network ?? ''
@@ -273,7 +281,7 @@ export class ClassSession implements CommandContext {
   }
 
   async #admitNewcomer(name: string, page: Page, isClaim: boolean): Promise<Identity> {
-    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, page.network ?? '')
+    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, page.network ?? '', page.load)
     if (!result.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.checkAdmission({ role: 'student', name })
@@ -295,6 +303,9 @@ export class ClassSession implements CommandContext {
     const who = this.#requireAdmission(options)
     // The student was merged into another in the meantime. The page retries, and then joins as that one.
     if (who.role !== 'student' || who.id !== id)
+      throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
+    // A join from before a reload must not replace the reloaded page.
+    if (page.isClosed?.() === true && this.connections.students.has(id))
       throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     this.connections.register({ role: 'student', id }, page)
     this.newcomers.recordConnect(id)

@@ -7,10 +7,10 @@ import type { ServerError } from '#shared/wire/errors.ts'
 export interface Page {
   /** The network that the connection comes from, as `networkOf` returns it, if known. */
   readonly network?: string
-  /**
-   * For a student, the id that the browser tab generated when it loaded, if known. It stays the same across reconnects.
-   */
+  /** The id that the browser tab generated when it loaded, if known. It stays the same across reconnects. */
   readonly load?: string | undefined
+  /** Returns whether the connection has closed, which can happen while its join is still waiting. */
+  isClosed?(): boolean
   send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void
   /** Closes the connection. */
   close(code: number, reason: ServerError): void

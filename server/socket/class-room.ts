@@ -107,7 +107,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       client,
       UNREAD_BYTES_MAX[join.value.role],
       () => this.#closeConnection(client, 'slow-consumer', RECONNECT_CODE, TOO_SLOW),
-      join.value.role === 'student' ? join.value.pageLoadId : undefined,
+      join.value.role === 'student' ? join.value.pageLoadId : join.value.device,
     )
     try {
       writeLobby(this.state, session, true)
@@ -212,6 +212,7 @@ function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => voi
   return {
     network: networkOfSocket(socketOf(client)),
     load,
+    isClosed: () => socketOf(client).readyState !== WebSocket.OPEN,
     send<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
       if (socketOf(client).bufferedAmount > unreadBytesMax) onTooSlow()
       else if (SHARED_TYPES.has(type)) client.enqueueRaw(encodeShared(type, body))

@@ -391,6 +391,8 @@ export const CLOSE_CODES = {
   evicted: 4104,
   /** The student was merged into another. This is Colyseus's code that tells the browser to reconnect. */
   merged: 4010,
+  /** Another connection of the same page has joined. It may be one that the page gave up on, so the page reconnects. */
+  duplicate: 4010,
   /** A student on the class list needed the seat. */
   unseated: 4105,
   /** Too many messages, or malformed data. */

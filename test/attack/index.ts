@@ -53,6 +53,7 @@ import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
 import { unpromptedActions } from './cases/work/unprompted-actions.ts'
 import { takenSeat } from './cases/seats/taken-seat.ts'
+import { lateJoin } from './cases/seats/late-join.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -103,6 +104,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'next-round': nextRound,
   'pushed-out': pushedOut,
   'taken-seat': takenSeat,
+  'late-join': lateJoin,
   'slipping-back': rejoinRace,
   'seat-link': seatLink,
   'second-window': secondWindow,

@@ -43,18 +43,18 @@ export class Connections {
     return page !== undefined && page.load !== load
   }
 
-  /** Registers a page. A page that it replaces is notified and closed. */
+  /** Registers a page. A page that it replaces is closed, and stays closed only if it is another tab. */
   register(who: Identity, page: Page): void {
     if (who.role === 'instructor') {
       const previous = this.#instructors.get(who.device) ?? null
       this.#instructors.set(who.device, page)
-      closeReplaced(previous, { code: 'instructor-page-replaced' })
+      closeReplaced(previous, page, { code: 'instructor-page-replaced' })
       return
     }
     const previous = this.#students.get(who.id) ?? null
     this.#students.set(who.id, page)
     this.#cancelGracePeriod(who.id)
-    closeReplaced(previous, { code: 'seat-replaced' })
+    closeReplaced(previous, page, { code: 'seat-replaced' })
   }
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
@@ -137,7 +137,10 @@ export class Connections {
   }
 }
 
-function closeReplaced(page: Page | null, reason: ServerError): void {
-  page?.send('notice', { reason, kind: 'warning' })
-  page?.close(CLOSE_CODES.replaced, reason)
+function closeReplaced(previous: Page | null, { load }: Page, reason: ServerError): void {
+  if (previous === null) return
+  if (load !== undefined && load === previous.load)
+    return previous.close(CLOSE_CODES.duplicate, { code: 'unavailable' })
+  previous.send('notice', { reason, kind: 'warning' })
+  previous.close(CLOSE_CODES.replaced, reason)
 }

@@ -17,9 +17,10 @@ import { hashSecret, newSeatToken } from '#platform'
 import { joinClass, addToRoster, areTypedNamesFull, claimOf, removeStudent } from '#shared/classroom/students.ts'
 import { findFreeSeat, isBriefingFull, isListed, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classroom/class-record.ts'
-import type { MessagesToClient } from '#shared/wire/messages.ts'
+import type { JoinOptions, MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
+import { findStudentByToken } from './admission.ts'
 
 /**
  * A student whose total connected time is below this counts as only briefly connected, and can be evicted as soon as
@@ -39,6 +40,8 @@ interface Attendance {
   sinceMs: number
   connectedMs: number
   hasPlayed: boolean
+  /** The page load that added the student, and the token that was issued to it. */
+  firstJoin: { load: string | undefined; token: string }
 }
 
 /** Somebody who typed a name. `isClaim` means that they say they are the absent student who has this name. */
@@ -133,7 +136,7 @@ export class Newcomers {
    * Adds a student to the roster, evicting another if necessary. Only one who joins a game gets a seat. On failure the
    * result has the reason.
    */
-  async add({ name, joinedBy, isClaim }: Newcomer, network: string): Promise<JoinResult> {
+  async add({ name, joinedBy, isClaim }: Newcomer, network: string, load?: string): Promise<JoinResult> {
     const { id, token } = newSeatToken()
     const { recordStore } = this.#context
     const wantsSeat = joinedBy === 'game'
@@ -156,6 +159,7 @@ export class Newcomers {
       sinceMs: this.#now(),
       connectedMs: 0,
       hasPlayed: false,
+      firstJoin: { load, token },
     })
     if (evictedId === null && areTypedNamesFull(result.record))
       this.#context.connections.notifyInstructors({
@@ -163,6 +167,20 @@ export class Newcomers {
         kind: 'warning',
       })
     return { ok: true, id, token, evictedId }
+  }
+
+  /**
+   * Adds the token to a first join that a page repeats because it got no response. Otherwise the page would be added
+   * twice, and find its name and seat taken. Returns any other join unchanged.
+   */
+  withIssuedToken(options: JoinOptions): JoinOptions {
+    if (options.role !== 'student' || options.token !== undefined || options.pageLoadId === undefined) return options
+    for (const { firstJoin } of this.#attendances.values()) {
+      if (firstJoin.load !== options.pageLoadId) continue
+      const student = findStudentByToken(this.#context.record, firstJoin.token)
+      if (student !== null && !isListed(student)) return { ...options, token: firstJoin.token }
+    }
+    return options
   }
 
   recordConnect(id: string): void {

@@ -61,7 +61,7 @@ describe('several instructor pages', () => {
     expect((await again.first('instructorWelcome')).nextSeq).toBe(2)
     const newer = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret, device: 'tablet' })
     await until('the older page to be closed', () => again.closed)
-    expect(again.closed?.code).toBe(4100)
+    expect(again.closed?.code).toBe(4010)
     expect(newer.closed).toBeNull()
     expect(students.every(page => page.all('instructors').length === 0)).toBe(true)
   })

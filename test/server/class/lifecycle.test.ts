@@ -168,7 +168,7 @@ describe('the class lifecycle', () => {
     expect(used.closed).toBeNull()
     // The same page load may replace its own half-open connection, and a deliberate join replaces any.
     const again = await join('new1', true)
-    expect(await until('the line that hung', () => used.closed)).toMatchObject({ code: 4100 })
+    expect(await until('the line that hung', () => used.closed)).toMatchObject({ code: 4010 })
     await join('old2')
     expect(await until('the other laptop', () => again.closed)).toMatchObject({ code: 4100 })
   })

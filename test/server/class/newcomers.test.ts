@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { runCommand } from '#server/class/commands/run-command.ts'
 import type { Identity } from '#server/class/attendance/admission.ts'
@@ -6,7 +6,7 @@ import { lobbyClusters } from '#server/class/lobby.ts'
 import type { Page } from '#server/round/page.ts'
 import { removeFromRoster } from '#server/class/commands/roster.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { createTestSession } from '../harness/session.ts'
+import { createTestSession, FakePage } from '../harness/session.ts'
 
 /**
  * Tests eviction from a full roster. `test/attack/cases/class/fake-names.ts` tests the same over real connections.
@@ -14,6 +14,16 @@ import { createTestSession } from '../harness/session.ts'
 
 const SCHOOL = '10.0.0.1'
 const EVE = '10.0.0.66'
+
+test('a join whose connection has closed does not replace the reloaded page', async () => {
+  const session = await createTestSession()
+  onTestFinished(() => session.dispose())
+  const reloaded = await FakePage.student(session, 'Ann')
+  const token = reloaded.received.welcome?.[0]?.token ?? ''
+  const abandoned: Page = { load: 'old', isClosed: () => true, send() {}, close() {} }
+  await expect(session.join({ role: 'student', name: '', token }, abandoned)).rejects.toThrow('unavailable')
+  expect(reloaded.closed).toBeNull()
+})
 
 describe('a class with a full roster', () => {
   let session: ClassSession
