@@ -132,7 +132,7 @@ export const english = {
     mission: 'Mission',
     level: 'Help level',
     faults: 'Faults',
-    sameSeed: 'Same seed for all',
+    sameSeed: 'Same seed for all, unless roles are secret',
     step: (n: number): string => `Step ${n}`,
     kind: 'Name',
     minutes: 'Minutes',

@@ -86,6 +86,13 @@ export function startBriefing(record: ClassRecord, connected: readonly string[])
 }
 
 /**
+ * Returns whether all clusters of a round get the same seed. They never do in a mission with secret roles, which are
+ * drawn from the seed: a neighbour's screen would name the traitor of one's own cluster.
+ */
+export const sharesSeed = ({ sameSeed, missionId }: RoundSetup): boolean =>
+  sameSeed === true && missions[missionId]?.setup.secretRoles === undefined
+
+/**
  * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
  * `connected` play their seats from the start, and bots play the others.
  */

@@ -54,6 +54,7 @@ import { sharedQuota } from './cases/work/shared-quota.ts'
 import { unpromptedActions } from './cases/work/unprompted-actions.ts'
 import { takenSeat } from './cases/seats/taken-seat.ts'
 import { lateJoin } from './cases/seats/late-join.ts'
+import { sharedTraitor } from './cases/leaks/shared-traitor.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -102,6 +103,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   metrics,
   'typed-names': typedNames,
   'next-round': nextRound,
+  'shared-traitor': sharedTraitor,
   'pushed-out': pushedOut,
   'taken-seat': takenSeat,
   'late-join': lateJoin,

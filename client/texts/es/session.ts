@@ -129,7 +129,7 @@ export const texts: Translation<typeof english> = {
     mission: 'Misión',
     level: 'Nivel de ayuda',
     faults: 'Fallos',
-    sameSeed: 'La misma semilla para todos',
+    sameSeed: 'La misma semilla para todos, salvo con papeles secretos',
     step: n => `Paso ${n}`,
     kind: 'Nombre',
     minutes: 'Minutos',

@@ -1,7 +1,14 @@
 import { logger, newSecret } from '#platform'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { studentsToSeat } from '#shared/classroom/seats.ts'
-import { closeClass, configureRound, setFaultPlan, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
+import {
+  closeClass,
+  configureRound,
+  setFaultPlan,
+  sharesSeed,
+  startBriefing,
+  startRound,
+} from '#shared/classroom/class-phases.ts'
 import { allowSharedLaptops, askForRealNames, renameStudent, setStandInDelay } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
@@ -192,7 +199,7 @@ async function runStartCommand(
         record,
         record.clusters.map(() => ({
           recordingId: newSecret(),
-          seed: record.setup.sameSeed === true ? sameSeed : context.newSeed(),
+          seed: sharesSeed(record.setup) ? sameSeed : context.newSeed(),
         })),
         chaos,
         context.connectedIds,

@@ -71,14 +71,16 @@ export function SetupForm({ session, lobby }: SessionProps) {
         <div class="setup-field">
           <span class="setup-nodes">
             {t.nodes}
-            <label class="setup-luck" title={t.sameSeedNote}>
-              <input
-                type="checkbox"
-                checked={lobby.sameSeed}
-                onChange={event => updateSingleRound({ sameSeed: event.currentTarget.checked })}
-              />
-              <span>{t.sameSeed}</span>
-            </label>
+            {mission?.setup.secretRoles === undefined && (
+              <label class="setup-luck" title={t.sameSeedNote}>
+                <input
+                  type="checkbox"
+                  checked={lobby.sameSeed}
+                  onChange={event => updateSingleRound({ sameSeed: event.currentTarget.checked })}
+                />
+                <span>{t.sameSeed}</span>
+              </label>
+            )}
           </span>
           <SegmentedControl
             label={t.nodes}
