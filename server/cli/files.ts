@@ -1,4 +1,4 @@
-import { closeSync, openSync, readFileSync, statSync, writeFileSync, writeSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
@@ -93,19 +93,13 @@ export function readText(file: string): string {
   return result.text
 }
 
-/** Creates or overwrites a file. Throws `UsageError` on failure. */
-export function writeText(file: string, text: string): void {
-  try {
-    writeFileSync(resolveUserPath(file), text)
-  } catch (error) {
-    throw new UsageError(`Cannot write ${file}: ${describeFileError(error)}.`)
-  }
-}
+/** Overwrites a file, or creates one that only its owner can read. Throws `UsageError` on failure. */
+export const writeText = (file: string, text: string): void => writeChunks(file, [text])
 
 /** Like `writeText`, but writes in chunks, for output that is too large for one string. */
 export function writeChunks(file: string, parts: Iterable<string>): void {
   try {
-    const fd = openSync(resolveUserPath(file), 'w')
+    const fd = openSync(resolveUserPath(file), 'w', 0o600)
     try {
       for (const part of parts) writeAll(fd, Buffer.from(part))
     } finally {

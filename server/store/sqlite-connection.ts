@@ -1,3 +1,4 @@
+import { existsSync, writeFileSync } from 'node:fs'
 import { DatabaseSync } from 'node:sqlite'
 import type { DatabaseSyncOptions, StatementSync } from 'node:sqlite'
 import { toFailedOutcome } from './calls.ts'
@@ -21,6 +22,8 @@ export const MANIFEST_TABLE = 'backup_manifest'
  * - `secure_delete` overwrites deleted data, such as names.
  */
 function openDatabase({ file, databaseBytesMax }: SqliteWorkerOptions, checksIntegrity: boolean): DatabaseSync {
+  // SQLite would create a file that everybody can read. It gives the write-ahead log the mode of this file.
+  if (file !== ':memory:' && !existsSync(file)) writeFileSync(file, '', { flag: 'a', mode: 0o600 })
   const db = new DatabaseSync(file, { enableForeignKeyConstraints: true, timeout: BUSY_TIMEOUT_MS })
   try {
     if (checksIntegrity) requireIntact(db, 'quick_check')

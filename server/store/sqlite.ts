@@ -1,11 +1,12 @@
-import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs'
+import { accessSync, chmodSync, constants, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { Worker } from 'node:worker_threads'
+import { logger } from '../infra/logger.ts'
 import { createStore } from './create-store.ts'
 import type { SqliteWorkerReply, StoreCallOutcome, SqliteWorkerRequest, SqliteWorkerOptions } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
 import type { CommitCounts, StoreBackend } from './group-commit.ts'
-import { DATA_FILE, lockFolder } from './lock.ts'
+import { DATA_FILE, LOCK_FILE, lockFolder } from './lock.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
 
@@ -28,16 +29,40 @@ function makeFolder(path: string): void {
   mkdirSync(path)
 }
 
+/** The names that belong in a data directory: those of the store and of a restore, and those that systems add. */
+const OWN_ENTRY = /^(netsplit\.|replaced-|restore\.incomplete-|lost\+found$|\.DS_Store$)/
+/** Marks a directory that several accounts share. */
+const STICKY_BIT = 0o1000
+
 /**
- * Creates a data directory if it is missing, and locks it. Returns a function that unlocks it. Throws a `StoreError`:
- * 'in-use' if another process holds it, or 'storage-failed' if it cannot be created or written.
+ * Removes all access of other accounts to the store's files. It does the same for their directory, unless that also
+ * serves another purpose, as `/tmp` does. A failure is only logged, because some volumes do not let modes be changed.
+ */
+function restrictToOwner(folder: string): void {
+  const isDedicated =
+    (statSync(folder).mode & STICKY_BIT) === 0 && readdirSync(folder).every(name => OWN_ENTRY.test(name))
+  const files = [DATA_FILE, `${DATA_FILE}-wal`, `${DATA_FILE}-shm`, LOCK_FILE].map(name => join(folder, name))
+  for (const path of isDedicated ? [folder, ...files] : files)
+    try {
+      const mode = statSync(path, { throwIfNoEntry: false })?.mode ?? 0
+      if ((mode & 0o077) !== 0) chmodSync(path, mode & 0o700)
+    } catch (error) {
+      logger.warn({}, `Other accounts may be able to read ${path}: ${String(error)}`)
+    }
+}
+
+/**
+ * Creates a data directory if it is missing, locks it and makes it private. Returns a function that unlocks it. Throws
+ * a `StoreError`: 'in-use' if another process holds it, or 'storage-failed' if it cannot be created or written.
  */
 export function createAndLockFolder(path: string): () => void {
   try {
     makeFolder(path)
     if (!statSync(path).isDirectory()) throw new Error('it is not a folder.')
-    accessSync(path, constants.W_OK)
-    return lockFolder(path)
+    accessSync(path, constants.R_OK | constants.W_OK)
+    const unlock = lockFolder(path)
+    restrictToOwner(path)
+    return unlock
   } catch (error) {
     if (error instanceof StoreError) throw error
     const why = error instanceof Error ? error.message : String(error)

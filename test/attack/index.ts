@@ -55,6 +55,7 @@ import { unpromptedActions } from './cases/work/unprompted-actions.ts'
 import { takenSeat } from './cases/seats/taken-seat.ts'
 import { lateJoin } from './cases/seats/late-join.ts'
 import { sharedTraitor } from './cases/leaks/shared-traitor.ts'
+import { dataFiles } from './cases/leaks/data-files.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -104,6 +105,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'typed-names': typedNames,
   'next-round': nextRound,
   'shared-traitor': sharedTraitor,
+  'data-files': dataFiles,
   'pushed-out': pushedOut,
   'taken-seat': takenSeat,
   'late-join': lateJoin,

@@ -31,7 +31,7 @@ const describeContents = ({ classes, submissions, recordings }: BackupSummary): 
 
 function requireFile(command: string, [file]: readonly string[]): string {
   if (file === undefined || file === '' || file === '-')
-    throw new UsageError(`A file is expected, as in: netsplit ${command} netsplit.backup`)
+    throw new UsageError(`A file is expected, as in: netsplit ${command} ~/netsplit.backup`)
   return resolveUserPath(file)
 }
 
