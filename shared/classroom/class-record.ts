@@ -101,6 +101,8 @@ export interface StoredToken {
 }
 
 export interface Student extends RosterEntry, StoredToken {
+  /** Derived from `name` by `nameFields`, so that a join need not normalise the roster. Absent in older records. */
+  skeletonHashes?: readonly number[]
   /** Further valid tokens, oldest first, such as those of students who were merged into this one. */
   otherTokens?: readonly StoredToken[]
   /** How often the student's personal link was renewed. Absent means 0. */

@@ -1,61 +1,58 @@
 // Ensures that no two names in a class look alike. Only the server should import this module, because Unicode's table
 // of confusables is 100 KB.
 
-import unhomoglyph from 'unhomoglyph'
+import confusables from 'unhomoglyph/data.json' with { type: 'json' }
+import { hashOneOffText } from '../sim/engine/hash.ts'
+import type { Student } from './class-record.ts'
 import { splitCharacters } from './sanitize-text.ts'
 import { NAME_LENGTH_MAX } from './names.ts'
 
+type Named = Pick<Student, 'name' | 'skeletonHashes'>
+
+/** The package's own function tries each of the 6,000 entries at every position of a text. */
+const PROTOTYPES = new Map<string, string>(Object.entries(confusables))
+
+/**
+ * A long text is compared by this many UTF-16 code units from its start and its end. The end holds the number that
+ * makes a name distinct.
+ */
+const START_UNITS = 96
+const END_UNITS = 32
+
+const shorten = (text: string): string =>
+  text.length <= START_UNITS + END_UNITS ? text : text.slice(0, START_UNITS) + text.slice(-END_UNITS)
+
 /** Returns the skeleton of a text (UTS #39, section 4), without repeated or hidden combining marks (section 5.4). */
-const skeletonOf = (text: string): string =>
-  unhomoglyph(text.replace(/\p{Default_Ignorable_Code_Point}/gu, ''))
+function skeletonOf(text: string): string {
+  let mapped = ''
+  for (const char of shorten(text.replace(/\p{Default_Ignorable_Code_Point}/gu, '')))
+    mapped += PROTOTYPES.get(char) ?? char
+  return shorten(mapped)
     .normalize('NFKD')
     .replace(/(\p{M})\1+/gu, '$1')
     .replace(/([ijl])\u0307/gu, '$1')
-
-/**
- * A long skeleton is cut to this many UTF-16 code units from its start and its end. One character can expand to 18, and
- * the end holds the number that makes a name distinct.
- */
-const SKELETON_START_UNITS = 96
-const SKELETON_END_UNITS = 32
-/** Maximum number of names with cached skeletons. Beyond it, the least recently used is dropped. */
-const CACHED_NAMES_MAX = 10_000
-
-const shorten = (skeleton: string): string =>
-  skeleton.length <= SKELETON_START_UNITS + SKELETON_END_UNITS
-    ? skeleton
-    : skeleton.slice(0, SKELETON_START_UNITS) + skeleton.slice(-SKELETON_END_UNITS)
-
-/** Each new name is compared with the whole roster, and computing a skeleton is slow. */
-const cachedSkeletons = new Map<string, readonly string[]>()
-
-/** Returns two skeletons, because confusables depend on case: "Ian" resembles both "lan" and "ian". */
-function skeletonsOf(name: string): readonly string[] {
-  const skeletons = cachedSkeletons.get(name) ?? [
-    shorten(skeletonOf(skeletonOf(name.normalize('NFD')).toLowerCase())),
-    shorten(skeletonOf(name.normalize('NFKD').toLowerCase())),
-  ]
-  cachedSkeletons.delete(name)
-  cachedSkeletons.set(name, skeletons)
-  const [oldest] = cachedSkeletons.size > CACHED_NAMES_MAX ? cachedSkeletons.keys() : []
-  if (oldest !== undefined) cachedSkeletons.delete(oldest)
-  return skeletons
 }
 
-/** Returns the skeletons of `head + tail` from those of its parts. `tail` must begin with a space. */
-function joinedSkeletonsOf(head: string, tail: string): readonly string[] {
-  const tails = skeletonsOf(tail)
-  return skeletonsOf(head).map((skeleton, index) => shorten(skeleton + (tails[index] ?? '')))
-}
+/** Returns the hashes of two skeletons, because confusables depend on case: "Ian" resembles both "lan" and "ian". */
+const hashesOf = ({ name, skeletonHashes }: Named): readonly number[] =>
+  skeletonHashes ??
+  [skeletonOf(name.normalize('NFD')), name.normalize('NFKD')].map(text =>
+    hashOneOffText(skeletonOf(text.toLowerCase())),
+  )
+
+/** Returns the fields that store a student's name. Every change of a name must go through this function. */
+export const nameFields = (name: string): Required<Named> => ({ name, skeletonHashes: hashesOf({ name }) })
 
 /**
  * Returns the sanitised `name`, or `name 2`, `name 3` and so on if it resembles a name in `taken`. The name is
  * truncated so that the suffix fits. The comparison ignores case but not accents.
  */
-export function distinctName(name: string, taken: readonly string[]): string {
-  const known = new Set(taken.flatMap(skeletonsOf))
-  const isFree = (skeletons: readonly string[]): boolean => !skeletons.some(skeleton => known.has(skeleton))
-  if (isFree(skeletonsOf(name))) return name
+export function distinctName(name: string, taken: readonly Named[]): string {
+  const names = new Set(taken.map(person => person.name.toLowerCase()))
+  const hashes = new Set(taken.flatMap(hashesOf))
+  const isFree = (candidate: string): boolean =>
+    !names.has(candidate.toLowerCase()) && !hashesOf({ name: candidate }).some(hash => hashes.has(hash))
+  if (isFree(name)) return name
   const characters = splitCharacters(name)
   for (let n = 2; ; n++) {
     const tail = ` ${n}`
@@ -63,12 +60,12 @@ export function distinctName(name: string, taken: readonly string[]): string {
       .slice(0, NAME_LENGTH_MAX - tail.length)
       .join('')
       .trimEnd()
-    if (isFree(joinedSkeletonsOf(head, tail))) return head + tail
+    if (isFree(head + tail)) return head + tail
   }
 }
 
 /** Returns the people whose names equal or resemble the sanitised `name`, by the rules of `distinctName`. */
-export function findLookAlikes<T extends { name: string }>(name: string, people: readonly T[]): T[] {
-  const skeletons = skeletonsOf(name)
-  return people.filter(person => skeletonsOf(person.name).some(skeleton => skeletons.includes(skeleton)))
+export function findLookAlikes<T extends Named>(name: string, people: readonly T[]): T[] {
+  const hashes = hashesOf({ name })
+  return people.filter(person => hashesOf(person).some(hash => hashes.includes(hash)))
 }

@@ -7,7 +7,10 @@ import { LISTED_NAME_LENGTH_MAX } from './limits.ts'
 
 /** Maximum length of a student's name, in user-perceived characters. */
 export const NAME_LENGTH_MAX = 20
-/** Maximum length of a name before sanitising, in UTF-16 code units. Emoji with modifiers take many units. */
+/**
+ * Maximum length of a name in UTF-16 code units, both as typed and after normalisation, which expands one character to
+ * as many as 18. Emoji with modifiers take many units.
+ */
 export const NAME_UNITS_MAX = 400
 
 export type NameError = Extract<ServerError, { code: `${'name' | 'title'}-${string}` }>
@@ -30,7 +33,7 @@ export function cleanTitle(raw: string, lengthMax: number): CleanNameResult {
 
 function clean(raw: string, lengthMax: number, subject: 'name' | 'title'): CleanNameResult {
   const tooLong: CleanNameResult = { ok: false, reason: { code: `${subject}-too-long`, max: lengthMax } }
-  if (raw.length > NAME_UNITS_MAX) return tooLong
+  if (raw.length > NAME_UNITS_MAX || raw.normalize('NFKD').length > NAME_UNITS_MAX) return tooLong
   const name = sanitizeText(raw)
   if (name === '') return { ok: false, reason: { code: `${subject}-empty` } }
   return splitCharacters(name).length > lengthMax ? tooLong : { ok: true, name }

@@ -4,7 +4,7 @@
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from './limits.ts'
-import { distinctName, findLookAlikes } from './distinct-name.ts'
+import { distinctName, findLookAlikes, nameFields } from './distinct-name.ts'
 import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
 import { splitCharacters } from './sanitize-text.ts'
 import { reassignSeatings } from './seatings.ts'
@@ -54,11 +54,8 @@ export function addToRoster(
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
   if (areTypedNamesFull(record)) return rejectChange({ code: 'class-full' })
-  const name = distinctName(
-    cleaned.name,
-    record.students.map(entry => entry.name),
-  )
-  return acceptChange({ ...record, students: [...record.students, { id, name, tokenHash, ...details }] })
+  const name = distinctName(cleaned.name, record.students)
+  return acceptChange({ ...record, students: [...record.students, { id, ...nameFields(name), tokenHash, ...details }] })
 }
 
 /**
@@ -112,11 +109,11 @@ export function addToClassList(
   if (knownKeys.size + newPeople.length > LISTED_STUDENTS_MAX) return tooLong
   const renamed = record.students.map(student => {
     const name = student.listKey === undefined ? undefined : names.get(student.listKey)
-    return name === undefined ? student : { ...student, name }
+    return name === undefined ? student : { ...student, ...nameFields(name) }
   })
   const added = newPeople.map(([listKey, name]): Student => ({
     ...newToken(),
-    name,
+    ...nameFields(name),
     listKey,
     joinedBy: 'list',
     joinedAtMs: nowMs,
@@ -163,8 +160,8 @@ export function renameStudent(record: ClassRecord, id: string, rawName: string):
   // The instructor's form starts with the shortened name. Submitting it unchanged must not shorten the real one.
   if (record.students.some(entry => entry.id === id && nameInGame(entry.name) === cleaned.name))
     return acceptChange(record)
-  const taken = isOnList ? [] : record.students.filter(entry => entry.id !== id).map(entry => entry.name)
-  return updateStudent(record, id, student => ({ ...student, name: distinctName(cleaned.name, taken) }))
+  const taken = isOnList ? [] : record.students.filter(entry => entry.id !== id)
+  return updateStudent(record, id, student => ({ ...student, ...nameFields(distinctName(cleaned.name, taken)) }))
 }
 
 /** Sets the seconds of inactivity after which a bot stands in for a student. 0 means never. */

@@ -56,6 +56,7 @@ import { takenSeat } from './cases/seats/taken-seat.ts'
 import { lateJoin } from './cases/seats/late-join.ts'
 import { sharedTraitor } from './cases/leaks/shared-traitor.ts'
 import { dataFiles } from './cases/leaks/data-files.ts'
+import { costlyNames } from './cases/loop/costly-names.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -129,6 +130,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'plan-stream': planStream,
   'move-burst': moveBurst,
   'costly-homework': costlyHomework,
+  'costly-names': costlyNames,
   formulas,
   paths,
   origins,

@@ -32,9 +32,6 @@ export function findCodeOwner(
     student => compareNames(typed, toComparable(student)) ?? (lookAlikes.includes(student) ? 'folded' : null),
   )
   const namesakes = NAME_FITS.flatMap(fit => students.filter((_, index) => fits[index] === fit))
-  const freeName = distinctName(
-    splitCharacters(name).slice(0, NAME_LENGTH_MAX).join('').trimEnd(),
-    students.map(student => student.name),
-  )
+  const freeName = distinctName(splitCharacters(name).slice(0, NAME_LENGTH_MAX).join('').trimEnd(), students)
   return namesakes.length === 0 ? { is: 'new', freeName } : { is: 'namesake', students: namesakes, freeName }
 }

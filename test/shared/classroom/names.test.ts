@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
-import { distinctName } from '#shared/classroom/distinct-name.ts'
+import { distinctName, nameFields } from '#shared/classroom/distinct-name.ts'
 import { splitCharacters } from '#shared/classroom/sanitize-text.ts'
 
 const cleaned = (raw: string): string | null => {
@@ -98,18 +98,18 @@ describe('names', () => {
     ['Zoë', 'Zo\u0451'],
     ['رضا', 'ر\u200cضا'],
   ])('given %s, numbers the look-alike %s', (first, second) => {
-    expect(distinctName(second, [first])).toBe(`${second} 2`)
+    expect(distinctName(second, [{ name: first }])).toBe(`${second} 2`)
   })
 
   test('does not number names that look different', () => {
     const names = ['Jose', 'José', 'Ada', 'Ада', 'Eli', 'Ell', 'ကျော်', 'ကျေ', '王', '玉']
-    expect(names.map((name, index) => distinctName(name, names.slice(0, index)))).toEqual(names)
+    expect(names.map((name, index) => distinctName(name, names.slice(0, index).map(nameFields)))).toEqual(names)
   })
 
   test('makes long duplicate names distinct within the length limit', () => {
     const taken: string[] = []
     for (let n = 0; n < 84; n++)
-      taken.push(distinctName(n % 2 === 0 ? 'Maximilian Alexander' : 'MAXIMILIAN ALEXANDER', taken))
+      taken.push(distinctName(n % 2 === 0 ? 'Maximilian Alexander' : 'MAXIMILIAN ALEXANDER', taken.map(nameFields)))
     expect(new Set(taken.map(name => name.toLowerCase())).size).toBe(84)
     expect(taken.every(name => splitCharacters(name).length <= NAME_LENGTH_MAX)).toBe(true)
     expect(taken.slice(0, 3)).toEqual(['Maximilian Alexander', 'MAXIMILIAN ALEXAND 2', 'Maximilian Alexand 3'])
