@@ -1,7 +1,10 @@
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { syncSession } from '#shared/lesson/sessions/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { itemKey } from '#shared/wire/work.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
+import type { OwnedClass } from '../round/recordings.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, ClassStore } from '../store/types.ts'
 
@@ -11,6 +14,29 @@ export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reas
 export function recordOf({ body }: ClassRow): ClassRecord | null {
   // The cast is safe because only this program writes a body with `students`.
   return typeof body === 'object' && body !== null && 'students' in body ? (body as ClassRecord) : null
+}
+
+/**
+ * Replaces the stored record `before` with `record`. Refuses if that withdraws homework that has a submission, which
+ * the store checks in the same transaction. Rejects with `StoreError`.
+ */
+export async function writeRecord(
+  { store, id, ownerEpoch }: OwnedClass,
+  before: ClassRecord,
+  record: ClassRecord,
+  nowMs: number,
+): Promise<ChangeResult> {
+  const remainingIds = new Set(record.exercises?.map(exercise => exercise.id))
+  const withdrawnItems = (before.exercises ?? [])
+    .filter(exercise => !remainingIds.has(exercise.id))
+    .flatMap(exercise => [roundItemOf(exercise), ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet))])
+  try {
+    await store.updateBody(id, ownerEpoch, record, nowMs, withdrawnItems.map(itemKey))
+    return { ok: true, record }
+  } catch (error) {
+    if (!(error instanceof StoreError) || error.code !== 'has-submissions') throw error
+    return { ok: false, reason: { code: 'homework-has-submissions' } }
+  }
 }
 
 /**
@@ -101,7 +127,9 @@ export class RecordStore {
     const nowMs = this.wallMs()
     const record = syncSession(this.#reconcile(change.record), nowMs)
     try {
-      await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
+      const owned = { store: this.#store, id: this.#classId, ownerEpoch: this.#ownerEpoch }
+      const written = await writeRecord(owned, this.#record, record, nowMs)
+      if (!written.ok) return written
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       if (error.isRefusal) return { ok: false, reason: { code: 'storage-refused' } }

@@ -37,7 +37,13 @@ interface ConvertedCalls {
   acquire(classId: string, serverId: string | null): { ownerEpoch: number }
   openClasses(): ClassRowText[]
   readClass(classId: string): ClassRowText | null
-  updateBody(classId: string, ownerEpoch: number, body: string, usedAtMs: number | null): void
+  updateBody(
+    classId: string,
+    ownerEpoch: number,
+    body: string,
+    usedAtMs: number | null,
+    withdrawnItems: readonly string[],
+  ): void
   rewrite(classId: string, ownerEpoch: number, body: string, records: readonly WithText<RecordRewrite, 'body'>[]): void
   readBinned(classId: string): ClassRowText | null
   append(classId: string, ownerEpoch: number, firstSeq: number, records: readonly RecordText[]): { lastSeq: number }

@@ -71,9 +71,12 @@ export function createStore(
       const row = await groups.submit({ name: 'readClass', args: [classId] })
       return row === null ? null : toRow(row)
     },
-    async updateBody(classId, ownerEpoch, body, usedAtMs) {
+    async updateBody(classId, ownerEpoch, body, usedAtMs, withdrawnItems = []) {
       const text = JSON.stringify(body)
-      await groups.submit({ name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null] }, text.length)
+      await groups.submit(
+        { name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null, withdrawnItems] },
+        text.length,
+      )
     },
     async rewrite(classId, ownerEpoch, body, records) {
       const text = JSON.stringify(body)

@@ -39,6 +39,7 @@ export const storeErrors = {
     new StoreError('work-changed', `A piece of work of class ${classId} was modified concurrently.`),
   classChanged: (classId: string) =>
     new StoreError('stale-owner', `Class ${classId} was modified after the write was authorised.`),
+  hasSubmissions: () => new StoreError('has-submissions', 'A withdrawn item has been submitted.'),
   tooManyItems: () => new StoreError('too-many-items', 'The student has the maximum number of work items.'),
   quotaExceeded: () => new StoreError('quota-exceeded', "The student's work would exceed their quota."),
   unknownClass: (classId: string) => new StoreError('unknown-class', `There is no class ${classId}.`),

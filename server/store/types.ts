@@ -152,6 +152,7 @@ export type StoreErrorCode =
   | 'share-taken'
   | 'stale-key' // the instructor key was replaced after the request was authenticated
   | 'work-changed' // a concurrent write to the same work item came first: read it again
+  | 'has-submissions' // an item that was to be withdrawn has been submitted
   | 'too-many-items' // the student has the maximum number of work items
   | 'quota-exceeded' // the student's work would exceed their storage quota
   | 'leased' // another server holds a valid lease on the class
@@ -304,9 +305,16 @@ export interface Store extends RetentionStore, WorkStore, OperatorStore {
   readClass(classId: string): Promise<ClassRow | null>
   /**
    * Replaces the body of a class. Also allowed on a closed class, so that names can be removed later. If `usedAtMs` is
-   * given, records it as the time of last use.
+   * given, records it as the time of last use. Rejects with 'has-submissions', and changes nothing, if any student has
+   * submitted one of `withdrawnItems`.
    */
-  updateBody(classId: string, ownerEpoch: number, body: JsonValue, usedAtMs?: number): Promise<void>
+  updateBody(
+    classId: string,
+    ownerEpoch: number,
+    body: JsonValue,
+    usedAtMs?: number,
+    withdrawnItems?: readonly string[],
+  ): Promise<void>
   /**
    * Atomically replaces the body of the class and the bodies of the given records, also on a closed class. A null
    * `body` also deletes all students' work. SQLite leaves no trace of the old data in its files; PostgreSQL reclaims it

@@ -21,7 +21,7 @@ import type { Newcomer } from '../class/attendance/newcomers.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { withSeatLocations, cleanUpRemoved } from '../class/commands/roster.ts'
 import type { RemovedStudent } from '../class/commands/roster.ts'
-import { recordOf } from '../class/record-store.ts'
+import { recordOf, writeRecord } from '../class/record-store.ts'
 import { derivePersonalToken, hashSecret, newSeatToken, newStudentId } from '../infra/secrets.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -124,21 +124,25 @@ export class Roster {
 
   /**
    * Runs `write` if the request is still authorised and the student is on the roster, and otherwise throws. `write`
-   * must pass the fence to the store at once. The store then rejects the write if either fact has changed.
+   * must pass the fence to the store at once. The write then takes effect only while `record` is the stored one.
    */
-  async writeIfAuthorized(context: WorkContext, id: string, write: (fence: WorkFence) => Promise<void>): Promise<void> {
+  async writeIfAuthorized(
+    context: WorkContext,
+    id: string,
+    write: (fence: WorkFence, record: ClassRecord) => Promise<void>,
+  ): Promise<void> {
     const session = await this.owner(context)
     if (session === null)
       return this.#classes.runExclusive(context.code, async () => {
         const state = await this.#stateOf(context)
         requireStudent(state.body, id)
-        await write(state)
+        await write(state, state.body)
       })
     return session.recordStore.withRecord(record => {
       context.requireAuthorized({ body: record, instructorSecretHash: session.instructorSecretHash })
       requireStudent(record, id)
       session.newcomers.markActive(id)
-      return write(session.ownerEpoch)
+      return write(session.ownerEpoch, record)
     })
   }
 
@@ -281,11 +285,13 @@ export class Roster {
       const dryRun = update((await this.#stateOf(context)).body)
       if (!dryRun.ok) return dryRun
       const { ownerEpoch } = await this.#classes.acquire(code)
-      const change = update((await this.#stateOf(context)).body)
+      const { body } = await this.#stateOf(context)
+      const change = update(body)
       if (!change.ok) return change
-      await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())
-      await afterPersist?.(change.record, ownerEpoch)
-      return change
+      const owned = { store: this.#store, id: code, ownerEpoch }
+      const written = await writeRecord(owned, body, change.record, this.#classes.clock.nowMs())
+      if (written.ok) await afterPersist?.(change.record, ownerEpoch)
+      return written
     })
   }
 

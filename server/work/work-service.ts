@@ -1,4 +1,5 @@
 import type { Json } from '#shared/sim/model/types.ts'
+import { belongsToExercise } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import {
   CONTENT_BYTES_MAX,
@@ -29,7 +30,7 @@ import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { checkHomeworkRound } from './homework.ts'
+import { checkHomeworkRound, UNKNOWN_HOMEWORK } from './homework.ts'
 import {
   classifyWrite,
   mergePieces,
@@ -79,6 +80,13 @@ function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: 
   return 'round' in when
     ? when.round <= round
     : exercises.some(({ id, sheets }) => id === when.homework && sheets.includes(name))
+}
+
+/** Returns whether the homework of an item was withdrawn between two states of a class. */
+function isWithdrawn(before: ClassRecord, after: ClassRecord, item: WorkItem): boolean {
+  const hasItem = ({ exercises = [] }: ClassRecord): boolean =>
+    exercises.some(exercise => belongsToExercise(exercise, item))
+  return hasItem(before) && !hasItem(after)
 }
 
 /**
@@ -293,9 +301,10 @@ export class WorkService {
     const addedBytes = archive.reduce((sum, { bytes }) => sum + bytes, row.bytes - piece.bytes)
     const quota = quotaMode === 'counted' && addedBytes > 0 && { quota: STUDENT_QUOTA }
     const write = (): Promise<void> =>
-      this.roster.writeIfAuthorized(context, piece.student, fence =>
-        this.#store.putWork(context.code, fence, row, this.#nowMs, { archive, ...quota }),
-      )
+      this.roster.writeIfAuthorized(context, piece.student, (fence, record) => {
+        if (isWithdrawn(context.record, record, piece.item)) throw new WorkRefused(UNPROCESSABLE, UNKNOWN_HOMEWORK)
+        return this.#store.putWork(context.code, fence, row, this.#nowMs, { archive, ...quota })
+      })
     await (quotaMode === 'free' ? write() : this.#quota.charge(context, addedBytes, write).catch(throwQuotaRefusal))
   }
 

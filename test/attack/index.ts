@@ -57,6 +57,7 @@ import { lateJoin } from './cases/seats/late-join.ts'
 import { sharedTraitor } from './cases/leaks/shared-traitor.ts'
 import { dataFiles } from './cases/leaks/data-files.ts'
 import { costlyNames } from './cases/loop/costly-names.ts'
+import { withdrawnHomework } from './cases/work/withdrawn-homework.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -119,6 +120,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'others-work': othersWork,
   'own-mark': selfGrading,
   'replaced-token': replacedToken,
+  'withdrawn-homework': withdrawnHomework,
   'shared-quota': sharedQuota,
   'unprompted-actions': unpromptedActions,
   'much-work': draftQuota,

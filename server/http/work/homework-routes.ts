@@ -3,14 +3,12 @@ import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { tokensOf } from '#shared/classroom/students.ts'
-import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange, parseGradingScale } from '../../work/parse.ts'
 import { homeworkRetentionEndMs } from '../../ownership/retention.ts'
 import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
-import { rowToSubmittedPiece } from '../../work/piece.ts'
-import { notInClassError, UNPROCESSABLE, WorkRefused } from '../../work/refusal.ts'
+import { notInClassError, WorkRefused } from '../../work/refusal.ts'
 import type { Roster, WorkContext } from '../../work/roster.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import type { RoleGuard } from './auth.ts'
@@ -96,9 +94,6 @@ export function homeworkRoutes(
     `${HOMEWORK_PATH}/:exercise`,
     requireRole('instructor', async ({ context, exercise: id }) => {
       const exercise = requireExercise(context.record, id)
-      const submissions = (await store.listWork(context.code, null)).flatMap(row => rowToSubmittedPiece(row) ?? [])
-      if (submissions.some(({ item }) => belongsToExercise(exercise, item)))
-        throw new WorkRefused(UNPROCESSABLE, { code: 'homework-has-submissions' })
       await roster.change(context, record => withExerciseChange(record, id, null))
       return exercise
     }),

@@ -105,8 +105,12 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   openClasses: () =>
     queryAll<ClassRowText>(`${SELECT_CLASS} WHERE closed_at_ms IS NULL ORDER BY created_at_ms, class_id`),
   readClass: classId => queryOne<ClassRowText>(`${SELECT_CLASS} WHERE class_id = ? AND binned_at_ms IS NULL`, classId),
-  *updateBody(classId, ownerEpoch, body, usedAtMs) {
+  *updateBody(classId, ownerEpoch, body, usedAtMs, withdrawnItems) {
     yield* requireOwner(classId, ownerEpoch)
+    for (const item of withdrawnItems) {
+      const sql = 'SELECT 1 FROM work WHERE class_id = ? AND item = ? AND handed_in > 0 LIMIT 1'
+      if ((yield* queryOne(sql, classId, item)) !== null) throw storeErrors.hasSubmissions()
+    }
     yield* queryAll(
       'UPDATE classes SET body = ?, used_at_ms = COALESCE(?, used_at_ms) WHERE class_id = ?',
       body,

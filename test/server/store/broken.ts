@@ -13,7 +13,7 @@ export function storeWithoutEpochs(): Store {
       epochs.set(classId, acquired.ownerEpoch)
       return acquired
     },
-    updateBody: (classId, _stale, body, usedAtMs) => store.updateBody(classId, epochOf(classId), body, usedAtMs),
+    updateBody: (classId, _stale, ...rest) => store.updateBody(classId, epochOf(classId), ...rest),
     rewrite: (classId, _stale, body, records) => store.rewrite(classId, epochOf(classId), body, records),
     closeClass: (classId, _stale, atMs) => store.closeClass(classId, epochOf(classId), atMs),
     trimClass: (classId, _stale) => store.trimClass(classId, epochOf(classId)),
@@ -49,7 +49,8 @@ export function storeThatCountsWrites(): Store {
   const store = memoryStore()
   return {
     ...store,
-    updateBody: (classId, ownerEpoch, body, usedAtMs = 9_000) => store.updateBody(classId, ownerEpoch, body, usedAtMs),
+    updateBody: (classId, ownerEpoch, body, usedAtMs = 9_000, items) =>
+      store.updateBody(classId, ownerEpoch, body, usedAtMs, items),
     setRetention: async classId => store.setRetention(classId, null),
   }
 }

@@ -27,6 +27,17 @@ export function workContract(
   const writers = async (classId: string): Promise<string[]> =>
     (await getStore().listWork(classId, null)).map(({ student }) => student)
 
+  contractTest('refuses a body that withdraws a submitted item, but not one that withdraws a draft', async () => {
+    const store = await withClasses('C')
+    await store.putWork('C', 1, aPiece('ada', { item: 'draft', handedIn: 0 }), 5_000)
+    await store.putWork('C', 1, aPiece('ada', { item: 'submitted' }), 5_000)
+    await store.updateBody('C', 1, 'first', 5_000, ['draft'])
+    await expect(store.updateBody('C', 1, 'second', 5_000, ['draft', 'submitted'])).rejects.toMatchObject({
+      code: 'has-submissions',
+    })
+    expect((await store.readClass('C'))?.body).toBe('first')
+  })
+
   contractTest('stores a piece of work unchanged in its own class only, and omits its texts from lists', async () => {
     const store = await withClasses('C', 'D')
     const draft = aPiece('ada', { item: 'sheet.a.r1', handedIn: 0, draft: '1', content: null })

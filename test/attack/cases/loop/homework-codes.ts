@@ -26,6 +26,9 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
   const { id: _id, ...wanted } = defaults
   const task = { mission, exercise: (await request<Exercise>(secret, 'POST', '/homework', wanted)).body }
   return {
+    code,
+    secret,
+    request,
     task,
     ada,
     eve,

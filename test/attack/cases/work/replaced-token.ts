@@ -13,7 +13,7 @@ import { createClassWithAdaAndEve, firstWrite, SHEET } from './fixtures.ts'
 const AUTHORIZE_WAIT_MS = 200
 
 /** Sends a write except for its last byte. Returns a function that sends that byte and resolves to the response. */
-async function holdWrite(url: string, token: string, body: object) {
+export async function holdWrite(url: string, token: string, body: object) {
   const json = JSON.stringify(body)
   const headers = {
     authorization: `Bearer ${token}`,
