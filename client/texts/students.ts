@@ -16,7 +16,7 @@ export const english = {
     import: 'from a homework code',
   } satisfies Record<JoinedBy, string>,
   pieces: (count: number): string => (count === 0 ? 'nothing handed in' : `${count} handed in`),
-  closeList: 'Close the list: no new names for homework',
+  closeList: 'Close the list: no work from new names',
   close: 'Close',
   list: {
     add: 'Add the class list',

@@ -1,6 +1,8 @@
 // Limits how fast students' work can fill the disk. Each class has an hourly allowance that no other class can use.
 // Growth beyond it is charged to the writer's network, which bounds a sender who invents many names. The limit on one
 // student's total is checked by the store, in the transaction that writes.
+//
+// Both allowances exist twice, so that typed names cannot use up those of instructors and listed students.
 
 import { RateLimiterMemory } from 'rate-limiter-flexible'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -24,20 +26,22 @@ export class GrowthQuota {
    * fails. Throws `WorkRefused` if the growth fits in neither allowance.
    */
   async charge(
-    { code, network }: { code: string; network: string },
+    sender: { code: string; network: string; isVerified: boolean },
     addedBytes: number,
     write: () => Promise<void>,
   ): Promise<void> {
-    const { consumedPoints: classBytes } = await this.#classes.penalty(code, addedBytes)
+    const classKey = `${sender.code} ${sender.isVerified}`
+    const networkKey = `${sender.network} ${sender.isVerified}`
+    const { consumedPoints: classBytes } = await this.#classes.penalty(classKey, addedBytes)
     const excessOf = (bytes: number): number => Math.max(0, bytes - this.#classes.points)
     const excessBytes = excessOf(classBytes) - excessOf(classBytes - addedBytes)
-    const { consumedPoints: networkBytes } = await this.#networks.penalty(network, excessBytes)
+    const { consumedPoints: networkBytes } = await this.#networks.penalty(networkKey, excessBytes)
     try {
       if (excessBytes > 0 && networkBytes > this.#networks.points)
         throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'network-quota-exceeded' })
       await write()
     } catch (error) {
-      await Promise.all([this.#classes.reward(code, addedBytes), this.#networks.reward(network, excessBytes)])
+      await Promise.all([this.#classes.reward(classKey, addedBytes), this.#networks.reward(networkKey, excessBytes)])
       throw error
     }
   }

@@ -29,15 +29,12 @@ import type { ClassRow, Store } from '../store/types.ts'
 import type { WorkFence } from '../store/work/types.ts'
 import { homeworkRetentionEndMs } from '../ownership/retention.ts'
 import { notInClassError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
+import type { ReplaySender } from './replay/pool.ts'
 
-/** The context of a work request: a snapshot of the class when the request arrived, and the requester's network. */
-export interface WorkContext {
-  readonly code: string
+/** The context of a work request: a snapshot of the class when the request arrived, and its sender. */
+export interface WorkContext extends ReplaySender {
   readonly open: boolean
   readonly record: ClassRecord
-  readonly network: string
-  /** Aborts when the sender of the request has disconnected. */
-  readonly signal: AbortSignal
   /**
    * Throws `WorkRefused` unless the request's key still proves the same identity in this state of the class. A key may
    * be replaced while a request waits, so every write calls this on the state that it changes.

@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto'
+import { isBarredFromWork } from '#shared/classroom/students.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -110,6 +112,9 @@ const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
 /** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
 const QUEUED_WRITES_MAX = 8
 
+/** Maximum number of unfinished hand-ins whose time is remembered. Beyond it, the oldest is forgotten. */
+const FIRST_ATTEMPTS_MAX = 10_000
+
 type Reader = 'student' | 'instructor'
 
 const canRead = (reader: Reader, { submission }: EarlierVersion): boolean => reader === 'student' || submission !== null
@@ -158,6 +163,8 @@ export class WorkService {
    * other's replays.
    */
   readonly #studentQueues = new KeyedQueues()
+  /** When each unfinished hand-in first arrived, and the hash of its content. By class, student and item. */
+  readonly #firstAttempts = new Map<string, { digest: string; atMs: number }>()
   readonly #replays: ReplayPool
 
   constructor(classes: ClassRegistry, store: Store, replays: ReplayPool, quota = new GrowthQuota()) {
@@ -199,6 +206,10 @@ export class WorkService {
   async write(context: WorkContext, student: string, item: WorkItem, write: PieceWrite): Promise<PieceWriteResult> {
     const { code } = context
     const { content } = write
+    const arrivedAtMs = this.#nowMs
+    const attemptKey = `${code} ${student} ${itemKey(item)}`
+    if (context.record.students.some(entry => entry.id === student && isBarredFromWork(entry)))
+      throw new WorkRefused(UNPROCESSABLE, { code: 'list-closed' })
     const text = serializeContent(item, content)
     if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequestsError()
     return this.#enqueue(code, student, async () => {
@@ -212,11 +223,15 @@ export class WorkService {
       if (write.submit && text !== before.content) {
         if ((before.handed?.n ?? 0) >= SUBMISSIONS_MAX)
           throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'too-many-submissions', max: SUBMISSIONS_MAX })
-        const nowMs = this.#nowMs
-        const summary = await this.#check(context, item, content)
-        piece = withSubmission(piece, text, { atMs: nowMs, by: 'student', found: summary })
+        const atMs = this.#firstAttemptAtMs(attemptKey, text, arrivedAtMs)
+        const summary = await this.#check(context, item, content).catch((error: unknown) => {
+          if (error instanceof WorkRefused && error.status === UNPROCESSABLE) this.#firstAttempts.delete(attemptKey)
+          throw error
+        })
+        piece = withSubmission(piece, text, { atMs, by: 'student', found: summary })
       }
       await this.#persist(context, piece, 'counted')
+      if (write.submit) this.#firstAttempts.delete(attemptKey)
       return { outcome: 'kept', piece: toOwnPieceSummary(piece) }
     })
   }
@@ -293,6 +308,17 @@ export class WorkService {
 
   get #nowMs(): number {
     return this.#classes.clock.nowMs()
+  }
+
+  /** Records an attempt to hand in `text`. Returns the time of the first, so that a busy server makes nobody late. */
+  #firstAttemptAtMs(key: string, text: string, atMs: number): number {
+    const digest = hash('sha256', text)
+    const first = this.#firstAttempts.get(key)
+    if (first?.digest === digest) return first.atMs
+    this.#firstAttempts.set(key, { digest, atMs })
+    const [oldest] = this.#firstAttempts.size > FIRST_ATTEMPTS_MAX ? this.#firstAttempts.keys() : []
+    if (oldest !== undefined) this.#firstAttempts.delete(oldest)
+    return atMs
   }
 
   async #persist(context: WorkContext, piece: Piece, quotaMode: 'counted' | 'free'): Promise<void> {

@@ -71,7 +71,7 @@ export interface ClassRecord {
   sharedLaptops?: boolean
   /** Whether the join page asks for a real name instead of proposing a nickname. */
   realNames?: boolean
-  /** Whether enrolling for work with a typed name is refused. Joining a game with a nickname is not affected. */
+  /** Whether work under new typed names is refused. Joining a game with a nickname is not affected. */
   isListClosed?: boolean
 }
 
@@ -101,6 +101,8 @@ export interface StoredToken {
 }
 
 export interface Student extends RosterEntry, StoredToken {
+  /** Present if the student joined a game while the list was closed, and it has not been opened since. */
+  isGuest?: true
   /** Derived from `name` by `nameFields`, so that a join need not normalise the roster. Absent in older records. */
   skeletonHashes?: readonly number[]
   /** Further valid tokens, oldest first, such as those of students who were merged into this one. */

@@ -55,8 +55,23 @@ export function addToRoster(
   if (!cleaned.ok) return cleaned
   if (areTypedNamesFull(record)) return rejectChange({ code: 'class-full' })
   const name = distinctName(cleaned.name, record.students)
-  return acceptChange({ ...record, students: [...record.students, { id, ...nameFields(name), tokenHash, ...details }] })
+  const isGuest = details.joinedBy === 'game' && record.isListClosed === true
+  const student: Student = { id, ...nameFields(name), tokenHash, ...details, ...(isGuest && { isGuest }) }
+  return acceptChange({ ...record, students: [...record.students, student] })
 }
+
+/** Closes or opens the class list. Opening it lets everybody who has joined in the meantime hand in work. */
+export function setListClosed(record: ClassRecord, isListClosed: boolean): ClassChange {
+  const students = isListClosed ? record.students : record.students.map(({ isGuest: _isGuest, ...student }) => student)
+  return acceptChange({ ...record, isListClosed, students })
+}
+
+/**
+ * Returns whether a student may only play: they joined after the list was closed, and no instructor has confirmed them
+ * by a merge or a personal link.
+ */
+export const isBarredFromWork = (student: Student): boolean =>
+  student.isGuest === true && student.otherTokens === undefined && student.renewals === undefined
 
 /**
  * Returns the students whom somebody who types `rawName` may be: those with that name or a look-alike who are not

@@ -15,7 +15,7 @@ export const texts: Translation<typeof english> = {
     import: 'de un código de tarea',
   },
   pieces: count => (count === 0 ? 'ninguna entrega' : count === 1 ? '1 entrega' : `${count} entregas`),
-  closeList: 'Cerrar la lista: sin nombres nuevos en las tareas',
+  closeList: 'Cerrar la lista: sin entregas de nombres nuevos',
   close: 'Cerrar',
   list: {
     add: 'Añadir la lista de clase',

@@ -1,5 +1,6 @@
 import express from 'express'
 import type { Request, RequestHandler, Response } from 'express'
+import { isListed } from '#shared/classroom/seats.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
 import { CONTENT_BYTES_MAX, parseItemKey } from '#shared/wire/work.ts'
@@ -88,12 +89,16 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
       if (current.role === 'student' && requester.role === 'student' && current.id !== requester.id)
         throw new WorkRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     }
+    const studentId = requester.role === 'student' ? requester.id : null
+    const isOnList = record.students.some(student => student.id === studentId && isListed(student))
     return {
       context: {
         code: row.classId,
         open: row.open,
         record,
         network,
+        studentId,
+        isVerified: isOnList || requester.role === 'instructor',
         requireAuthorized,
         signal: disconnectSignalOf(response),
       },

@@ -1,7 +1,6 @@
 import type { Express } from 'express'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
-import { acceptChange } from '#shared/classroom/class-record.ts'
-import { toRosterEntry } from '#shared/classroom/students.ts'
+import { setListClosed, toRosterEntry } from '#shared/classroom/students.ts'
 import {
   parseEnrolment,
   parseGrade,
@@ -52,7 +51,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     `${WORK_PATH}/list`,
     requireRole('instructor', async ({ context, body }) => {
       const { isClosed } = await body(parseListState)
-      await workService.roster.change(context, record => acceptChange({ ...record, isListClosed: isClosed }))
+      await workService.roster.change(context, record => setListClosed(record, isClosed))
       return {}
     }),
   )

@@ -1,7 +1,8 @@
 /** Who a job is for, and its estimated cost in any fixed unit. */
 export interface JobTicket {
   readonly network: string
-  readonly classCode: string
+  /** Senders who share their turns, such as the listed students of one class. */
+  readonly group: string
   readonly cost: number
   /** A long job never takes the last free slot from short jobs. */
   readonly isLong: boolean
@@ -13,7 +14,7 @@ interface Waiting extends JobTicket {
 
 /**
  * Decides which jobs run in a fixed number of slots. The next job is that of the network that will have been served
- * least once the job has run, and within a network, that of the class that will have been served least. A heavy sender
+ * least once the job has run, and within a network, that of the group that will have been served least. A heavy sender
  * thus delays mostly its own jobs. Service is counted from the last time that the queue was idle.
  */
 export class FairQueue {
@@ -21,16 +22,16 @@ export class FairQueue {
   readonly #waiting = new Set<Waiting>()
   readonly #running = new Set<JobTicket>()
   readonly #servedNetworks = new Map<string, number>()
-  readonly #servedClasses = new Map<string, number>()
+  readonly #servedGroups = new Map<string, number>()
 
   /** `slots` must be at least 2. */
   constructor(slots: number) {
     this.#slots = slots
   }
 
-  /** Returns the number of waiting and running jobs of a class. */
-  sizeOf(classCode: string): number {
-    return [...this.#waiting, ...this.#running].filter(job => job.classCode === classCode).length
+  /** Returns the number of waiting and running jobs of a group. */
+  sizeOf(group: string): number {
+    return [...this.#waiting, ...this.#running].filter(job => job.group === group).length
   }
 
   /** Runs `work` in its turn. Rejects with the signal's reason if the signal aborts before then. */
@@ -64,21 +65,21 @@ export class FairQueue {
     const mayBeLong = [...this.#running].filter(({ isLong }) => isLong).length < this.#slots - 1
     const eligible = [...this.#waiting].filter(({ isLong }) => mayBeLong || !isLong)
     const networkTotal = ({ network, cost }: JobTicket): number => (this.#servedNetworks.get(network) ?? 0) + cost
-    const classTotal = ({ classCode, cost }: JobTicket): number => (this.#servedClasses.get(classCode) ?? 0) + cost
+    const groupTotal = ({ group, cost }: JobTicket): number => (this.#servedGroups.get(group) ?? 0) + cost
     const network = minBy(eligible, networkTotal)?.network
     const next = minBy(
       eligible.filter(job => job.network === network),
-      classTotal,
+      groupTotal,
     )
     if (next !== undefined) {
       this.#servedNetworks.set(next.network, networkTotal(next))
-      this.#servedClasses.set(next.classCode, classTotal(next))
+      this.#servedGroups.set(next.group, groupTotal(next))
       this.#waiting.delete(next)
       this.#running.add(next)
       next.start()
     } else if (this.#running.size === 0) {
       this.#servedNetworks.clear()
-      this.#servedClasses.clear()
+      this.#servedGroups.clear()
     }
   }
 }

@@ -4,14 +4,24 @@
 
 import { availableParallelism } from 'node:os'
 import { Piscina } from 'piscina'
+import { RateLimiterMemory } from 'rate-limiter-flexible'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { tooManyRequestsError, unavailableError } from '../refusal.ts'
 import { FairQueue } from './fair-queue.ts'
 import type { ReplayJob, ReplayVerdict } from './worker.ts'
 
-/** Maximum number of waiting and running replays per class. A page that is refused retries automatically. */
-const QUEUED_REPLAYS_MAX = 8
+/**
+ * Maximum number of waiting and running replays of a class, by kind of sender. Anybody can add typed names, so they
+ * share no places with verified senders, and those whose codes have failed share none with other typed names. A student
+ * has one replay at a time. A page that is refused retries automatically.
+ */
+const QUEUED_REPLAYS_MAX = { verified: 40, typed: 8, failing: 2 }
+/**
+ * After `freeFailures` codes that fail within `windowS`, each further one doubles the time until the student's next
+ * replay, from 1 s. The longest wait is half of the time for which a page retries.
+ */
+const BACKOFF = { freeFailures: 3, windowS: 600, waitSMax: 30 }
 /** The longest round of the costliest mission takes about 15 s on a laptop, and a typical round 0.1 s. */
 const CPU_MS_MAX = 120_000
 const HEAP_MB_MAX = 512
@@ -25,6 +35,10 @@ const NICE_INCREMENT = 5
 export interface ReplaySender {
   readonly code: string
   readonly network: string
+  /** The student's id, or null for anybody else. */
+  readonly studentId: string | null
+  /** Whether the sender is an instructor or on the class list. */
+  readonly isVerified: boolean
   readonly signal: AbortSignal
 }
 
@@ -34,6 +48,9 @@ export class ReplayPool {
   readonly #threads = Math.max(2, Math.min(4, availableParallelism() - 1))
   readonly #queue = new FairQueue(this.#threads)
   readonly #closing = new AbortController()
+  readonly #failures = new RateLimiterMemory({ points: BACKOFF.freeFailures, duration: BACKOFF.windowS })
+  /** Has an entry for each student who is waiting after a failure. */
+  readonly #waits = new RateLimiterMemory({ points: 1, duration: BACKOFF.waitSMax })
   readonly #cpuMsMax: number
   #piscina: Piscina<ReplayJob, ReplayVerdict> | null = null
 
@@ -43,25 +60,36 @@ export class ReplayPool {
 
   /**
    * Verifies a homework code by replaying it. A replay that exceeds its CPU time or memory is refused as `runaway`.
-   * Rejects with `WorkRefused` if the class has too many replays queued, and with the signal's reason if it aborts.
+   * Rejects with `WorkRefused` if the sender has to wait or finds no place, and with the signal's reason if it aborts.
    */
   async verify(
     sender: ReplaySender,
     { exercise, mission }: HomeworkTask,
     homeworkCode: string,
   ): Promise<ReplayVerdict> {
-    if (this.#queue.sizeOf(sender.code) >= QUEUED_REPLAYS_MAX) throw tooManyRequestsError()
+    const student = `${sender.code} ${sender.studentId}`
+    const [failures, wait] = await Promise.all([this.#failures.get(student), this.#waits.get(student)])
+    const kind = sender.isVerified ? 'verified' : failures === null ? 'typed' : 'failing'
+    const group = `${sender.code} ${kind}`
+    if (wait !== null || this.#queue.sizeOf(group) >= QUEUED_REPLAYS_MAX[kind]) throw tooManyRequestsError()
     const signal = AbortSignal.any([sender.signal, this.#closing.signal])
     const durationMs = minutesToSimulatedMs(mission, exercise.level, exercise.minutes)
     const ticket = {
       network: sender.network,
-      classCode: sender.code,
+      group,
       cost: durationMs * exercise.nodes,
       isLong: durationMs > SHORT_ROUND_MS_MAX,
     }
     const verdict = await this.#queue.run(ticket, signal, () => this.#run({ exercise, homeworkCode }, signal))
+    // A cancelled replay counts too, or a sender could avoid the wait by disconnecting just before the verdict.
+    if (!verdict.ok && sender.studentId !== null) await this.#countFailure(student)
     signal.throwIfAborted()
     return verdict
+  }
+
+  async #countFailure(student: string): Promise<void> {
+    const excess = (await this.#failures.penalty(student)).consumedPoints - BACKOFF.freeFailures
+    if (excess > 0) await this.#waits.block(student, Math.min(BACKOFF.waitSMax, 2 ** (excess - 1)))
   }
 
   async #run(job: Pick<ReplayJob, 'exercise' | 'homeworkCode'>, signal: AbortSignal): Promise<ReplayVerdict> {

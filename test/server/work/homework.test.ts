@@ -1,8 +1,10 @@
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import * as api from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { fetchClassWork, enrol, createPieceWriter, importSubmission } from '#client/link/api/work.ts'
 import type { ClassAccess } from '#client/link/api/access.ts'
+import { tooManyRequestsError } from '#server/work/refusal.ts'
+import { ReplayPool } from '#server/work/replay/pool.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
@@ -60,6 +62,18 @@ test('replays a submission, refusing a forged result or an easier seed, and time
   expect(pieces.map(({ submission }) => homeworkResultOf(exercise, submission))).toMatchObject([
     { result: checked.ok && checked.outcome.result, lateness: { is: 'late' } },
   ])
+})
+
+test('dates a hand-in from its first attempt if the server was busy', async () => {
+  const { instructor, ada, task, submit } = await withHomework()
+  let refusedAtMs = 0
+  const verify = vi.spyOn(ReplayPool.prototype, 'verify').mockImplementationOnce(() => {
+    refusedAtMs = Date.now()
+    return Promise.reject(tooManyRequestsError())
+  })
+  onTestFinished(() => verify.mockRestore())
+  await unwrap(submit(ada, encodeAttempt(task, solve(task).solution)))
+  expect((await unwrap(fetchClassWork(instructor))).pieces[0]?.submission.atMs).toBeLessThanOrEqual(refusedAtMs)
 })
 
 test('only an instructor creates, changes or withdraws homework, and only with valid settings', async () => {

@@ -1,4 +1,4 @@
-import { describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { FairQueue } from '#server/work/replay/fair-queue.ts'
 import { ReplayPool } from '#server/work/replay/pool.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
@@ -13,9 +13,9 @@ describe('FairQueue', () => {
     let order = ''
     await Promise.all(
       jobs.map(job => {
-        const [network = '', classCode = '', cost] = job.split(' ')
-        return queue.run({ network, classCode, cost: Number(cost), isLong: true }, never, async () => {
-          order += classCode
+        const [network = '', group = '', cost] = job.split(' ')
+        return queue.run({ network, group, cost: Number(cost), isLong: true }, never, async () => {
+          order += group
         })
       }),
     )
@@ -34,7 +34,13 @@ describe('FairQueue', () => {
 describe('ReplayPool', () => {
   const long = taskOf('logical-clocks', { level: 'L3', nodes: 7, minutes: 10 })
   const longCode = encodeAttempt(long, { moves: [], fingerprint: 0 })
-  const sender = (code: string, signal = never) => ({ code, network: 'school', signal })
+  const sender = (code: string, signal = never) => ({
+    code,
+    network: 'school',
+    studentId: 'eve',
+    isVerified: false,
+    signal,
+  })
 
   function openPool(cpuMsMax?: number): ReplayPool {
     const pool = new ReplayPool(cpuMsMax)
@@ -44,6 +50,21 @@ describe('ReplayPool', () => {
 
   test('refuses a replay that exceeds its CPU time', async () => {
     expect(await openPool(20).verify(sender('A'), long, longCode)).toEqual({ ok: false, refusal: 'runaway' })
+  })
+
+  test('makes a student wait longer after each failed code, from the fourth', async () => {
+    const pool = openPool()
+    vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const replayedAtS: number[] = []
+    for (let atS = 0; atS < 20; atS++) {
+      await pool.verify(sender('A'), long, 'forged').then(
+        () => replayedAtS.push(atS),
+        () => {},
+      )
+      vi.advanceTimersByTime(1_000)
+    }
+    expect(replayedAtS).toEqual([0, 1, 2, 3, 4, 6, 10, 18])
   })
 
   test('verifies a short round while long ones fill the queue, and drops those when their sender has gone', async () => {
