@@ -10,6 +10,7 @@ import {
   renewToken,
   addToClassList,
   claimOf,
+  cleanClassListInSteps,
   findAbsentNamesakes,
   withToken,
 } from '#shared/classroom/students.ts'
@@ -23,6 +24,7 @@ import { withSeatLocations, cleanUpRemoved } from '../class/commands/roster.ts'
 import type { RemovedStudent } from '../class/commands/roster.ts'
 import { recordOf, writeRecord } from '../class/record-store.ts'
 import { derivePersonalToken, hashSecret, newSeatToken, newStudentId } from '../infra/secrets.ts'
+import { runInSlices } from '../infra/time-slices.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { ClassRow, Store } from '../store/types.ts'
@@ -190,7 +192,9 @@ export class Roster {
       const id = newStudentId()
       return { id, tokenHash: hashSecret(derivePersonalToken(coInstructorKey, { id })) }
     }
-    await this.change(context, record => addToClassList(record, people, newToken, this.#classes.clock.nowMs()))
+    const list = await runInSlices(cleanClassListInSteps(people), context.signal)
+    if (!list.ok) throw refusalOf(list.reason)
+    await this.change(context, record => addToClassList(record, list.names, newToken, this.#classes.clock.nowMs()))
     this.#classes.find(context.code)?.changed()
   }
 

@@ -5,6 +5,7 @@ import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from './limits.ts'
 import { distinctName, findLookAlikes, nameFields } from './distinct-name.ts'
+import type { ServerError } from './errors.ts'
 import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
 import { splitCharacters } from './sanitize-text.ts'
 import { reassignSeatings } from './seatings.ts'
@@ -99,36 +100,49 @@ export function claimOf(record: ClassRecord, rawName: string, connectedIds: Read
   return namesake === undefined || others.length > 0 ? {} : { claims: namesake.id }
 }
 
-/**
- * Adds people to the class list, and updates the names of those whose key is on it. Names are kept as they are, even if
- * another student has the same one. One invalid row rejects the whole list. `newToken` is called for each new student.
- */
-export function addToClassList(
-  record: ClassRecord,
+/** The names of a class list, by key. */
+type ListedNames = ReadonlyMap<string, ReturnType<typeof nameFields>>
+
+const LIST_TOO_LONG: ServerError = { code: 'list-too-long', max: LISTED_STUDENTS_MAX }
+
+/** Sanitises the names of a class list, one per step. One invalid row rejects the whole list. */
+export function* cleanClassListInSteps(
   people: readonly { key: string; name: string }[],
-  newToken: () => StoredToken,
-  nowMs: number,
-): ClassChange {
-  const tooLong = rejectChange({ code: 'list-too-long', max: LISTED_STUDENTS_MAX })
-  if (people.length > LISTED_STUDENTS_MAX) return tooLong
-  const names = new Map<string, string>()
+): Generator<void, { ok: true; names: ListedNames } | { ok: false; reason: ServerError }> {
+  if (people.length > LISTED_STUDENTS_MAX) return { ok: false, reason: LIST_TOO_LONG }
+  const names = new Map<string, ReturnType<typeof nameFields>>()
   for (const [index, { key, name }] of people.entries()) {
     const row = index + 1
     const cleaned = cleanListedName(name)
-    if (!cleaned.ok) return rejectChange({ code: 'invalid-list-name', row, max: LISTED_NAME_LENGTH_MAX })
-    if ((names.get(key) ?? cleaned.name) !== cleaned.name) return rejectChange({ code: 'duplicate-list-key', row })
-    names.set(key, cleaned.name)
+    if (!cleaned.ok) return { ok: false, reason: { code: 'invalid-list-name', row, max: LISTED_NAME_LENGTH_MAX } }
+    if ((names.get(key) ?? cleaned).name !== cleaned.name)
+      return { ok: false, reason: { code: 'duplicate-list-key', row } }
+    names.set(key, nameFields(cleaned.name))
+    yield
   }
+  return { ok: true, names }
+}
+
+/**
+ * Adds people to the class list, and updates the names of those whose key is on it. Names are kept as they are, even if
+ * another student has the same one. `newToken` is called for each new student.
+ */
+export function addToClassList(
+  record: ClassRecord,
+  names: ListedNames,
+  newToken: () => StoredToken,
+  nowMs: number,
+): ClassChange {
   const knownKeys = new Set(record.students.flatMap(({ listKey }) => listKey ?? []))
   const newPeople = [...names].filter(([key]) => !knownKeys.has(key))
-  if (knownKeys.size + newPeople.length > LISTED_STUDENTS_MAX) return tooLong
+  if (knownKeys.size + newPeople.length > LISTED_STUDENTS_MAX) return rejectChange(LIST_TOO_LONG)
   const renamed = record.students.map(student => {
     const name = student.listKey === undefined ? undefined : names.get(student.listKey)
-    return name === undefined ? student : { ...student, ...nameFields(name) }
+    return name === undefined ? student : { ...student, ...name }
   })
   const added = newPeople.map(([listKey, name]): Student => ({
     ...newToken(),
-    ...nameFields(name),
+    ...name,
     listKey,
     joinedBy: 'list',
     joinedAtMs: nowMs,
