@@ -7,6 +7,8 @@ import type { CSSOptions, Plugin, Rolldown } from 'vite'
 import { replaceHasSelectors } from './client/boot/has-selector.ts'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
 import { injectBootScripts, loadLazyFiles, loadWorkerFiles } from './server/tools/loader-plugin.ts'
+import { listLicenses } from './server/tools/license-plugin.ts'
+import { localizeUplot } from './server/tools/uplot-plugin.ts'
 
 const top = fileURLToPath(new URL('.', import.meta.url))
 const client = join(top, 'client')
@@ -220,6 +222,8 @@ export default defineConfig(({ command }) => ({
     injectFallbackTexts(),
     injectBootScripts(),
     loadLazyFiles(),
+    localizeUplot(),
+    listLicenses(),
   ],
   css: { postcss },
   resolve: {
@@ -248,8 +252,6 @@ export default defineConfig(({ command }) => ({
     emptyOutDir: true,
     target: Object.entries(BROWSER_VERSIONS_MIN).map(([browser, version]) => `${browser}${version}`),
     assetsDir: 'assets',
-    // The pages contain other projects' code, and the npm package distributes them.
-    license: { fileName: 'third-party-licenses.md' },
     chunkSizeWarningLimit: 1200,
     rolldownOptions: {
       // File hashes depend on module paths relative to this directory, which must be the symlink if there is one.

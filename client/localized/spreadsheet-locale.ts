@@ -1,11 +1,14 @@
-import { language, pickLanguage } from '../texts/language.ts'
+import { browserLocales, language, pickLanguage } from '../texts/language.ts'
 import type { Language } from '../texts/language.ts'
 
 /**
  * Guesses the locale of the user's spreadsheet: the first browser locale that resolves to the page's language,
  * otherwise that language. A Mexican user gets decimal points, and a German user who reads English gets decimal commas.
  */
-export function spreadsheetLocale(pageLanguage: Language = language, preferred = navigator.languages): string {
+export function spreadsheetLocale(
+  pageLanguage: Language = language,
+  preferred: readonly string[] = browserLocales(),
+): string {
   // Keep only language and region: some browsers pass on a system locale such as `en-US@posix`, which `Intl` rejects.
   const tags = preferred.flatMap(preference => /^[a-z]{2,3}(?:-[a-z]{2}|-\d{3})?\b/i.exec(preference) ?? [])
   return tags.find(tag => pickLanguage([tag, pageLanguage]) === pageLanguage) ?? pageLanguage

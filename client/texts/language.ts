@@ -12,8 +12,11 @@ const isLanguage = (text: string | null | undefined): text is Language =>
 
 /** Returns the first supported language among the preferences, ignoring regions. Defaults to English. */
 export function pickLanguage(preferences: readonly (string | null | undefined)[]): Language {
-  return preferences.map(preference => preference?.toLowerCase().split('-')[0]).find(isLanguage) ?? 'en'
+  return preferences.map(preference => preference?.toLowerCase().split(/[^a-z]/)[0]).find(isLanguage) ?? 'en'
 }
+
+/** Returns the browser's preferred locales. Do not pass them to `Intl`: some systems report `C` or `en-US@posix`. */
+export const browserLocales = (): string[] => [navigator.languages, navigator.language].flat().filter(Boolean)
 
 function getPreferences(): (string | null | undefined)[] {
   if (typeof document === 'undefined') return []
@@ -25,7 +28,7 @@ function getPreferences(): (string | null | undefined)[] {
   } catch {
     /* Without storage, use the URL and the browser's preferences. */
   }
-  return [fromUrl, saved, ...navigator.languages]
+  return [fromUrl, saved, ...browserLocales()]
 }
 
 export const language: Language = pickLanguage(getPreferences())

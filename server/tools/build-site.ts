@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
 import type { Rolldown } from 'vite'
+import { formatLicenses, LICENSE_FILE, packagesIn } from './license-plugin.ts'
 
 const top = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -16,7 +17,7 @@ const STANDALONE_PAGES = ['index', 'solo', 'demo', 'demo-view', 'lab', 'cards', 
 const CLASS_PAGES = ['instructor', 'projector', 'play', 'grades', 'report', 'preflight', 'privacy']
 
 /** Bundles a file of `client/offline` as a classic script. `constants` replace global names. */
-async function bundle(name: string, constants: Record<string, unknown> = {}): Promise<string> {
+async function bundle(name: string, constants: Record<string, unknown> = {}): Promise<Rolldown.OutputChunk> {
   const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
@@ -32,7 +33,7 @@ async function bundle(name: string, constants: Record<string, unknown> = {}): Pr
       },
     },
   })) as Rolldown.RolldownOutput
-  return output[0].code
+  return output[0]
 }
 
 /**
@@ -54,14 +55,19 @@ export async function buildSite(dist: string, folder: string, projectUrl = ''): 
   for (const name of CLASS_PAGES) files.set(`${name}.html`, readPage('index'))
   // The frames of the demo class load the real pages from here.
   for (const name of [...STANDALONE_PAGES, ...CLASS_PAGES]) files.set(`demo-pages/${name}.html`, readPage(name, ''))
-  files.set('register.js', await bundle('register.ts'))
+  const register = await bundle('register.ts')
+  files.set('register.js', register.code)
 
   // With `integrity`, an installation fails if the host still sends a file of another deployment.
   const entries = [...files].map(([url, content]) => {
     const hash = createHash('sha256').update(content).digest('base64')
     return { url, integrity: `sha256-${hash}`, revision: url.startsWith('assets/') ? null : hash }
   })
-  files.set('service-worker.js', await bundle('service-worker.ts', { SITE_FILES: entries }))
+  const worker = await bundle('service-worker.ts', { SITE_FILES: entries })
+  files.set('service-worker.js', worker.code)
+  const licenses = readFileSync(join(dist, LICENSE_FILE), 'utf8') + formatLicenses(packagesIn([register, worker], top))
+  files.set(LICENSE_FILE, licenses)
+  files.set('LICENSE.txt', readFileSync(join(top, 'LICENSE')))
   // Without this file, GitHub Pages would leave out assets whose names begin with an underscore.
   files.set('.nojekyll', '')
 

@@ -166,6 +166,7 @@ describe('language selection', () => {
     [[null, null, 'es-AR', 'en'], 'es'],
     [[null, null, 'fr', 'de-DE'], 'en'],
     [['xx', undefined, 'ES-mx'], 'es'],
+    [['C', '', 'es_ES.UTF-8'], 'es'],
     [[], 'en'],
   ] as const)('given %j, chooses %s', (preferences, language) => expect(pickLanguage(preferences)).toBe(language))
 
