@@ -6,6 +6,7 @@ import './polyfills.ts'
 import { texts } from '../texts/boot.ts'
 import { emulateHas } from './has-selector.ts'
 import { findMissingFeatures } from './missing-features.ts'
+import { restoreQuery } from './query-copy.ts'
 import { BROWSER_VERSIONS_MIN } from './browser-versions.ts'
 
 const DETAIL_LENGTH_MAX = 200
@@ -51,3 +52,6 @@ addEventListener('unhandledrejection', ({ reason }: { reason?: Partial<Error> })
 })
 
 if (missingFeatures.length === 0 && !CSS.supports('selector(:has(a))')) addEventListener('load', emulateHas)
+
+restoreQuery()
+addEventListener('hashchange', () => restoreQuery() && location.reload())

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import { Announcer } from './announcer.tsx'
 import { Icon } from './icon.tsx'
 import { PacketGlyph } from './stage/glyphs.tsx'
 import type { PacketFamily } from './stage/glyphs.tsx'
@@ -70,6 +71,17 @@ export function Notice({ children, kind = 'now', action }: NoticeProps) {
       <Icon name={kind === 'now' ? 'right' : kind === 'error' ? 'plug' : 'help'} />
       <span>{children}</span>
       {action}
+    </div>
+  )
+}
+
+/** A notice with a count or a percentage. Screen readers announce each stage once, and not every new number. */
+export function ProgressNotice({ text }: { text: string }) {
+  return (
+    <div class="notice notice-now">
+      <Icon name="right" />
+      <span>{text}</span>
+      <Announcer text={text} changeKey={text.replaceAll(/[\d.,]/g, '')} />
     </div>
   )
 }

@@ -7,7 +7,8 @@ export const english = {
   title: 'Homework',
   unopened: {
     title: 'This homework does not open.',
-    address: 'There is no homework at this address. Open the whole link that your instructor gave you.',
+    address:
+      'There is no homework at this address. Open the whole link that your instructor gave you. If you did, ask for a new link.',
     mission: 'This server no longer has its mission. Tell your instructor.',
     files: 'Some files of the page did not arrive. Check your network.',
     version:

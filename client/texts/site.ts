@@ -9,7 +9,10 @@ export const english = {
   tools: { lab: 'Timeout lab', cards: 'Concept cards', sheet: 'Worksheets', replay: 'Replay a file' },
   noAccount: 'No account',
   privacy: 'Your stars and answers stay in this browser.',
-  offlineReady: 'This site now works offline.',
+  offline: {
+    ready: 'This site now works offline.',
+    abandoned: 'The offline copy could not be updated. Reload to get the latest version.',
+  },
   live: {
     heading: 'Teaching?',
     summary: 'In a live class, students play together and you inject the faults. That needs a server.',

@@ -20,7 +20,7 @@ export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
     <p class="ws-links">
       {suggested.length > 0 && <span class="quiet">{texts.ofRound}:</span>}
       {[...suggested, undefined].map(sheet => (
-        // With `rel="opener"` the new tab inherits this tab's session storage.
+        // With `rel="opener"` the new tab can read the recording that this tab hands over.
         <a key={sheet} href={pathOf(sheet)} target="_blank" rel="opener" onClick={onFollow}>
           {sheet === undefined ? (suggested.length > 0 ? texts.all : texts.sheets) : sheetTitle(sheet, language)}
         </a>

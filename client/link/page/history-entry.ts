@@ -1,3 +1,4 @@
+import { withQueryCopy } from '../../boot/query-copy.ts'
 import { tryOr } from '../storage/safe-storage.ts'
 
 /**
@@ -25,4 +26,5 @@ export const updateHistoryState = (changes: HistoryState): boolean =>
   }, false)
 
 /** Changes the URL in the address bar, without navigating or losing the history state. */
-export const replaceUrl = (url: string | URL): void => history.replaceState(history.state, '', url)
+export const replaceUrl = (url: string | URL): void =>
+  history.replaceState(history.state, '', withQueryCopy(new URL(url, location.href).href))

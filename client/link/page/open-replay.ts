@@ -1,4 +1,4 @@
-import { HAND_OVER_QUERY, handOverRecording } from '../storage/hand-over.ts'
+import { HAND_OVER_PARAM, handOverRecording } from '../storage/hand-over.ts'
 import { pathTo } from './paths.ts'
 
 /** Timeout of the check that the server is reachable. */
@@ -9,10 +9,10 @@ const TIMEOUT_MS = 4_000
  * otherwise the reason for the failure.
  */
 export async function openReplay(text: string, hash: string): Promise<'tooLarge' | 'noNetwork' | null> {
-  if (!handOverRecording(text)) return 'tooLarge'
-  // The new tab inherits the recording through session storage, and this tab keeps its result. Open it before any
-  // `await`, or the browser blocks it as a pop-up.
+  const isStored = handOverRecording(text)
+  // A new tab lets this one keep its result. Open it before any `await`, or the browser blocks it as a pop-up.
   const tab = window.open('about:blank')
+  if (tab === null && !isStored) return 'tooLarge'
   // The replay page itself comes from the server, or from the static site's service worker, which answers only GET.
   const isReachable = await fetch(pathTo('/replay'), {
     cache: 'no-store',
@@ -25,7 +25,7 @@ export async function openReplay(text: string, hash: string): Promise<'tooLarge'
     tab?.close()
     return 'noNetwork'
   }
-  const url = pathTo(`/replay${HAND_OVER_QUERY}${hash}`)
+  const url = pathTo(`/replay?${HAND_OVER_PARAM}${hash}`)
   if (tab === null) location.assign(url)
   else tab.location.replace(url)
   return null

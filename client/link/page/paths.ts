@@ -1,5 +1,8 @@
 /** Builds URLs for an installation that may be served under a path, such as `school.example/netsplit/`. */
 
+import { withQueryCopy } from '../../boot/query-copy.ts'
+import { language } from '../../texts/language.ts'
+
 const home = typeof document === 'undefined' ? null : document.querySelector<HTMLLinkElement>('link[rel="home"]')
 
 /**
@@ -15,12 +18,21 @@ export const isStaticSite = siteMeta !== null
 /** Where visitors of the static site can get Netsplit, or '' if its build was not told. */
 export const projectUrl = siteMeta?.content ?? ''
 
+/** In a frame, adds the language to the pages that open in a new tab, which does not share the frame's storage. */
+const withFrameLanguage = (path: string): string =>
+  parent === window
+    ? path
+    : path.replace(
+        /^\/(?:cards|replay|sheet)(?:\?[^#]*)?(?=#|$)/,
+        page => `${page}${page.includes('?') ? '&' : '?'}lang=${language}`,
+      )
+
 /**
  * Prefixes an application path, such as `/play?code=ABC234`, with the base path. On the static site it names the page's
- * file, because a plain file server has no routes.
+ * file, because a plain file server has no routes, and repeats the query in the fragment.
  */
 export const pathTo = (path: string): string =>
-  basePath + (isStaticSite ? path.replace(/^\/[a-z-]+(?=$|[?#])/, '$&.html') : path)
+  basePath + (isStaticSite ? withQueryCopy(withFrameLanguage(path).replace(/^\/[a-z-]+(?=$|[?#])/, '$&.html')) : path)
 
 /** Returns this page's path without the base path, such as `/replay/ID`. */
 export const currentPath = (): string =>

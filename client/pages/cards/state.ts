@@ -1,11 +1,12 @@
 import { effect, signal } from '@preact/signals'
+import { currentFragment } from '../../boot/query-copy.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { saveTheme, loadTheme } from '../../link/storage/seats.ts'
 
 /** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */
-export const urlFragment = signal(location.hash.slice(1))
+export const urlFragment = signal(currentFragment().slice(1))
 addEventListener('hashchange', () => {
-  urlFragment.value = location.hash.slice(1)
+  urlFragment.value = currentFragment().slice(1)
 })
 
 /** Navigates without adding a history entry, so the browser's Back button always leaves the deck. */

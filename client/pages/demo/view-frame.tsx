@@ -4,6 +4,7 @@ import type { Ref } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import type { DemoKeys } from '#shared/wire/demo.ts'
+import { withoutQueryCopy } from '../../boot/query-copy.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { COACHED_KEY } from '../../link/storage/coached.ts'
@@ -27,7 +28,7 @@ export function urlOfView(view: View, keys: DemoKeys): string {
 /** Returns the URL of the frame that loads a page. Its storage starts as in a browser that has played before. */
 function frameUrlOf(page: string, { student }: DemoKeys): string {
   const parameters = new URLSearchParams({
-    page,
+    page: withoutQueryCopy(page),
     [LANGUAGE_KEY]: language,
     [THEME_KEY]: loadTheme(),
     [COACHED_KEY]: DEMO_MISSION_ID,

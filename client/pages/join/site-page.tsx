@@ -6,16 +6,27 @@ import { VERSION } from '#shared/version.ts'
 import { Icon } from '../../components/icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { currentPath, pathTo, projectUrl } from '../../link/page/paths.ts'
+import { getOfflineState } from '../../offline/registration.ts'
+import type { OfflineState } from '../../offline/registration.ts'
 import { texts } from '../../texts/site.ts'
 import './site-page.css'
 
 const TOOLS = ['lab', 'cards', 'sheet', 'replay'] as const
 
-/** Says when the service worker has stored the site, which needs HTTPS and browser storage. */
+/** No event reports that a service worker was unregistered, so the page polls. */
+const OFFLINE_POLL_MS = 1_000
+
+/** Says whether the service worker has stored the site, which needs HTTPS and browser storage. */
 function OfflineStatus() {
-  const [isReady, setReady] = useState(false)
-  useEffect(() => void ('serviceWorker' in navigator && navigator.serviceWorker.ready.then(() => setReady(true))), [])
-  return <p role="status">{isReady && texts.offlineReady}</p>
+  const [state, setState] = useState<OfflineState>('unavailable')
+  useEffect(() => {
+    const timer = setInterval(
+      () => void getOfflineState().then(setState, () => setState('unavailable')),
+      OFFLINE_POLL_MS,
+    )
+    return () => clearInterval(timer)
+  }, [])
+  return <p role="status">{state !== 'unavailable' && texts.offline[state]}</p>
 }
 
 function LiveClassGuide() {

@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { ProgressNotice } from '../../components/inbox-cards.tsx'
 import { Button, FilePicker, FogPanel, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/replay.ts'
-import { HAND_OVER_QUERY, loadHandedOverRecording } from '../../link/storage/hand-over.ts'
+import { HAND_OVER_PARAM, loadHandedOverRecording } from '../../link/storage/hand-over.ts'
 import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFromPath } from './load.ts'
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
@@ -53,7 +54,8 @@ export function App() {
   const openFile = (file: File): void => startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
 
   useEffect(() => {
-    const handoffText = id === null && location.search.startsWith(HAND_OVER_QUERY) ? loadHandedOverRecording() : null
+    const handoffText =
+      id === null && new URLSearchParams(location.search).has(HAND_OVER_PARAM) ? loadHandedOverRecording() : null
     if (handoffText === null) openId()
     else startLoading((onState, signal) => loadRecordingText(handoffText, 'netsplit.jsonl', onState, signal))
     return () => running.current?.abort()
@@ -95,7 +97,7 @@ function LoadingPage({ text }: { text: string }) {
       <TopBar left={<b>{texts.title}</b>} />
       <FogPanel>
         <main class="replay-card" aria-busy="true">
-          {showsProgress && <Notice>{text}</Notice>}
+          {showsProgress && <ProgressNotice text={text} />}
         </main>
       </FogPanel>
     </div>

@@ -6,6 +6,7 @@ import { createSheetWork, isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
 import type { Occasion } from '#shared/wire/work.ts'
+import { currentFragment } from '../../boot/query-copy.ts'
 import { Button } from '../../components/controls.tsx'
 import { describeSubmission } from '../../components/sheets/editor/submit-button.tsx'
 import { OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
@@ -99,7 +100,9 @@ export function SheetList({
               <li key={sheet}>
                 <div>
                   <h2>
-                    <a href={sheetPath({ code, sheet, isHandedOver }) + location.hash}>{sheetTitle(sheet, language)}</a>
+                    <a href={sheetPath({ code, sheet, isHandedOver }) + currentFragment()}>
+                      {sheetTitle(sheet, language)}
+                    </a>
                   </h2>
                   <p>{getSheetText(sheet).task}</p>
                   <small>{describeSourceMissions(sheet)}</small>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { formatDuration } from '#shared/i18n/format.ts'
+import { currentFragment } from '../../boot/query-copy.ts'
 import { Button } from '../../components/controls.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
@@ -142,7 +143,7 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, classTit
               <bdi>{name}</bdi>
               {from !== null && `${name === '' ? '' : ', '}${texts.youWere(from.node)}`}
             </span>
-            <a href={sheetPath({ code, isHandedOver }) + location.hash}>{texts.all}</a>
+            <a href={sheetPath({ code, isHandedOver }) + currentFragment()}>{texts.all}</a>
             <Button onClick={() => print()}>{texts.print}</Button>
           </>
         }

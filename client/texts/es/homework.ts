@@ -6,7 +6,8 @@ export const texts: Translation<typeof english> = {
   title: 'Tarea',
   unopened: {
     title: 'Esta tarea no se abre.',
-    address: 'Esta dirección no lleva a ninguna tarea. Abre el enlace completo que te dio tu docente.',
+    address:
+      'Esta dirección no lleva a ninguna tarea. Abre el enlace completo que te dio tu docente. Si ya lo hiciste, pide un enlace nuevo.',
     mission: 'Este servidor ya no tiene su misión. Avisa a tu docente.',
     files: 'No llegaron algunos archivos de la página. Revisa tu red.',
     version:

@@ -13,7 +13,10 @@ export const texts: Translation<typeof english> = {
   },
   noAccount: 'Sin cuenta',
   privacy: 'Tus estrellas y respuestas se quedan en este navegador.',
-  offlineReady: 'Este sitio ya funciona sin red.',
+  offline: {
+    ready: 'Este sitio ya funciona sin red.',
+    abandoned: 'No se pudo actualizar la copia sin red. Recarga para ver la última versión.',
+  },
   live: {
     heading: '¿Das clase?',
     summary: 'En una clase en directo, el grupo juega a la vez y tú provocas los fallos. Hace falta un servidor.',

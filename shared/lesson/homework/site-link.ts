@@ -67,7 +67,9 @@ export function formatSiteLink(site: string, { exercise, mission }: HomeworkTask
     version: gameVersionOf(mission),
     title,
   })
-  return `${site}/homework.html?${params.toString()}&check=${checksumOf(params)}`
+  const query = `?${params.toString()}&check=${checksumOf(params)}`
+  // The copy in the fragment survives a redirect that drops the query: see `client/boot/query-copy.ts`.
+  return `${site}/homework.html${query}#${query}`
 }
 
 /** Parses the query string of a link from `formatSiteLink`. Returns null if it is incomplete or was altered. */

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
+import { currentFragment } from '../../../boot/query-copy.ts'
 import { nextViolation, adjacentWitnessStep } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { findReplayStart } from '../../../model/replay/replay-start.ts'
@@ -18,14 +19,16 @@ export type ReplayPageState = ReturnType<typeof useReplayPageState>
 export function useReplayPageState(round: ReplayRound) {
   const { replayed, violations } = round
   const { header } = replayed.recording
-  const [overview, setOverview] = useState(() => (replayed.fromCache ? null : findReplayStart(round, location.hash)))
+  const [overview, setOverview] = useState(() =>
+    replayed.fromCache ? null : findReplayStart(round, currentFragment()),
+  )
   const [selectedNode, setSelectedNode] = useState<NodeId | null>(overview?.node ?? null)
   const cursor = usePageCursor(round, selectedNode)
   const { nowMs, index, seek, goTo } = cursor
   const [walkthroughIndex, setWalkthroughIndex] = useState((overview?.cause ?? round.causes[0])?.effect ?? null)
   const walkthrough = walkthroughIndex === null ? null : (violations[walkthroughIndex] ?? null)
   const [bottomTab, setBottomTab] = useState<'facts' | 'whatIf'>('facts')
-  const [view, setView] = useState<MainViewKind>(location.hash === '#above' ? 'stage' : 'diagram')
+  const [view, setView] = useState<MainViewKind>(currentFragment() === '#above' ? 'stage' : 'diagram')
   const [isProjector, toggleProjector] = useProjectorMode()
   // A recording from another version cannot be continued faithfully.
   const canFork = !replayed.fromCache && replayed.version === 'same'
@@ -43,10 +46,10 @@ export function useReplayPageState(round: ReplayRound) {
   // panel open (`#what-if=61500`).
   useLayoutEffect(() => {
     if (overview !== null) seek(overview.atMs)
-    const linkedFact = /^#violation=(\d{1,9})$/.exec(location.hash)?.[1]
-    const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
+    const linkedFact = /^#violation=(\d{1,9})$/.exec(currentFragment())?.[1]
+    const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(currentFragment())?.[1]
     if (atMs !== undefined) seek(Number(atMs))
-    if (location.hash.startsWith('#what-if=')) setBottomTab('whatIf')
+    if (currentFragment().startsWith('#what-if=')) setBottomTab('whatIf')
     const violationIndex = linkedFact === undefined ? -1 : violations.findIndex(item => item.n === Number(linkedFact))
     if (violationIndex >= 0) selectViolation(violationIndex)
   }, [round])
