@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
 import { fetchClassRetention } from '../../link/api/retention.ts'
 import { findSavedClass } from '../../link/storage/saved-classes.ts'
@@ -118,6 +119,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
 /** Renders the page for the class's phase. W replaces it with the projector view, and W or Escape restores it. */
 function PhasePage(props: SessionProps) {
   const { session, lobby } = props
+  useWakeLock(lobby.phase === 'round')
   const isOneScreen = isOneScreenMode.value
   const oneScreen = useLoaded(() => (isOneScreen ? import('./session/one-screen.tsx') : undefined), [isOneScreen])
   useShortcutKeys(event => {

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { BlockedNotice } from '../../components/class/blocked.tsx'
+import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -85,6 +86,7 @@ export function PlayPage({ game }: { game: StudentSession }) {
   const survey = game.student.survey.value
   const surveyModule = useLoaded(() => (survey === null ? undefined : import('./survey/survey.tsx')), [survey === null])
   const phase = game.link.lobby.value?.phase
+  useWakeLock(phase === 'briefing' || phase === 'round')
   const canShowSurvey = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
     <>

@@ -1,3 +1,4 @@
+import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { Logo, Wordmark } from '../../components/index.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
@@ -47,6 +48,7 @@ interface ProjectorPageProps {
 export function ProjectorPage({ link, hasKeys = false }: ProjectorPageProps) {
   const view = link.view.value
   const state = link.state.value
+  useWakeLock(view?.phase === 'round')
   if (state === 'wrong') return <ProjectorNotice title={texts.wrongKey} note={texts.noKeyNote} />
   if (view === null)
     return (

@@ -1,4 +1,5 @@
 import { useEffect } from 'preact/hooks'
+import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { texts } from '../../texts/solo.ts'
 import { RoundScreen } from '../play/round/round.tsx'
 import { SoloDebrief } from './solo-debrief.tsx'
@@ -21,6 +22,7 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
   const { game, link } = solo
   const lobby = link.lobby.value
   const seat = game.student.seat.value
+  useWakeLock(!solo.isOver.value)
   useEffect(() => () => game.close(), [game])
   // Pause and save when the tab is hidden: no bot takes over in solo play, and the browser may discard the tab.
   useEffect(() => {
