@@ -168,7 +168,9 @@ export function Slider({ label, min, max, step = 1, value, text, onInput }: Slid
         style={fillStyle(value, min, max)}
         onInput={event => onInput(event.currentTarget.valueAsNumber)}
       />
-      <output class="mono">{text}</output>
+      <output class="mono" aria-live="off">
+        {text}
+      </output>
     </label>
   )
 }

@@ -64,7 +64,14 @@ describe('pointOnArc', () => {
 
 describe('a slider whose values grow to the left', () => {
   const range = { value: 20, min: 10, max: 40, step: 2, pxPerStep: -30 }
-  const slider: Slider = { kind: 'slide', label: 'Timeout', size: [44, 44], name: 'timeout', ...range }
+  const slider: Slider = {
+    kind: 'slide',
+    label: 'Timeout',
+    valueText: '20 s',
+    size: [44, 44],
+    name: 'timeout',
+    ...range,
+  }
 
   test('follows a drag in whole steps, within its range', () => {
     expect([-14, -16, 60, 900, -900].map(byPx => valueAfterDrag(slider, 20, byPx))).toEqual([20, 22, 16, 10, 40])

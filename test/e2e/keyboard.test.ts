@@ -120,7 +120,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
       await cardOption(page, 'Term').waitFor()
       await tabTo(page, 'Term')
       await page.keyboard.press('Enter')
-      await page.getByText('You will see.').waitFor()
+      await page.locator('.decision-rule').getByText('You will see.').waitFor()
       await page.getByText(/(Right|Not quite): “/).waitFor()
       await expectOk(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
       await page.getByText('Your instructor asks').waitFor()

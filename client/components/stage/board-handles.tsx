@@ -42,6 +42,13 @@ function boxStyle([x, y]: Point, size: Handle['size'], scale: number) {
   return { left: px(x - width / 2), top: px(y - height / 2), width: px(width), height: px(height) }
 }
 
+/** Returns a handle's label followed by its value, because a button has no `aria-valuetext`. */
+function buttonNameOf({ shapes }: BoardMark, { label, valueText }: Handle): string {
+  const drawn = shapes.flatMap(shape => (shape.kind === 'text' ? [shape.text] : []))
+  const value = valueText ?? drawn.filter(text => /\d/.test(text) && !label.includes(text)).join(', ')
+  return value === '' ? label : `${label}: ${value}`
+}
+
 interface DragCallbacks {
   onStart?(): void
   /** `by` is the distance from where the drag began, in board px. */
@@ -136,6 +143,7 @@ function SliderHandle({ mark, handle, scale, explored, isSelected, ...props }: H
         aria-valuemin={handle.min}
         aria-valuemax={handle.max}
         aria-valuenow={value}
+        aria-valuetext={handle.valueText}
         {...drag}
         onKeyDown={event => {
           const next = valueAfterKey(handle, typedValue.current ?? value, readKey(event))
@@ -204,7 +212,7 @@ function DragHandle({ mark, handle, board, size, scale, isSelected, onSelect, on
         ref={button}
         class={`board-handle is-draggable${isSelected ? ' is-selected' : ''}`}
         style={boxStyle(mark.at, handle.size, scale)}
-        aria-label={handle.label}
+        aria-label={buttonNameOf(mark, handle)}
         aria-expanded={isSelected}
         {...drag}
       />
@@ -256,7 +264,8 @@ export function BoardHandles(props: BoardHandlesProps) {
         key={key}
         class="board-handle"
         style={boxStyle(at, handle.size, scale)}
-        aria-label={handle.label}
+        aria-label={buttonNameOf(mark, handle)}
+        aria-pressed={handle.kind === 'explore' ? handle.isPressed : undefined}
         onClick={() => {
           setSelectedKey(null)
           if (handle.kind === 'act') onAction(handle.action)

@@ -1,3 +1,4 @@
+import { formatClock } from '#shared/i18n/format.ts'
 import type { TimelineBand } from './timeline-band.tsx'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
@@ -137,6 +138,7 @@ export function Timeline({
                 'aria-valuemin': Math.round(fromMs / 1000),
                 'aria-valuemax': Math.round(toMs / 1000),
                 'aria-valuenow': Math.round(cursorMs / 1000),
+                'aria-valuetext': formatClock(cursorMs),
               } as const)
             : { 'aria-hidden': true })}
           onKeyDown={event => {

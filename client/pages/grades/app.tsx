@@ -5,6 +5,7 @@ import { GradesLink } from '../../components/class/grades-link.tsx'
 import { SaveLinkReminder } from '../../components/class/instructor-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
+import { ProgressNotice } from '../../components/inbox-cards.tsx'
 import { formatClassCode, Notice, SegmentedControl, TopBar } from '../../components/index.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchClassWork } from '../../link/api/work.ts'
@@ -109,9 +110,11 @@ function ClassGrades({ access }: { access: ClassAccess }) {
       )}
       {(pendingCount > 0 || failedNames.length > 0) && (
         <div class="grades-trouble">
-          <Notice kind="info">
-            {pendingCount > 0 ? texts.recount.pending(pendingCount) : texts.recount.failed(failedNames.join(', '))}
-          </Notice>
+          {pendingCount > 0 ? (
+            <ProgressNotice text={texts.recount.pending(pendingCount)} />
+          ) : (
+            <Notice kind="info">{texts.recount.failed(failedNames.join(', '))}</Notice>
+          )}
         </div>
       )}
       <main class="grades-tab" aria-busy={work === null && errorText === null}>

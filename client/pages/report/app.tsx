@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { ProgressNotice } from '../../components/inbox-cards.tsx'
 import { Button, FilePicker, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/report.ts'
@@ -38,7 +39,7 @@ export function App() {
       <TopBar left={<b>{texts.title}</b>} />
       <main class="report-paper report-open" aria-busy={isLoading}>
         {isLoading ? (
-          <Notice>{loadState?.state === 'waiting' ? loadState.statusText : ''}</Notice>
+          <ProgressNotice text={loadState?.state === 'waiting' ? loadState.statusText : ''} />
         ) : (
           <>
             {failed !== null && (

@@ -21,7 +21,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
   const read = async (page: Page, within = ''): Promise<Record<string, string[]>> =>
     Object.fromEntries(
       await Promise.all(
-        [OWN_NODE, BOARD, '.situation-queue', '.decision-card', '.client-tally'].map(
+        [OWN_NODE, BOARD, '.situation-queue', '.decision-card > :not(.sr-only)', '.client-tally'].map(
           async part =>
             [
               part,

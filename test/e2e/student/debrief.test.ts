@@ -41,7 +41,7 @@ describe.skipIf(isMissing('chromium'))("the student's debrief", () => {
       await expectOk(instructor.command({ kind: 'resume' }))
     }
     await answer.click()
-    await page.getByText('Your bet: “Partitioned”.').waitFor()
+    await page.locator('.decision-rule').getByText('Your bet: “Partitioned”.').waitFor()
     await page.reload()
     await waitForRound(page)
     await expectOk(instructor.command({ kind: 'end' }))

@@ -3,6 +3,7 @@ import type { InterceptMode } from '#shared/sim/model/inputs.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
+import { Announcer } from '../../../components/announcer.tsx'
 import { Button } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
@@ -94,9 +95,11 @@ export function InterceptBar({
   const name = (
     session.mission()?.protocol.messages as { readonly [kind: string]: { name: string } | undefined } | undefined
   )?.[body.kind]?.name
+  const statusText = texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, remainingMs) / 1_000))
   return (
     <div class="cut-bar caught-bar" ref={barRef} tabIndex={-1} role="group" aria-label={texts.label}>
-      <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, remainingMs) / 1_000))}</p>
+      <p>{statusText}</p>
+      <Announcer text={statusText} />
       <div class="cut-side">
         <Button icon="cross" onClick={() => void perform('lose')}>
           {texts.lose}

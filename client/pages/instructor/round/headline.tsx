@@ -5,6 +5,7 @@ import { resolveText } from '#shared/missions/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
+import { Announcer } from '../../../components/announcer.tsx'
 import { describeCause } from '../../../localized/cause-text.ts'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
@@ -56,27 +57,31 @@ export function Headline({ session, lobby }: SessionProps) {
   const isExplained = first?.kind === 'violation' && first.cluster === selectedCluster(session)?.cluster
   const inNeed = others.filter(({ kind }) => kind !== 'violation')
   const second = inNeed.find(({ cluster }) => cluster === selectedCluster(session)?.cluster) ?? inNeed[0]
+  const { title, details } =
+    first === undefined
+      ? describeClassStatus({ session, lobby })
+      : {
+          title: formatHeadline(first, mission),
+          details: isExplained ? texts.saved : formatAdvice(first, mission, lobby),
+        }
   return (
-    <section class="round-headline" aria-label={texts.label} aria-live="polite">
-      {first === undefined ? (
-        <ClassStatus session={session} lobby={lobby} />
-      ) : (
-        <>
-          <h2>{formatHeadline(first, mission)}</h2>
-          <p>{isExplained ? texts.saved : formatAdvice(first, mission, lobby)}</p>
-        </>
-      )}
+    <section class="round-headline" aria-label={texts.label}>
+      <h2>{title}</h2>
+      <p>{details}</p>
       {second !== undefined && (
         <p>
           <b>{formatHeadline(second, mission)}.</b> {formatAdvice(second, mission, lobby)}
         </p>
       )}
+      {/* The advice counts waiting messages and clients, so only the headlines are announced. */}
+      <Announcer text={title} />
+      <Announcer text={second === undefined ? '' : formatHeadline(second, mission)} />
     </section>
   )
 }
 
 /** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
-function ClassStatus({ session, lobby }: SessionProps) {
+function describeClassStatus({ session, lobby }: SessionProps) {
   const clusters = session.classView.value?.clusters ?? []
   const violatedCount = clusters.filter(({ result }) => result.safety.causes > 0).length
   const away = lobby.clusters.flatMap(({ seats }) => seats.filter(isAway))
@@ -88,14 +93,14 @@ function ClassStatus({ session, lobby }: SessionProps) {
   const isAssumptionBroken = clusters.some(({ result }) => result.safety.brokenAssumption !== undefined)
   const safetyNote = violatedCount > 0 || isAssumptionBroken ? texts.saved : texts.noViolation
   const studentStatus = missingCount > 0 ? texts.notPlaying(missingCount) : texts.nobody
-  return (
-    <>
-      <h2>{violatedCount > 0 ? texts.violatedCount(violatedCount, clusters.length) : studentStatus}</h2>
-      <p>
+  return {
+    title: violatedCount > 0 ? texts.violatedCount(violatedCount, clusters.length) : studentStatus,
+    details: (
+      <>
         {safetyNote} {idle.length > 0 && texts.heldUp(namesOf(idle))}
-      </p>
-    </>
-  )
+      </>
+    ),
+  }
 }
 
 /** Returns a short headline with the cluster name and the reason for the alert. */

@@ -3,10 +3,12 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeEvent } from '#shared/sim/model/types.ts'
+import { Announcer } from '../../../components/announcer.tsx'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { PacketGlyph } from '../../../components/stage/glyphs.tsx'
+import { announcementKey } from '../../../model/announcement.ts'
 import { digitOf } from '../../../model/read-key.ts'
 import { createPressGuard, PRESS_GUARD_MS } from '../../../model/student/press-guard.ts'
 import { texts } from '../../../texts/play.ts'
@@ -33,11 +35,16 @@ export interface DecisionCardProps {
   /** A small picture before the facts, such as an `EventGlyph`. */
   glyph?: ComponentChildren
   facts: string
+  /** The situation's revision. Screen readers hear a changed duration in the facts only when this changes. */
+  revision?: string | undefined
   rule?: string | undefined
   /** Shows a button that reveals the rule, in place of the rule. */
   isRuleFolded?: boolean
-  /** Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), or a `remark`. */
-  feedback?: { kind: 'alert' | 'done' | 'remark'; text: string } | null
+  /**
+   * Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), or a `remark`. Screen readers
+   * announce it unless it `isSilent`.
+   */
+  feedback?: { kind: 'alert' | 'done' | 'remark'; text: string; isSilent?: boolean } | null
   deadline?: { leftMs: number; totalMs: number } | null
   options: readonly DecisionOption[]
   onPress: (id: string) => void
@@ -110,13 +117,14 @@ export function DecisionCard(props: DecisionCardProps) {
   })
   const [unfoldedKey, setUnfoldedKey] = useState<string | null>(null)
   const isFolded = props.isRuleFolded === true && feedback === null && unfoldedKey !== cardKey
+  const visibleRule = isFolded ? '' : (rule ?? '')
   const line = feedback?.text ?? rule ?? ''
   return (
     <section class="decision-card" aria-label={texts.decision} data-card={cardKey} data-ready={isReady || undefined}>
       <DeadlinePips deadline={deadline} />
       <div class="decision-head" key={cardKey}>
         <span class="decision-glyph">{props.glyph}</span>
-        <h2 class={facts.length > LONG_FACTS_LENGTH ? 'is-long' : undefined} aria-hidden="true">
+        <h2 class={facts.length > LONG_FACTS_LENGTH ? 'is-long' : undefined}>
           <Emphasis text={facts} />
         </h2>
         {deadline !== null && (
@@ -126,10 +134,7 @@ export function DecisionCard(props: DecisionCardProps) {
           </span>
         )}
       </div>
-      <p class="sr-only" role="status">
-        <Emphasis text={facts} />
-      </p>
-      <p class={`decision-rule is-${feedback?.kind ?? 'rule'}`} aria-live="polite">
+      <p class={`decision-rule is-${feedback?.kind ?? 'rule'}`}>
         {line !== '' && (
           <>
             <Icon name={feedback === null ? 'book' : FEEDBACK_ICONS[feedback.kind]} sizePx={20} />
@@ -172,6 +177,9 @@ export function DecisionCard(props: DecisionCardProps) {
           })}
         </div>
       )}
+      <Announcer subject={cardKey} text={facts} changeKey={announcementKey(facts, props.revision)} />
+      <Announcer text={feedback === null ? visibleRule : null} changeKey={visibleRule} />
+      <Announcer text={feedback === null || feedback.isSilent === true ? '' : feedback.text} />
     </section>
   )
 }

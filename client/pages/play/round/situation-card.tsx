@@ -17,7 +17,7 @@ interface SituationCardProps {
   card: CardView
   hasKeys: boolean
   offersBets: boolean
-  /** A line to read while there is no decision. */
+  /** A line to read while there is no decision. It changes too often to be announced. */
   idleNote: string | undefined
   /** Skips to the next decision. Undefined if that is not possible. */
   onSkip: (() => void) | undefined
@@ -39,7 +39,9 @@ export function SituationCard({ game, lobby, seat, card, hasKeys, offersBets, id
         cardKey={bet?.key ?? 'idle'}
         glyph={<Icon name={bet === null ? 'eye' : 'help'} sizePx={24} />}
         facts={bet?.question ?? status?.facts ?? texts.card.idle}
-        feedback={ownFeedback ?? (note === undefined ? null : { kind: 'remark', text: note })}
+        feedback={
+          ownFeedback ?? (note === undefined ? null : { kind: 'remark', text: note, isSilent: note === idleNote })
+        }
         options={[...(bet?.options ?? []), ...skip]}
         hasKeys={hasKeys}
         onPress={id => (id === SKIP_OPTION ? onSkip?.() : bet?.place(id))}
@@ -56,6 +58,7 @@ export function SituationCard({ game, lobby, seat, card, hasKeys, offersBets, id
       cardKey={situation?.key ?? 'shortcut'}
       glyph={situation && <EventGlyph mission={seat.mission} event={situation.event} />}
       facts={situation?.facts ?? prompt ?? ''}
+      revision={situation?.revision}
       rule={situation?.rule}
       isRuleFolded={card.isRuleFolded}
       feedback={feedback ?? (isPromptBelowFacts && form === null ? { kind: 'remark', text: `**${prompt}**` } : null)}

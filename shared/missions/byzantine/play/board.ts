@@ -34,7 +34,8 @@ function ownArmyOf(self: Self): Pick<Overview, 'senderArmy'> {
 function lieHandle(self: Self, recipient: NodeId, size: Context['size'], t: Text): Handle {
   const action = { kind: 'draft', plan: withNextLie(self, draftOf(self), recipient) }
   const height = 0.86 * layoutOf(size, recipientsOf(self).length).pitch
-  return { kind: 'act', label: t.changeLie(recipient), size: [size.isCompact ? 46 : 118, height], action }
+  const valueText = t.lies[liesOf(self, draftOf(self))[recipient] ?? 'silence']
+  return { kind: 'act', label: t.changeLie(recipient), valueText, size: [size.isCompact ? 46 : 118, height], action }
 }
 
 /** Returns the battle that a traitor expects. As a lieutenant, it assumes that everyone got the same order. */

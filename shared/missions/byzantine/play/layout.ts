@@ -211,6 +211,7 @@ export function suspectGrip(
     size: [width, 44],
     name: 'suspect',
     value: suspects.indexOf(suspect),
+    valueText: suspect,
     min: 0,
     max: suspects.length - 1,
     step: 1,

@@ -165,6 +165,7 @@ function silentZoneMarks(frame: Frame, { shares, assumesSpent }: Picture): Board
     label: t.exploreSpent,
     size: [labelWidth, labelHeight],
     values: { spent: assumesSpent === true ? 0 : 1 },
+    isPressed: assumesSpent === true,
   }
   const area = rect([0, 0], width, frame.bottomY - zoneY, { fill: 'dots', stroke: 'ink-3', dash: 'dotted' }, 14)
   return [

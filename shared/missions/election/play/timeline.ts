@@ -1,6 +1,7 @@
 // The timeline on the board of `election`: one row per node, on which bars move left past the present. A leader sees
 // how long each acknowledgement counts towards its lease. Other nodes see their timeout, and who may hold a lease.
 
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -211,6 +212,7 @@ function timeoutKnob(timeoutMs: number, x: number, layout: Layout, size: BoardSi
       size: [44, 44],
       name: 'timeoutMs',
       value: Math.max(MANUAL_TIMEOUT_MS_MIN, Math.round(timeoutMs / TIMEOUT_STEP_MS) * TIMEOUT_STEP_MS),
+      valueText: formatSecondsWithUnit(timeoutMs, 'whole'),
       min: MANUAL_TIMEOUT_MS_MIN,
       max: MANUAL_TIMEOUT_MS_MAX,
       step: TIMEOUT_STEP_MS,

@@ -165,6 +165,7 @@ function whatIfMarks({ size, explored }: Context, { board: t }: PlayText): Board
       label: t.whatIfLabel[choice],
       size: [width, height],
       values: { retry: TRIED_RETRY[isOn ? 'none' : choice] },
+      isPressed: isOn,
     })
   })
 }

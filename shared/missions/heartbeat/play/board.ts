@@ -72,6 +72,7 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
       {
         ...timeoutSlider(peer, timeoutMsFor(self, peer), { kind: 'set-timeout', peer }, layout),
         label: t.board.timeoutFor(peer),
+        valueText: t.board.timeout(String(wholeSeconds(timeoutMsFor(self, peer)))),
         size: [28, layout.stripHeight],
       },
     )
@@ -80,6 +81,7 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
     mark('timeout', [Math.max(x, width / 2 + 2), gripY], shapes, {
       ...timeoutSlider(ALL_PEERS, timeoutMs, { kind: 'set-all-timeouts' }, layout),
       label: t.board.allTimeouts,
+      valueText: timeoutLabelOf(self, t),
       size: [width, 44],
     }),
     ...(size.isCompact ? [] : self.peers.map(peerSlider)),

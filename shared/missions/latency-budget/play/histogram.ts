@@ -184,6 +184,7 @@ function drawDelay(
     size: [width, 44],
     name,
     value: policy[name],
+    valueText: formatSecondsWithUnit(valueMs),
     ...DELAY_RANGES[name],
     step: DELAY_STEP_MS,
     pxPerStep: xOf(plot, DELAY_STEP_MS) - plot.left,

@@ -2,6 +2,7 @@
 // file on the right. A worker's node moves from the bottom row into the queue, and from there into the ring.
 // `fence.ts` has the board of the file server.
 
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle, Paint, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -230,6 +231,7 @@ function drawSetting(self: Self, context: Context, t: BoardText): BoardMark {
     size: [width, 44],
     name,
     value,
+    valueText: formatSecondsWithUnit(value, 'whole'),
     ...range,
     pxPerStep: SETTING_PX_PER_STEP,
     sets: { action: { kind }, field: name },

@@ -96,7 +96,8 @@ function movableMajority(self: Self, ballot: number, { size, explored }: Context
   const first = Math.min(max, explored['majority'] ?? max)
   const label = t.board.anyMajority
   const slider = { name: 'majority', value: first, min: 0, max, step: 1, pxPerStep: columnPitch(size, max + count) }
-  const handle: Handle = { kind: 'slide', label, size: [200, 44], ...slider }
+  const valueText = [self.id, ...self.peers].slice(first, first + count).join(', ')
+  const handle: Handle = { kind: 'slide', label, valueText, size: [200, 44], ...slider }
   return { first, count, label, color: 'ink', belowBallot: ballot, handle } as const
 }
 
@@ -196,7 +197,14 @@ function flightListMarks(self: Self, shownFlight: number, t: PlayText): BoardMar
       const value = instanceOf(self, flight).chosen?.value
       const paint = { fill: 'ground', stroke: flight === shownFlight ? 'accent-ink' : 'line' } as const
       const shapes = [centredRect(190, 42, paint, 8), text([-76, 0], `#${flight}`, { ...strong(22), anchor: 'start' })]
-      const handle: Handle = { kind: 'explore', label: t.board.flight(flight), size: [190, 44], values: { flight } }
+      const handle: Handle = {
+        kind: 'explore',
+        label: t.board.flight(flight),
+        valueText: value === undefined ? '' : t.board.chosen(value),
+        size: [190, 44],
+        values: { flight },
+        isPressed: flight === shownFlight,
+      }
       const sign = value === undefined ? [text([0, 0], '?', strong(22, 'ink-3'))] : gateSign(value, 64, 30)
       return [mark(`flight ${flight}`, [SIDE_X, y], shapes, handle), mark(`chosen ${flight}`, [SIDE_X + 54, y], sign)]
     })

@@ -82,7 +82,9 @@ function movableQuorum(self: Self, active: ActiveRequest | undefined, context: C
   const max = replicaCount(self) - count
   const first = Math.min(max, context.explored['first'] ?? max)
   const range = { min: 0, max, step: 1, pxPerStep: pitchOf(context.size, replicaCount(self)) }
-  const handle: Handle = { kind: 'slide', label, size: [0, 0], name: 'first', value: first, ...range }
+  const members = knownReplicas(self, active).slice(first, first + count)
+  const valueText = members.map(({ id }) => id).join(', ')
+  const handle: Handle = { kind: 'slide', label, valueText, size: [0, 0], name: 'first', value: first, ...range }
   return { first, count, label, color: 'ink', isArbitrary: true, handle }
 }
 

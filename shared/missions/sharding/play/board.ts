@@ -361,6 +361,7 @@ function queueMarks(scene: Scene): BoardMark[] {
       size: [pitch, 2 * numberDy],
       name: 'overloadThreshold',
       value: overloadThreshold,
+      valueText: String(overloadThreshold),
       min: 1,
       max: OVERLOAD_THRESHOLD_MAX,
       step: 1,

@@ -322,7 +322,15 @@ function drawMarker({ timestamp, label, color, movedTo, isElsewhere }: Marker, c
   }
   const { shapes, width } = grip(content, size.fontPxMin, color)
   const range = { min: from + 1, max: to - 1, step: 1, pxPerStep: xOf(1) - xOf(0) }
-  const handle: Handle = { kind: 'slide', label: content, size: [width, 44], name: 'read', value, ...range }
+  const handle: Handle = {
+    kind: 'slide',
+    label: content,
+    size: [width, 44],
+    name: 'read',
+    value,
+    valueText: content,
+    ...range,
+  }
   return [...pins, mark('marker label', [keepInside(x, width, size), markerY], shapes, handle)]
 }
 

@@ -88,12 +88,17 @@ export type PartialAction<S extends MissionTypes = MissionTypes> = {
 export type Handle = {
   /** The accessible name. */
   label: string
+  /**
+   * The current value as the board shows it, such as `20 s`, for screen readers. A slider must have one. For other
+   * handles it defaults to the mark's texts that contain a number.
+   */
+  valueText?: string
   /** The size of the touch area, which is centred on the mark's `at`. The page enlarges it to at least 44 px. */
   size: readonly [width: number, height: number]
 } & (
   | { kind: 'act'; action: PartialAction }
-  /** Sets these entries of `BoardContext.explored`. */
-  | { kind: 'explore'; values: { readonly [name: string]: number } }
+  /** Sets these entries of `BoardContext.explored`. `isPressed` is the state of a handle that is on or off. */
+  | { kind: 'explore'; values: { readonly [name: string]: number }; isPressed?: boolean }
   /**
    * A horizontal slider. While it moves, `BoardContext.explored[name]` holds its value, and the mission draws the mark
    * at the matching place. `pxPerStep` is negative if values grow to the left. With `sets`, releasing the slider
@@ -103,6 +108,7 @@ export type Handle = {
       kind: 'slide'
       name: string
       value: number
+      valueText: string
       min: number
       max: number
       step: number

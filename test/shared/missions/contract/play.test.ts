@@ -1,8 +1,9 @@
 // What every mission must provide to the student's screens.
 
 import { afterAll, describe, expect, test } from 'vitest'
+import { announcementKey } from '#client/model/announcement.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
-import { actionsOf, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
 import { mark, rect, text } from '#shared/missions/kit/board.ts'
@@ -111,6 +112,38 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
       ({ facts, note }) => facts.length > LENGTH_MAX.facts || note.replaceAll('**', '').length > LENGTH_MAX.rule,
     )
     expect(unique(tooLong.map(({ facts, note }) => `${facts} ${note}`))).toEqual([])
+  })
+
+  test('no text of a card is announced again every second', () => {
+    const ticking = samples().flatMap(({ self, level, situations: [first] }) => {
+      const keysBySecond = [0, 1, 2, 3].map(seconds => {
+        const later = { ...self, clockMs: self.clockMs + 1_000 * seconds }
+        const card = first && situationsOf(mission, level, later).find(({ key }) => key === first.key)
+        if (card === undefined) return Object.values({ ...play.idleStatus?.(later) }).map(line => announcementKey(line))
+        const warnings = actionsOf(card.options).map(action =>
+          mission.protocol.actions[action.kind]?.warning?.(later, completeAction(mission, later, action)),
+        )
+        return [card.rule, ...[card.facts, ...warnings].map(line => announcementKey(line ?? '', card.revision))]
+      })
+      return keysBySecond[0]!.filter(
+        (_, line) => new Set(keysBySecond.map(keys => keys[line])).size === keysBySecond.length,
+      )
+    })
+    expect(unique(ticking)).toEqual([])
+  })
+
+  test('every slider states the value that its mark shows', () => {
+    const errors = samples()
+      .flatMap(one => boardOf(one).marks)
+      .flatMap(({ handle, shapes }) => {
+        if (handle?.kind !== 'slide') return []
+        const drawn = shapes.flatMap(shape => (shape.kind === 'text' ? [shape.text] : [])).join(' ')
+        // A quorum shows its value by its position, and states the nodes inside it.
+        const isStated =
+          /\d/.test(drawn) && /\d/.test(handle.valueText) ? drawn.includes(handle.valueText) : Boolean(handle.valueText)
+        return isStated ? [] : [`${handle.label}: "${handle.valueText}" for "${drawn}"`]
+      })
+    expect(unique(errors)).toEqual([])
   })
 
   test('every card has a right option', () => {
