@@ -168,8 +168,11 @@ export function connectToRoom(
   let joining: { startedAtMs: number; isNew: boolean; controller: AbortController } | null = null
   /** When the socket was last probed after a wake-up. Wall-clock time, which keeps running while a laptop sleeps. */
   let lastProbeAtMs = -Infinity
-  /** Identifies this page load, so that the room can recognise a stale connection as this page's own. */
-  const pageLoadId = Math.random().toString(36).slice(2, 10)
+  /**
+   * Identifies this page load, so that the room can recognise a stale connection as this page's own. It must be
+   * unguessable, because a repeated first join gets its token by it.
+   */
+  const pageLoadId = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => (byte % 32).toString(32)).join('')
   let retryTimer: ReturnType<typeof setTimeout> | undefined
   let wakeTimer: ReturnType<typeof setTimeout> | undefined
   let pingsSent = 0
