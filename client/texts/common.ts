@@ -89,7 +89,6 @@ export const english = {
     replaced: 'This seat was opened in another tab, and is played there now.',
     removed: 'Your instructor removed you from this class.',
     ended: 'The class is over.',
-    badToken: 'Your seat in this class is no longer valid. Join again with a name.',
     refused: 'The class did not let you in.',
     noAnswer: 'The server does not answer.',
     noAnswerTry: 'The server does not answer. Check your network, then try again.',

@@ -108,7 +108,7 @@ export const english = {
     projectorNote: 'It has no names and no controls.',
     openProjector: 'Open the projector view',
     co: 'A co-instructor',
-    coNote: 'They can do everything except end the class.',
+    coNote: 'They can do everything except end the class, and get all personal links.',
     own: 'Yourself, on a second device',
     ownNote: 'This link gives full control. Keep it private.',
     show: 'Show the link',

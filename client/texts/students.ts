@@ -17,6 +17,8 @@ export const english = {
   } satisfies Record<JoinedBy, string>,
   pieces: (count: number): string => (count === 0 ? 'nothing handed in' : `${count} handed in`),
   closeList: 'Close the list: no work from new names',
+  linkUsed: (name: string): string => `${name} already uses their personal link.`,
+  hasWork: (name: string): string => `${name} has already handed in work.`,
   close: 'Close',
   list: {
     add: 'Add the class list',
@@ -64,6 +66,15 @@ export const english = {
     onPaper: 'This is your personal link. Do not share it.',
     renew: 'Make a new link',
     renewEffect: 'A new link signs this student out everywhere. Their work stays.',
+    renewAll: {
+      button: 'Renew all links',
+      effect:
+        'All personal links stop working, and whoever used one is signed out, even during a round. Work and grades stay.',
+      leaked:
+        'Whoever has an instructor or co-instructor link can get the new links too. To lock them out, ask the operator of the server to run:',
+      yes: 'Yes, renew all links',
+      done: 'The links are renewed. Download or print them, and send each student their new link.',
+    },
   },
   suggestions: {
     title: (count: number): string => `To confirm: ${count}`,
@@ -93,8 +104,12 @@ export const english = {
     title: 'Is this the same person?',
     titleMany: 'Is each pair the same person?',
     pair: (from: string, into: string): string => `${from} becomes ${into}`,
-    effect:
-      'Work, grades and rounds move to the second name, and the browsers of both are signed in as that student. This cannot be undone.',
+    effect: 'Work, grades and rounds move to the second name. This cannot be undone.',
+    signsOut: 'The browser of the first name is signed out. Send the student their personal link to continue.',
+    signsIn: 'If the second name has no personal link, the browsers of both can then read and change all its work.',
+    askFirst: 'This may be somebody else. Ask before you merge.',
+    overlapKept: (name: string): string =>
+      `Both handed in the same work. The work and grade of ${name} stay, and the other becomes an earlier version.`,
     overlap: 'Both handed in the same work. Check its grade afterwards.',
     swap: 'Keep the other name',
     yes: 'Yes, merge',

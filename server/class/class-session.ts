@@ -38,6 +38,7 @@ import { RoundLifecycle } from './round-lifecycle.ts'
 import { Scores } from './scores.ts'
 import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
+import { isFirstLinkUse, recordLinkUse } from '#shared/classroom/tokens.ts'
 
 /**
  * Longest time a join waits for its round to load, in ms. After that the join completes, and the browser shows that the
@@ -297,6 +298,7 @@ export class ClassSession implements CommandContext {
 
   async #admitStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
+    if (isFirstLinkUse(this.record, id)) await this.recordStore.change(record => recordLinkUse(record, id))
     const hadSeat = seatOf(this.record, id) !== null
     const isOnList = this.record.students.some(student => student.id === id && isListed(student))
     if (!hadSeat && this.record.clusters.length > 0) await this.#seatStudent(id, isOnList)

@@ -9,7 +9,7 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { parseJoinOptions } from '#shared/wire/parse.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
-import { findInstructorRank, findStudentByToken } from '../class/attendance/admission.ts'
+import { findInstructorRank, findStudentByToken, explainRefusedToken } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
 import { readSingleKey } from './bearer-keys.ts'
@@ -114,7 +114,11 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
     if (isValid === false)
       return options.value.role === 'instructor'
         ? sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
-        : sendError(response, JOIN_ERROR_CODES.badToken, { code: 'unknown-token' })
+        : sendError(
+            response,
+            JOIN_ERROR_CODES.badToken,
+            explainRefusedToken(found.record, options.value.token ?? '') ?? { code: 'unknown-token' },
+          )
     const refusal = await classes.wake(code, network)
     if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
     const admission = classes.find(code)?.checkAdmission(options.value)

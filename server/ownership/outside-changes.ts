@@ -16,7 +16,7 @@ export function watchOutsideChanges(classes: ClassRegistry, store: Store): () =>
     if (isPolling) return
     isPolling = true
     try {
-      const dropLost = classes.startEpochCheck('An operator deleted it or replaced its key.')
+      const dropLost = classes.startEpochCheck('An operator deleted it or replaced its key or links.')
       dropLost(new Map((await store.listEpochs()).map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))
     } catch (error) {
       // The classes report a failing store themselves, and the next poll tries again.

@@ -261,6 +261,13 @@ export interface OperatorStore {
    * erased. Rejects with 'unknown-class'.
    */
   replaceKeys(classId: string, instructorSecretHash: string, keys: JsonValue): Promise<void>
+  /**
+   * Atomically invalidates all personal links of a class. Their hashes are replaced with `unusedHash`, which must be
+   * secret and match no token. The new links become valid when an instructor fetches them. Rejects with 'unknown-class'.
+   */
+  revokePersonalLinks(classId: string, unusedHash: string): Promise<void>
+  /** Removes the share links to all recordings of a class. */
+  removeSharesOfClass(classId: string): Promise<void>
   /** Acquires any class for permanent deletion, as `takeBinned` does. Returns null if there is no such class. */
   takeForDeletion(classId: string, nowMs: number): Promise<{ readonly ownerEpoch: number } | null>
 }

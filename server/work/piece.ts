@@ -140,6 +140,9 @@ function archiveSubmission({ handed: submission, mark: grade, content }: Piece):
   return [historyRow({ atMs: submission.atMs, submission, grade: grade?.of === submission.n ? grade : null }, content)]
 }
 
+const archiveDraft = ({ draft }: Piece, atMs: number): HistoryRow[] =>
+  draft === null ? [] : [historyRow({ atMs, submission: null, grade: null }, draft)]
+
 /**
  * Returns the piece with `text` as a new submission, and the previous one in its history. An existing grade is retained
  * and still refers to the submission that it was given for.
@@ -168,7 +171,6 @@ export function mergePieces(from: Piece, into: Piece, nowMs: number): Piece {
   const grade = later.mark ?? earlier.mark
   const isGradeCurrent = later.mark !== null && later.mark.of === later.handed?.n
   const draft = from.draft ?? (isFromLater ? null : into.draft)
-  const replacedDraft = into.draft === null || into.draft === draft ? [] : [into.draft]
   return {
     ...into,
     ...(from.hasHistory === true && { hasHistory: true }),
@@ -179,10 +181,25 @@ export function mergePieces(from: Piece, into: Piece, nowMs: number): Piece {
     mark: grade && { ...grade, of: isGradeCurrent ? (handed?.n ?? 0) : 0 },
     content: later.content,
     draft: draft === later.content ? null : draft,
-    replaced: [
-      ...archiveSubmission(earlier),
-      ...replacedDraft.map(text => historyRow({ atMs: nowMs, submission: null, grade: null }, text)),
-    ],
+    replaced: [...archiveSubmission(earlier), ...(into.draft === draft ? [] : archiveDraft(into, nowMs))],
+  }
+}
+
+/**
+ * Like `mergePieces`, for a student with a personal link. Their submission, grade and draft stay as they are. The
+ * submission of `from` becomes the current one only if they have none.
+ */
+export function mergeIntoVerifiedPiece(from: Piece, into: Piece, nowMs: number): Piece {
+  if (into.version === 0) return mergePieces(from, into, nowMs)
+  const { handed, mark, content } = into.handed === null ? from : into
+  return {
+    ...into,
+    ...(from.hasHistory === true && { hasHistory: true }),
+    handed,
+    mark,
+    content,
+    draft: into.draft === content ? null : into.draft,
+    replaced: [...(into.handed === null ? [] : archiveSubmission(from)), ...archiveDraft(from, nowMs)],
   }
 }
 

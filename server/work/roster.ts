@@ -7,13 +7,21 @@ import {
   addToRoster,
   mergeStudents,
   removeStudent,
-  renewToken,
   addToClassList,
   claimOf,
   cleanClassListInSteps,
   findAbsentNamesakes,
-  withToken,
+  updateStudent,
 } from '#shared/classroom/students.ts'
+import {
+  hasPersonalLink,
+  isFirstLinkUse,
+  recordLinkUse,
+  renewAllLinks,
+  withCurrentLink,
+  withRenewedLink,
+} from '#shared/classroom/tokens.ts'
+import type { LinkHasher } from '#shared/classroom/tokens.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { StudentCredentials, StudentMerge, EnrolmentResult, ListedPerson } from '#shared/wire/work.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
@@ -27,6 +35,7 @@ import { derivePersonalToken, hashSecret, newSeatToken, newStudentId } from '../
 import { runInSlices } from '../infra/time-slices.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
+import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'
 import type { WorkFence } from '../store/work/types.ts'
 import { homeworkRetentionEndMs } from '../ownership/retention.ts'
@@ -56,6 +65,11 @@ const toCredentials = (student: Student, coInstructorKey: string): StudentCreden
   student: { id: student.id, name: student.name },
   token: derivePersonalToken(coInstructorKey, student),
 })
+
+const linkHasherOf =
+  (coInstructorKey: string): LinkHasher =>
+  student =>
+    hashSecret(derivePersonalToken(coInstructorKey, student))
 
 function requireStudent({ students }: ClassRecord, id: string): StudentCredentials['student'] {
   const student = students.find(candidate => candidate.id === id)
@@ -199,32 +213,48 @@ export class Roster {
   }
 
   /**
-   * Returns the credentials for the personal links of all listed students. After the instructor's key was replaced, the
+   * Returns the credentials for all personal links of the class. After the instructor's key was replaced, the
    * derived tokens differ from the earlier ones. They are then added, so that both the old and the new links work.
    */
   async personalLinks(context: WorkContext, coInstructorKey: string): Promise<StudentCredentials[]> {
-    const tokenOf = (student: Student): string => derivePersonalToken(coInstructorKey, student)
     const withLink = (student: Student): Student =>
-      isListed(student) ? withToken(student, hashSecret(tokenOf(student))) : student
+      hasPersonalLink(student) ? withCurrentLink(student, linkHasherOf(coInstructorKey)) : student
     const { students } = context.record.students.every(student => withLink(student) === student)
       ? context.record
       : await this.change(context, record => acceptChange({ ...record, students: record.students.map(withLink) }))
-    return students.filter(isListed).map(student => toCredentials(student, coInstructorKey))
+    return students.filter(hasPersonalLink).map(student => toCredentials(student, coInstructorKey))
   }
 
   /** Issues a new personal link to any student. Invalidates all their tokens, and disconnects a page that uses one. */
   async renewSeatToken(context: WorkContext, id: string, coInstructorKey: string): Promise<StudentCredentials> {
     const record = await this.change(context, current =>
-      renewToken(current, id, student => hashSecret(derivePersonalToken(coInstructorKey, student))),
+      updateStudent(current, id, student => withRenewedLink(student, linkHasherOf(coInstructorKey))),
     )
-    this.#classes
-      .find(context.code)
-      ?.connections.students.get(id)
-      // Not `removed`, at which the browser deletes the student's drafts.
-      ?.close(CLOSE_CODES.evicted, { code: 'seat-link-replaced' })
+    this.#disconnectOldLink(context, id)
     const student = record.students.find(candidate => candidate.id === id)
     if (student === undefined) throw notInClassError()
     return toCredentials(student, coInstructorKey)
+  }
+
+  /** Renews all personal links in one write, and disconnects the pages that the old ones signed in. */
+  async renewAllLinks(context: WorkContext, coInstructorKey: string): Promise<void> {
+    const record = await this.change(context, current =>
+      acceptChange(renewAllLinks(current, linkHasherOf(coInstructorKey))),
+    )
+    for (const { id } of record.students.filter(hasPersonalLink)) this.#disconnectOldLink(context, id)
+  }
+
+  #disconnectOldLink({ code }: WorkContext, id: string): void {
+    // Not `removed`, at which the browser deletes the student's drafts.
+    this.#classes.find(code)?.connections.students.get(id)?.close(CLOSE_CODES.evicted, { code: 'seat-link-replaced' })
+  }
+
+  /** Records the first use of a personal link. If that fails, the request goes on and the next one tries again. */
+  async recordSignIn(context: WorkContext, id: string): Promise<void> {
+    if (!isFirstLinkUse(context.record, id)) return
+    await this.change(context, record => recordLinkUse(record, id)).catch((error: unknown) => {
+      if (!(error instanceof WorkRefused || error instanceof StoreError)) throw error
+    })
   }
 
   /** Removes students from the roster and deletes their work. Unknown ids are ignored. */
@@ -256,7 +286,7 @@ export class Roster {
     await this.#stateOf(context)
   }
 
-  /** Merges the record of `from` into that of `into`. A connected page of `from` reconnects as `into`. */
+  /** Merges the record of `from` into that of `into`. A connected page of `from` has to join again. */
   async merge(context: WorkContext, merge: StudentMerge): Promise<void> {
     await this.change(context, record => applyMerge(context, record, merge))
     this.#classes.find(context.code)?.disconnectStudent(merge.from, 'merged')

@@ -30,11 +30,13 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { checkHomeworkRound, UNKNOWN_HOMEWORK } from './homework.ts'
 import {
   classifyWrite,
+  mergeIntoVerifiedPiece,
   mergePieces,
   parseContent,
   toEarlierVersion,
@@ -337,11 +339,12 @@ export class WorkService {
   /** Moves all work of `from` to `into`, one item per transaction. It adds no data, so no quota applies. */
   async #moveWork(context: WorkContext, { from, into }: StudentMerge): Promise<void> {
     const { code } = context
+    const isVerified = context.record.students.some(student => student.id === into && hasPersonalLink(student))
     for (const head of await this.#store.listWork(code, from)) {
       const item = parseItemKey(head.item)
       if (item === null) continue
       const [source, target] = await Promise.all([this.read(code, from, item), this.read(code, into, item)])
-      const piece = mergePieces(source, target, this.#nowMs)
+      const piece = (isVerified ? mergeIntoVerifiedPiece : mergePieces)(source, target, this.#nowMs)
       const options = { archive: piece.replaced, replaces: { student: from, version: source.version } }
       await this.roster.writeIfAuthorized(context, into, fence =>
         this.#store.putWork(code, fence, nextRow(piece), this.#nowMs, options),

@@ -92,6 +92,11 @@ export interface RosterEntry {
   joinedAtMs?: number
   /** The id of the student who this one says they are. It grants nothing until an instructor merges the two. */
   claims?: string
+  /**
+   * Whether a browser has signed in with the student's personal link. Absent if they have no link, and in records that
+   * predate this field.
+   */
+  isLinkUsed?: boolean
 }
 
 /** The hash of a token, and the student id with which the token begins. Tokens themselves are never stored. */
@@ -105,7 +110,7 @@ export interface Student extends RosterEntry, StoredToken {
   isGuest?: true
   /** Derived from `name` by `nameFields`, so that a join need not normalise the roster. Absent in older records. */
   skeletonHashes?: readonly number[]
-  /** Further valid tokens, oldest first, such as those of students who were merged into this one. */
+  /** Earlier tokens, oldest first, and those of merged records. `validTokensOf` says which of them are valid. */
   otherTokens?: readonly StoredToken[]
   /** How often the student's personal link was renewed. Absent means 0. */
   renewals?: number

@@ -70,12 +70,14 @@ export type ServerError =
   | { code: 'removed' }
   | { code: 'evicted' }
   | { code: 'seat-link-replaced' }
+  | { code: 'seat-merged' }
   | { code: 'message-flood' }
   | { code: 'malformed-frame' }
   | { code: 'connection-too-slow' }
   // Students and seats
   | { code: 'student-not-found' }
   | { code: 'merge-with-self' }
+  | { code: 'merge-into-unverified' }
   | { code: 'merge-during-round' }
   | { code: 'student-not-connected' }
   | { code: 'no-students-connected' }

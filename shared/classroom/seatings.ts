@@ -132,3 +132,18 @@ export function reassignSeatings<R extends SeatingFields>(record: R, from: strin
     ...(earlier && { earlierSeatings: { ...earlier, students: earlier.students.map(reassign) } }),
   }
 }
+
+/** Removes `student` from the seatings of the past rounds in which `other` had a seat too. */
+export function unseatFromSharedRounds<R extends SeatingFields>(record: R, student: string, other: string): R {
+  const { seatings, earlierSeatings: earlier } = record
+  const unseat = <T>(clusters: readonly (readonly T[])[], idOf: (seat: T) => unknown, nobody: T) =>
+    clusters.some(seats => seats.some(seat => idOf(seat) === other))
+      ? clusters.map(seats => seats.map(seat => (idOf(seat) === student ? nobody : seat)))
+      : clusters
+  const rounds = earlier?.rounds.map(old => ({ ...old, clusters: unseat(old.clusters, n => earlier.students[n], -1) }))
+  return {
+    ...record,
+    ...(seatings && { seatings: seatings.map(old => ({ ...old, clusters: unseat(old.clusters, id => id, null) })) }),
+    ...(earlier && { earlierSeatings: { ...earlier, rounds } }),
+  }
+}

@@ -8,17 +8,9 @@ import { distinctName, findLookAlikes, nameFields } from './distinct-name.ts'
 import type { ServerError } from './errors.ts'
 import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
 import { splitCharacters } from './sanitize-text.ts'
-import { reassignSeatings } from './seatings.ts'
+import { reassignSeatings, unseatFromSharedRounds } from './seatings.ts'
 import { isListed, seatOf, takeSeat, withSeat } from './seats.ts'
-
-/** Maximum number of further tokens of one student: a new browser in every week of a term. The oldest are dropped. */
-const OTHER_TOKENS_MAX = 20
-
-/** Returns all tokens that authenticate a student, oldest first. */
-export const tokensOf = ({ id, tokenHash, otherTokens = [] }: Student): StoredToken[] => [
-  ...otherTokens,
-  { id, tokenHash },
-]
+import { hasPersonalLink, identityRankOf, withMergedTokens } from './tokens.ts'
 
 /** How and when a student with a typed name joined, and who they say they are. */
 export type JoinDetails = Pick<RosterEntry, 'joinedBy' | 'joinedAtMs' | 'claims'>
@@ -146,28 +138,15 @@ export function addToClassList(
     listKey,
     joinedBy: 'list',
     joinedAtMs: nowMs,
+    isLinkUsed: false,
   }))
   return acceptChange({ ...record, students: [...renamed, ...added] })
 }
 
-function updateStudent(record: ClassRecord, id: string, update: (student: Student) => Student): ClassChange {
+/** Replaces one student's entry. Rejects an unknown id. */
+export function updateStudent(record: ClassRecord, id: string, update: (student: Student) => Student): ClassChange {
   if (!record.students.some(entry => entry.id === id)) return rejectChange({ code: 'student-not-found' })
   return acceptChange({ ...record, students: record.students.map(entry => (entry.id === id ? update(entry) : entry)) })
-}
-
-/** Invalidates all tokens of a student. `hashOf` returns the hash of the new token, given the updated student. */
-export function renewToken(record: ClassRecord, id: string, hashOf: (student: Student) => string): ClassChange {
-  return updateStudent(record, id, student => {
-    const { otherTokens: _, ...rest } = student
-    const renewed = { ...rest, renewals: (student.renewals ?? 0) + 1 }
-    return { ...renewed, tokenHash: hashOf(renewed) }
-  })
-}
-
-/** Gives a student a further token. The earlier ones stay valid. */
-export function withToken(student: Student, tokenHash: string): Student {
-  if (tokensOf(student).some(token => token.tokenHash === tokenHash)) return student
-  return { ...student, tokenHash, otherTokens: tokensOf(student).slice(-OTHER_TOKENS_MAX) }
 }
 
 /** Shortens a name from the class list to the length of a typed one, for which the game's screens are laid out. */
@@ -231,34 +210,47 @@ function redirectClaim(student: Student, from: string, into: string | null): Stu
 }
 
 /**
- * Merges two records of one student. `into` keeps its id, name and list key, and takes the list key of `from` only if
- * it has none. The tokens of both stay valid and authenticate `into`. The past seats of `from` become those of `into`,
- * and so does the current one, in which case a bot takes the seat that `into` had. The caller moves the work.
+ * Merges two records of one student. `into` keeps its id, name and list key, so it must be identified at least as well
+ * as `from`. It gets the past and current seats of `from`. Where both have one, a student with a personal link keeps
+ * only their own. The caller moves the work.
  */
 export function mergeStudents(record: ClassRecord, from: string, into: string): ClassChange {
   const source = record.students.find(({ id }) => id === from)
   const target = record.students.find(({ id }) => id === into)
   if (source === undefined || target === undefined) return rejectChange({ code: 'student-not-found' })
   if (source === target) return rejectChange({ code: 'merge-with-self' })
-  const listKey = target.listKey ?? source.listKey
-  const { claims: _, ...unclaimed } = target
-  const merged: Student = {
-    ...(listKey === undefined ? target : { ...unclaimed, listKey }),
-    otherTokens: [...(target.otherTokens ?? []), ...tokensOf(source)].slice(-OTHER_TOKENS_MAX),
-  }
+  if (identityRankOf(source) > identityRankOf(target)) return rejectChange({ code: 'merge-into-unverified' })
+  const merged = withMergedTokens(target, source)
   const students = record.students
     .filter(student => student !== source)
     .map(student => redirectClaim(student === target ? merged : student, from, into))
-  const hasSeat = seatOf(record, from) !== null
+  const keepsOwnSeats = hasPersonalLink(target)
+  const areBothSeated = seatOf(record, from) !== null && seatOf(record, into) !== null
+  const unseated = areBothSeated ? (keepsOwnSeats ? from : into) : null
   const clusters = record.clusters.map(cluster => ({
     ...cluster,
-    seats: cluster.seats.map(occupant => (occupant === from ? into : occupant === into && hasSeat ? null : occupant)),
+    seats: cluster.seats.map(occupant => (occupant === unseated ? null : occupant === from ? into : occupant)),
   }))
-  return acceptChange(reassignSeatings({ ...record, students, clusters }, from, into))
+  const seated = keepsOwnSeats ? unseatFromSharedRounds(record, from, into) : record
+  return acceptChange(reassignSeatings({ ...seated, students, clusters }, from, into))
 }
 
-/** Returns what instructors may see of a student. */
-export function toRosterEntry({ id, name, listKey, joinedBy, joinedAtMs, claims }: Student): RosterEntry {
+/**
+ * Returns what instructors may see of the students. Where a record predates `isLinkUsed`, the link counts as used if
+ * its student has had a seat or is in `authorIds`, those with a draft or a submission.
+ */
+export function toRoster(record: ClassRecord, authorIds: ReadonlySet<string>): RosterEntry[] {
+  const seatedIds = new Set([
+    ...record.clusters.flatMap(({ seats }) => seats),
+    ...(record.seatings ?? []).flatMap(({ clusters }) => clusters.flat()),
+  ])
+  return record.students.map(student => {
+    const { id, isLinkUsed = authorIds.has(id) || seatedIds.has(id) } = student
+    return { ...toRosterEntry(student), ...(hasPersonalLink(student) && { isLinkUsed }) }
+  })
+}
+
+function toRosterEntry({ id, name, listKey, joinedBy, joinedAtMs, claims }: Student): RosterEntry {
   return {
     id,
     name,

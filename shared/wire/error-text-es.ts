@@ -64,7 +64,8 @@ export const spanish: ServerText = {
   'instructor-page-replaced': () => 'Abriste esta clase en otra pestaña. Continúa allí.',
   removed: () => 'El docente te quitó de esta clase.',
   evicted: () => 'Esta clase estaba llena y otra persona ocupa ahora tu puesto. Entra otra vez con tu nombre.',
-  'seat-link-replaced': () => 'Tu docente ha creado un enlace nuevo a este puesto. Pídeselo.',
+  'seat-link-replaced': () => 'Tu trabajo se conserva. Abre tu nuevo enlace personal, o pídeselo a tu docente.',
+  'seat-merged': () => 'Tu trabajo ha pasado a tu nombre confirmado. Abre tu enlace personal, o pídeselo a tu docente.',
   'message-flood': () => 'Tu página envió demasiados mensajes. Recárgala para continuar.',
   'malformed-frame': () => 'Tu página envió un mensaje mal formado. Recárgala para continuar.',
   'connection-too-slow': () => 'Tu red es demasiado lenta para esta página.',
@@ -78,6 +79,7 @@ export const spanish: ServerText = {
   'invalid-list-name': ({ row, max }) =>
     `La persona ${row} necesita un nombre de 1 a ${max} caracteres. No se añadió a nadie.`,
   'duplicate-list-key': ({ row }) => `La persona ${row} tiene el mismo identificador que otra. No se añadió a nadie.`,
+  'merge-into-unverified': () => 'Fusiónalos en el otro sentido: debe quedarse el estudiante mejor verificado.',
   'merge-with-self': () => 'Elige a dos estudiantes distintos para fusionarlos.',
   'student-not-connected': () => 'Ese estudiante no está conectado.',
   'no-students-connected': () => 'No hay ningún estudiante conectado.',

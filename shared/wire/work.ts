@@ -236,12 +236,12 @@ export interface ListedPerson {
   name: string
 }
 
-/** The credentials for the personal link of each student on the class list, in roster order. */
+/** The credentials for the personal link of each student who has one, in roster order. */
 export interface PersonalLinks {
   links: readonly StudentCredentials[]
 }
 
-/** Two records of one student, by id. `from` is removed, and `into` takes over its work, seats and tokens. */
+/** Two records of one student, by id. `from` is removed, and `into` takes over its work and seats. */
 export interface StudentMerge {
   from: string
   into: string

@@ -49,6 +49,9 @@ import { borrowedName } from './cases/work/borrowed-name.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
 import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
+import { addressBar } from './cases/leaks/address-bar.ts'
+import { leakedLinks, leakedShare } from './cases/work/leaked-links.ts'
+import { clearClaim, mergedClaim } from './cases/work/merged-claim.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
 import { unpromptedActions } from './cases/work/unprompted-actions.ts'
@@ -122,6 +125,11 @@ export const attacks: { readonly [name: string]: Attack } = {
   'own-mark': selfGrading,
   'replaced-token': replacedToken,
   'withdrawn-homework': withdrawnHomework,
+  'clear-claim': clearClaim,
+  'merged-claim': mergedClaim,
+  'leaked-links': leakedLinks,
+  'leaked-share': leakedShare,
+  'address-bar': addressBar,
   'shared-quota': sharedQuota,
   'closed-list': closedList,
   'full-replay-queue': fullReplayQueue,

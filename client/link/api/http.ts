@@ -9,10 +9,19 @@ import { detectProxyError } from './proxy-error.ts'
  * A response's value, or an error sentence. `isNotFound`: this server does not know the resource, which does not prove
  * that it was deleted. `isErased`: the server knows the class, and has erased its students' data.
  * `isTransient`: the server is unreachable or busy, so a retry may succeed. `needsKey`: the status was 401.
+ * `needsLink`: the token was merged or replaced, and only a personal link signs its student in again.
  */
 export type ApiResult<T> =
   | { ok: true; value: T }
-  | { ok: false; reason: string; isNotFound: boolean; isTransient?: true; isErased?: true; needsKey?: true }
+  | {
+      ok: false
+      reason: string
+      isNotFound: boolean
+      isTransient?: true
+      isErased?: true
+      needsKey?: true
+      needsLink?: true
+    }
 
 export interface RequestOptions {
   method?: 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -55,6 +64,7 @@ export async function fetchJson<T>(
           isNotFound: response.status === JOIN_ERROR_CODES.noClass,
           ...(response.status === 401 ? { needsKey: true } : {}),
           ...(payload?.reason?.code === 'names-erased' ? { isErased: true } : {}),
+          ...(['seat-merged', 'seat-link-replaced'].includes(payload?.reason?.code ?? '') ? { needsLink: true } : {}),
           ...(response.status >= 500 || response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true } : {}),
         }
   } catch {

@@ -202,10 +202,14 @@ export const setListClosed = (access: ClassAccess, isClosed: boolean): Promise<A
   fetchWorkJson(access, '/list', { method: 'PUT', body: { isClosed } })
 
 /**
- * Fetches the tokens of all listed students. `personalUrl` turns one into a link, and `renewSeatToken` replaces one.
+ * Fetches the tokens of all personal links. `personalUrl` turns one into a link, and `renewSeatToken` replaces one.
  */
 export const fetchPersonalLinks = (access: ClassAccess): Promise<ApiResult<PersonalLinks>> =>
   fetchWorkJson(access, '/links')
+
+/** Replaces all personal links, which signs out the browsers that used them. */
+export const renewPersonalLinks = (access: ClassAccess): Promise<ApiResult<object>> =>
+  fetchWorkJson(access, '/links', { method: 'POST' })
 
 /** Merges pairs of records that each belong to one student, in the given order. */
 export const mergeStudents = (access: ClassAccess, merges: readonly StudentMerge[]): Promise<ApiResult<object>> =>

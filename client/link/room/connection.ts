@@ -57,8 +57,8 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
  * Texts that replace the server's, so that a refusal reads the same whether it came from a failed join or a closed
  * socket.
  */
-const { noClass, replaced, removed, ended, badToken } = texts.link
-const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, replaced, removed, ended, badToken }
+const { noClass, replaced, removed, ended } = texts.link
+const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, replaced, removed, ended }
 
 /**
  * Classifies a failed join or a closed connection. Returns a refusal, or null if a retry may help (no response, a

@@ -86,7 +86,6 @@ export const texts: Translation<typeof english> = {
     replaced: 'Este puesto se abrió en otra pestaña, y ahora se juega allí.',
     removed: 'El docente te sacó de esta clase.',
     ended: 'La clase ha acabado.',
-    badToken: 'Esta clase ya no conoce tu puesto. Entra otra vez con un nombre.',
     refused: 'La clase no te dejó entrar.',
     noAnswer: 'El servidor no responde.',
     noAnswerTry: 'El servidor no responde. Mira tu red, e inténtalo otra vez.',

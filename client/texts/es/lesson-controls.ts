@@ -104,7 +104,7 @@ export const texts: Translation<typeof english> = {
     projectorNote: 'No tiene nombres ni botones.',
     openProjector: 'Abrir el proyector',
     co: 'Otro docente',
-    coNote: 'Puede hacer todo menos terminar la clase.',
+    coNote: 'Puede hacer todo menos terminar la clase, y obtener todos los enlaces personales.',
     own: 'Tú, en un segundo dispositivo',
     ownNote: 'Este enlace da el control total. No lo compartas.',
     show: 'Mostrar el enlace',

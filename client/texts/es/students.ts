@@ -16,6 +16,8 @@ export const texts: Translation<typeof english> = {
   },
   pieces: count => (count === 0 ? 'ninguna entrega' : count === 1 ? '1 entrega' : `${count} entregas`),
   closeList: 'Cerrar la lista: sin entregas de nombres nuevos',
+  linkUsed: name => `${name} ya usa su enlace personal.`,
+  hasWork: name => `${name} ya ha entregado trabajo.`,
   close: 'Cerrar',
   list: {
     add: 'Añadir la lista de clase',
@@ -62,6 +64,15 @@ export const texts: Translation<typeof english> = {
     onPaper: 'Este es tu enlace personal. No lo compartas.',
     renew: 'Crear un enlace nuevo',
     renewEffect: 'Un enlace nuevo cierra todas las sesiones de esta persona. Su trabajo se conserva.',
+    renewAll: {
+      button: 'Renovar todos los enlaces',
+      effect:
+        'Todos los enlaces personales dejan de funcionar y se cierran sus sesiones, incluso durante una ronda. El trabajo y las calificaciones se conservan.',
+      leaked:
+        'Quien tenga un enlace de docente también puede obtener los enlaces nuevos. Para impedirlo, pide a quien administra el servidor que ejecute:',
+      yes: 'Sí, renovar todos',
+      done: 'Los enlaces están renovados. Descárgalos o imprímelos, y envía a cada estudiante el suyo.',
+    },
   },
   suggestions: {
     title: count => `Por confirmar: ${count}`,
@@ -91,8 +102,13 @@ export const texts: Translation<typeof english> = {
     title: '¿Es la misma persona?',
     titleMany: '¿Es cada par la misma persona?',
     pair: (from, into) => `${from} pasa a ser ${into}`,
-    effect:
-      'El trabajo, las calificaciones y las rondas pasan al segundo nombre, y los navegadores de ambos entran como esa persona. No se puede deshacer.',
+    effect: 'El trabajo, las calificaciones y las rondas pasan al segundo nombre. No se puede deshacer.',
+    signsOut: 'Se cierra la sesión del primer nombre. Envía a esa persona su enlace personal para que continúe.',
+    signsIn:
+      'Si el segundo nombre no tiene enlace personal, los navegadores de ambos podrán leer y cambiar todo su trabajo.',
+    askFirst: 'Puede tratarse de otra persona. Pregunta antes de fusionar.',
+    overlapKept: name =>
+      `Ambos entregaron el mismo trabajo. Se conservan el de ${name} y su calificación, y el otro queda como versión anterior.`,
     overlap: 'Ambos entregaron el mismo trabajo. Revisa después su calificación.',
     swap: 'Conservar el otro nombre',
     yes: 'Sí, fusionar',

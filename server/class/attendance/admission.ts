@@ -7,6 +7,7 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { hasPersonalLink, mergedTokensOf, validTokensOf } from '#shared/classroom/tokens.ts'
 
 /**
  * The identity behind a connection that has joined. `device` distinguishes an instructor's connections and is '' if the
@@ -54,7 +55,19 @@ export function findInstructorRank(
 export function findStudentByToken(record: ClassRecord, token: string): Student | null {
   const tokenId = studentIdOf(token)
   const isMatch = ({ id, tokenHash }: StoredToken): boolean => id === tokenId && matchesHash(token, tokenHash)
-  return record.students.find(student => isMatch(student) || student.otherTokens?.some(isMatch) === true) ?? null
+  const holder = record.students.find(student => isMatch(student) || student.otherTokens?.some(isMatch) === true)
+  return holder !== undefined && validTokensOf(holder).some(isMatch) ? holder : null
+}
+
+/**
+ * Returns why the holder of a refused token needs a personal link, or null if no link would help. It uses only the
+ * token's id, which is public within the class.
+ */
+export function explainRefusedToken(record: ClassRecord | null, token: string): ServerError | null {
+  const hasId = ({ id }: StoredToken): boolean => id === studentIdOf(token)
+  const linked = record?.students.filter(hasPersonalLink) ?? []
+  if (linked.some(hasId)) return { code: 'seat-link-replaced' }
+  return linked.flatMap(mergedTokensOf).some(hasId) ? { code: 'seat-merged' } : null
 }
 
 /** The live state of a class that admission depends on. */
@@ -111,7 +124,8 @@ export function checkAdmission(
   }
   if (options.token !== undefined) {
     const student = findStudentByToken(record, options.token)
-    if (student === null) return refuse(JOIN_ERROR_CODES.badToken, { code: 'unknown-token' })
+    if (student === null)
+      return refuse(JOIN_ERROR_CODES.badToken, explainRefusedToken(record, options.token) ?? { code: 'unknown-token' })
     // An automatic reconnect, as from a laptop that wakes up, must not replace the page that the student now uses.
     // Opening a page deliberately does replace it.
     if (options.isReconnect === true && state.isConnectedElsewhere(student.id, options.pageLoadId))

@@ -17,16 +17,19 @@ import { attempt, chooseLocation, DATA_HELP, DATA_OPTIONS } from '../data.ts'
 import { formatCount, formatTable } from '../print.ts'
 import { parseOptions, UsageError } from '../usage.ts'
 
-const classesHelp = `netsplit classes [list | delete CODE | new-key CODE] [options]
+const classesHelp = `netsplit classes [list | delete CODE | new-key CODE | renew-links CODE] [options]
 
   list            lists all classes (the default)
   delete CODE     permanently deletes a class with its work, grades and recordings
   new-key CODE    prints a new instructor link. The old instructor, co-instructor and projector links stop working.
+  renew-links CODE
+                  replaces all personal links, and signs out the students who use them. Their work stays.
 
-The server may be running. A round in progress is paused by new-key and ended by delete.
+The server may be running. A round in progress is paused by new-key and renew-links, and ended by delete.
 
 ${DATA_HELP}
   --yes           deletes without asking
+  --leaked        with new-key: also renews all personal links and ends all share links to rounds
   --url URL       the address of the server, for the link (http://localhost with PORT and BASE_PATH)
 
 Exit status: 0 done, 2 bad arguments, an unknown class, a deletion that was not confirmed, or unusable data.`
@@ -107,7 +110,12 @@ function parseServerUrl(text: string | undefined): string {
 
 /** Runs `netsplit classes`. Throws `UsageError` for bad arguments, an unknown class or unusable data. */
 export async function runClasses(args: readonly string[]): Promise<{ lines: string[]; status: 0 }> {
-  const options = { ...DATA_OPTIONS, yes: { type: 'boolean' }, url: { type: 'string' } } as const
+  const options = {
+    ...DATA_OPTIONS,
+    yes: { type: 'boolean' },
+    leaked: { type: 'boolean' },
+    url: { type: 'string' },
+  } as const
   const { values, positionals } = parseOptions(args, options, Infinity)
   if (values.help === true) return { lines: [classesHelp], status: 0 }
   const [action = 'list', codeText = ''] = positionals
@@ -115,9 +123,12 @@ export async function runClasses(args: readonly string[]): Promise<{ lines: stri
   const isValid =
     action === 'list'
       ? positionals.length <= 1
-      : ['delete', 'new-key'].includes(action) && code !== null && positionals.length === 2
+      : ['delete', 'new-key', 'renew-links'].includes(action) && code !== null && positionals.length === 2
   if (!isValid)
-    throw new UsageError('Expected list, delete CODE or new-key CODE, where CODE is six letters and digits.')
+    throw new UsageError(
+      'Expected list, delete CODE, new-key CODE or renew-links CODE, where CODE is six letters and digits.',
+    )
+  if (values.leaked === true && action !== 'new-key') throw new UsageError('--leaked is an option of new-key.')
   const serverUrl = parseServerUrl(values.url)
   const location = chooseLocation(values.data)
   const place = describeLocation(location)
@@ -132,7 +143,9 @@ export async function runClasses(args: readonly string[]): Promise<{ lines: stri
     if (listing === undefined) throw new UsageError(`There is no class ${code} in ${place}.`)
     const lines = await (action === 'delete'
       ? deleteClass(store, listing, values.yes === true)
-      : replaceKey(store, listing, serverUrl))
+      : action === 'new-key'
+        ? replaceKey(store, listing, serverUrl, values.leaked === true)
+        : renewLinks(store, listing.classId))
     // The old keys must have stopped working by the time the command reports success.
     if (isInUse) await sleep(SERVER_NOTICES_MS)
     return lines
@@ -146,12 +159,35 @@ async function deleteClass(store: Store, listing: ClassListing, isConfirmed: boo
   return [`Deleted class ${listing.classId} with its work, grades and recordings.`]
 }
 
-async function replaceKey(store: Store, { classId }: ClassListing, serverUrl: string): Promise<string[]> {
-  const secret = newSecret()
-  await store.replaceKeys(classId, hashSecret(secret), hashDerivedKeys(secret))
+async function renewLinks(store: Store, classId: string): Promise<string[]> {
+  await store.revokePersonalLinks(classId, hashSecret(newSecret()))
   return [
+    `The old personal links of class ${classId} no longer work. All work and grades are kept.`,
+    'The instructor gets the new links under Grades, Students, and sends them to the students.',
+  ]
+}
+
+async function replaceKey(
+  store: Store,
+  { classId }: ClassListing,
+  serverUrl: string,
+  isLeaked: boolean,
+): Promise<string[]> {
+  const secret = newSecret()
+  // The key goes first, or its holder could fetch the renewed links.
+  await store.replaceKeys(classId, hashSecret(secret), hashDerivedKeys(secret))
+  const lines = [
     `The new instructor link of class ${classId} is:`,
     `${serverUrl}/instructor#${classId}.${secret}`,
-    "The old instructor, co-instructor and projector links no longer work. Students' links still do.",
+    'The old instructor, co-instructor and projector links no longer work.',
   ]
+  if (!isLeaked)
+    return [
+      ...lines,
+      "Students' personal links and share links to rounds still do, and whoever had the old key may have copied them.",
+      `To renew all personal links: netsplit classes renew-links ${classId}`,
+      'To end both kinds of link, repeat new-key with --leaked.',
+    ]
+  await store.removeSharesOfClass(classId)
+  return [...lines, 'All share links to rounds have ended.', ...(await renewLinks(store, classId))]
 }

@@ -1,6 +1,7 @@
 import express from 'express'
 import type { Request, RequestHandler, Response } from 'express'
 import { isListed } from '#shared/classroom/seats.ts'
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
 import { CONTENT_BYTES_MAX, parseItemKey } from '#shared/wire/work.ts'
@@ -9,11 +10,12 @@ import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { RateLimiter } from '../../infra/rate-limiter.ts'
 import { tooManyRequestsError, WorkRefused, unavailableError } from '../../work/refusal.ts'
-import type { ClassState, WorkContext } from '../../work/roster.ts'
+import type { ClassState, Roster, WorkContext } from '../../work/roster.ts'
 import { identifyRequester, readBearerKeys } from '../bearer-keys.ts'
 import type { Requester } from '../bearer-keys.ts'
 import { sendError } from '../errors.ts'
 import type { RouteDependencies } from '../recording-access.ts'
+import { explainRefusedToken } from '../../class/attendance/admission.ts'
 
 /**
  * Maximum requests per user in each window of `WINDOW_S`. A page that autosaves makes about 10, an instructor who
@@ -54,7 +56,7 @@ const ROLE_ERRORS = {
 } as const
 
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
-export function createRoleGuard(ports: RouteDependencies): RoleGuard {
+export function createRoleGuard(ports: RouteDependencies, roster: Roster): RoleGuard {
   const limiters = {
     student: new RateLimiter({ points: REQUESTS_MAX.student, windowS: WINDOW_S }),
     instructor: new RateLimiter({ points: REQUESTS_MAX.instructor, windowS: WINDOW_S }),
@@ -73,18 +75,21 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     })
     if (authenticated === null) return null
     const { row, requester } = authenticated
-    if (role !== 'anyone' && requester.role !== role)
-      throw new WorkRefused(JOIN_ERROR_CODES.badSecret, ROLE_ERRORS[role])
+    const keys = readBearerKeys(request.headers) ?? []
+    const refuse = (needed: keyof typeof ROLE_ERRORS, current: ClassRecord | null): WorkRefused => {
+      const reason = needed === 'student' ? explainRefusedToken(current, keys[0]?.key ?? '') : null
+      return new WorkRefused(JOIN_ERROR_CODES.badSecret, reason ?? ROLE_ERRORS[needed])
+    }
+    if (role !== 'anyone' && requester.role !== role) throw refuse(role, recordOf(row))
     const network = networkOf(request.ip)
     const record = recordOf(row)
     const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
     if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
     if (!(await limiters[requester.role].consume(key))) throw tooManyRequestsError()
-    const keys = readBearerKeys(request.headers) ?? []
     const requireAuthorized = (state: ClassState): void => {
       if (role === 'anyone') return
       const current = identifyRequester({ ...row, ...state }, keys).requester
-      if (current.role !== role) throw new WorkRefused(JOIN_ERROR_CODES.badSecret, ROLE_ERRORS[role])
+      if (current.role !== role) throw refuse(role, state.body)
       // The student was merged into another. The page retries, and is then the other student.
       if (current.role === 'student' && requester.role === 'student' && current.id !== requester.id)
         throw new WorkRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
@@ -111,6 +116,8 @@ export function createRoleGuard(ports: RouteDependencies): RoleGuard {
     try {
       const authorized = await authorize(role, request, response)
       if (authorized === null) return
+      if (authorized.requester.role === 'student')
+        await roster.recordSignIn(authorized.context, authorized.requester.id)
       const result = await handler({
         context: authorized.context,
         // The cast is safe because `authorize` refuses other roles.

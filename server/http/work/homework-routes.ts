@@ -2,7 +2,7 @@ import type { Express } from 'express'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { tokensOf } from '#shared/classroom/students.ts'
+import { validTokensOf } from '#shared/classroom/tokens.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange, parseGradingScale } from '../../work/parse.ts'
@@ -59,7 +59,7 @@ export function homeworkRoutes(
     requireRole('instructor', ({ context: { record }, exercise: id }): HomeworkPasses => {
       const exercise = requireExercise(record, id)
       return Object.fromEntries(
-        record.students.map(student => [student.id, tokensOf(student).map(token => derivePass(token, exercise))]),
+        record.students.map(student => [student.id, validTokensOf(student).map(token => derivePass(token, exercise))]),
       )
     }),
   )

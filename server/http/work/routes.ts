@@ -1,6 +1,6 @@
 import type { Express } from 'express'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
-import { setListClosed, toRosterEntry } from '#shared/classroom/students.ts'
+import { setListClosed, toRoster } from '#shared/classroom/students.ts'
 import {
   parseEnrolment,
   parseGrade,
@@ -18,6 +18,7 @@ import type { ReplayPool } from '../../work/replay/pool.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createRoleGuard } from './auth.ts'
 import { homeworkRoutes } from './homework-routes.ts'
+import { mergedTokensOf } from '#shared/classroom/tokens.ts'
 
 const WORK_PATH = '/api/classes/:code/work'
 
@@ -28,7 +29,7 @@ const WORK_PATH = '/api/classes/:code/work'
 export function workRoutes(router: Express, ports: RouteDependencies, replays: ReplayPool): void {
   const { classes, store } = ports
   const workService = new WorkService(classes, store, replays)
-  const requireRole = createRoleGuard(ports)
+  const requireRole = createRoleGuard(ports, workService.roster)
   homeworkRoutes(router, requireRole, workService.roster, ports)
 
   router.post(
@@ -63,6 +64,14 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     })),
   )
 
+  router.post(
+    `${WORK_PATH}/links`,
+    requireRole('instructor', async ({ context, requester }) => {
+      await workService.roster.renewAllLinks(context, requester.coInstructorKey)
+      return {}
+    }),
+  )
+
   router.delete(
     `${WORK_PATH}/students`,
     requireRole('instructor', async ({ context, body }) => {
@@ -83,7 +92,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
         open,
         student,
         isListed,
-        formerIds: (entry?.otherTokens ?? []).map(token => token.id).filter(other => other !== id),
+        formerIds: entry === undefined ? [] : mergedTokensOf(entry).map(token => token.id),
         round: roundNumberOf(record, record.round),
         exercises: record.exercises ?? [],
         pieces,
@@ -122,9 +131,9 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
   router.get(
     WORK_PATH,
     requireRole('instructor', async ({ context: { code, open, record } }): Promise<ClassWork> => {
-      const students = record.students.map(toRosterEntry)
-      const rosterIds = new Set(students.map(({ id }) => id))
+      const rosterIds = new Set(record.students.map(({ id }) => id))
       const rows = (await store.listWork(code, null)).filter(({ student }) => rosterIds.has(student))
+      const students = toRoster(record, new Set(rows.map(({ student }) => student)))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
       const { title, exercises = [], isListClosed = false } = record
       return { title, open, students, isListClosed, pieces, exercises, scale: record.scale }

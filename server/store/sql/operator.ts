@@ -1,10 +1,26 @@
+import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { renewAllLinks } from '#shared/classroom/tokens.ts'
 import { storeErrors } from '../errors.ts'
 import type { ClassListing, OperatorStore } from '../types.ts'
 import { queryAll, queryOne } from './sql-program.ts'
-import type { SqlCallsOf } from './sql-program.ts'
+import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
 
 /** SQL condition: the permanent deletion of the class has not begun. */
 const NOT_DELETED = 'COALESCE(used_at_ms, 1) > 0'
+
+/** Increments the epoch of a class, which fences its owner, and changes its body unless that has been erased. */
+function* takeAndUpdateBody(classId: string, update: (record: ClassRecord) => object): SqlProgram<void> {
+  // The update locks the row, so the body that it returns is the owner's last write.
+  const row = yield* queryOne<{ body: string }>(
+    `UPDATE classes SET owner_epoch = owner_epoch + 1 WHERE class_id = ? AND ${NOT_DELETED} RETURNING body`,
+    classId,
+  )
+  if (row === null) throw storeErrors.unknownClass(classId)
+  // The cast is safe because only this program writes the store.
+  const record = JSON.parse(row.body) as ClassRecord | null
+  if (record !== null)
+    yield* queryAll('UPDATE classes SET body = ? WHERE class_id = ?', JSON.stringify(update(record)), classId)
+}
 
 /** The store calls behind `netsplit classes` and the startup message. */
 export const operatorCalls: SqlCallsOf<keyof OperatorStore> = {
@@ -23,17 +39,16 @@ export const operatorCalls: SqlCallsOf<keyof OperatorStore> = {
       'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch" FROM classes WHERE closed_at_ms IS NULL',
     ),
   *replaceKeys(classId, instructorSecretHash, keys) {
-    // The update locks the row, so the body that it returns is the owner's last write.
-    const row = yield* queryOne<{ body: string }>(
-      `UPDATE classes SET host_secret_hash = ?, owner_epoch = owner_epoch + 1
-      WHERE class_id = ? AND ${NOT_DELETED} RETURNING body`,
-      instructorSecretHash,
+    yield* takeAndUpdateBody(classId, record => ({ ...record, keys }))
+    yield* queryAll('UPDATE classes SET host_secret_hash = ? WHERE class_id = ?', instructorSecretHash, classId)
+  },
+  revokePersonalLinks: (classId, unusedHash) =>
+    takeAndUpdateBody(classId, record => renewAllLinks(record, () => unusedHash)),
+  *removeSharesOfClass(classId) {
+    yield* queryAll(
+      'DELETE FROM shares WHERE recording_id IN (SELECT recording_id FROM recordings WHERE class_id = ?)',
       classId,
     )
-    if (row === null) throw storeErrors.unknownClass(classId)
-    const body: unknown = JSON.parse(row.body)
-    if (typeof body === 'object' && body !== null)
-      yield* queryAll('UPDATE classes SET body = ? WHERE class_id = ?', JSON.stringify({ ...body, keys }), classId)
   },
   takeForDeletion: (classId, nowMs) =>
     queryOne<{ ownerEpoch: number }>(

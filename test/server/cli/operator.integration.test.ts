@@ -15,6 +15,7 @@ import { DatabaseServer, PASSWORD } from '../store/database.ts'
 import { temporaryFolder } from '../store/folder.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../work/work-fixtures.ts'
 import { netsplit } from './run.ts'
+import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
 
 type StoreKind = 'SQLite' | 'PostgreSQL'
 interface Place {
@@ -162,6 +163,7 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
     if (phase === 'round') await startRound(instructor, 3)
 
     const { out } = await run(place, `classes new-key ${code} --url https://school.example/netsplit/`)
+    expect(out).toContain(`netsplit classes renew-links ${code}`)
     const newSecret = out.split(`https://school.example/netsplit/instructor#${code}.`)[1]?.split('\n')[0] ?? ''
     await until('the old connections to close', () => instructor.closed !== null && colleague.closed !== null, 10_000)
     const again = await retryUntilAdmitted('the new key', () =>
@@ -176,6 +178,14 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
     const { links } = await again.first('instructorWelcome')
     const statusWith = async (key: string): Promise<number> => (await get(`/api/projector/${code}`, key)).status
     expect([await statusWith(projector), await statusWith(links!.projector)]).toEqual([403, 200])
+  })
+
+  test.skipIf(isSkipped)('ends the personal links together with a leaked key', async () => {
+    const place = await emptyPlace(kind)
+    const { url } = await serve(place)
+    const { code, request, ana } = await createClassWithListedAna(url)
+    await run(place, `classes new-key ${code} --leaked`)
+    expect((await request(ana.token, 'GET', '/own')).status).toBe(403)
   })
 
   test.skipIf(isSkipped)('lists classes, and deletes one in mid-round without disturbing another', async () => {

@@ -9,13 +9,13 @@ import { DAY_MS } from '#server/ownership/wall-clock.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { LISTED_STUDENTS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { mergeStudents } from '#shared/classroom/students.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { ListedPerson } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { makeWorksheet } from '../harness/sheet.ts'
 
 const store = memoryStore()
 let server: TestServer
@@ -116,8 +116,9 @@ describe('the class list', () => {
       api.addToClassList(first, people(1)),
       api.setListClosed(first, true),
       api.fetchPersonalLinks(first),
+      api.renewPersonalLinks(first),
     ]
-    expect((await Promise.all(requests)).map(({ ok }) => ok)).toEqual([false, false, false])
+    expect((await Promise.all(requests)).map(({ ok }) => ok)).toEqual([false, false, false, false])
     const page = await joinAt(server.url, code, { role: 'student', name: '', token: first.key })
     await until('the lobby', () => page.lobby.here === 1)
     const seen = JSON.stringify([page.received, page.lobby, await unwrap(fetchOwnWork(first))])
@@ -163,17 +164,65 @@ describe('a personal link', () => {
       expect((await unwrap(fetchOwnWork({ code, key }))).student.id).toBe(first.id)
   })
 
-  test('shares its student with merged tokens and their homework passes, until it is renewed', async () => {
-    const { instructor, code, first } = await createListedClass()
+  test.for(['game', 'work', 'ended class'])('counts as used after its first use (%s)', async use => {
+    const { instructor, code, first, roster } = await createListedClass(people(2))
+    if (use === 'ended class') await endClass(instructor)
+    await (use === 'game'
+      ? joinAt(server.url, code, { role: 'student', name: '', token: first.key })
+      : fetchOwnWork(first))
+    expect((await roster()).map(({ isLinkUsed }) => isLinkUsed)).toEqual([true, false])
+  })
+
+  test('is renewed with all others in an ended class', async () => {
+    const { instructor, first } = await createListedClass()
+    await endClass(instructor)
+    await unwrap(api.renewPersonalLinks(instructor))
+    expect(await fetchOwnWork(first)).toMatchObject(refusal('new personal link'))
+  })
+})
+
+describe('merging a typed name into a listed student', () => {
+  async function createPair() {
+    const listed = await createListedClass()
+    const { student, token } = await unwrap(api.enrol(listed.code, 'Otter'))
+    const merge = () => unwrap(api.mergeStudents(listed.instructor, [{ from: student.id, into: listed.first.id }]))
+    return { ...listed, otter: { code: listed.code, key: token, id: student.id }, merge }
+  }
+
+  test('sends its browser to the personal link', async () => {
+    const { otter, merge } = await createPair()
+    await merge()
+    expect(await fetchOwnWork(otter)).toMatchObject({ ...refusal('Open your personal link'), needsLink: true })
+  })
+
+  test('does not attribute its homework codes to her', async () => {
+    const { instructor, first, otter, merge } = await createPair()
     const { id } = await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() }))
-    const { student, token } = await unwrap(api.enrol(code, 'Otter'))
-    const otter = { code, key: token }
     const { pass } = await unwrap(fetchOwnPass(otter, id))
-    await changeStoredRecord(instructor, record => mergeStudents(record, student.id, first.id))
-    expect((await unwrap(fetchOwnWork(otter))).student).toEqual({ id: first.id, name: ANA.name })
-    expect((await unwrap(fetchPasses(instructor, id)))[first.id]).toContain(pass)
-    await unwrap(api.renewSeatToken(instructor, first.id))
-    expect((await fetchOwnWork(otter)).ok).toBe(false)
+    await merge()
+    expect((await unwrap(fetchPasses(instructor, id)))[first.id]).not.toContain(pass)
+  })
+
+  test.for([
+    ['save', 'save', 1],
+    ['save', 'submit', 0],
+    ['submit', 'save', 1],
+    ['submit', 'submit', 1],
+  ] as const)('keeps her text (%s) current, and loses none of its own (%s)', async ([hers, its, archivedCount]) => {
+    const { first, otter, merge } = await createPair()
+    await unwrap(api.createPieceWriter(first, ITEM, 0)[hers](makeWorksheet('hers')))
+    await unwrap(api.createPieceWriter(otter, ITEM, 0)[its](makeWorksheet('other')))
+    await merge()
+    const { content, handed } = await unwrap(api.fetchOwnPiece(first, ITEM))
+    expect([content, handed !== null]).toEqual([makeWorksheet('hers'), [hers, its].includes('submit')])
+    expect(await unwrap(api.fetchHistory(first, { item: ITEM }))).toHaveLength(archivedCount)
+  })
+
+  test("lets a renewed link still find the drafts in the typed name's browser", async () => {
+    const { instructor, code, first, otter, merge } = await createPair()
+    await merge()
+    const { token } = await unwrap(api.renewSeatToken(instructor, first.id))
+    expect((await unwrap(fetchOwnWork({ code, key: token }))).formerIds).toEqual([otter.id])
   })
 })
 

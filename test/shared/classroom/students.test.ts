@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
-import { mergeStudents, nameInGame, removeStudent, renameStudent, tokensOf } from '#shared/classroom/students.ts'
+import { mergeStudents, nameInGame, removeStudent, renameStudent, toRoster } from '#shared/classroom/students.ts'
 import { assert } from '#shared/sim/model/assert.ts'
+import { validTokensOf, withCurrentLink } from '#shared/classroom/tokens.ts'
 
 const student = (id: string, fields: Partial<Student> = {}): Student => ({ id, name: id, tokenHash: id, ...fields })
 
@@ -27,25 +28,35 @@ const record: ClassRecord = {
 describe('mergeStudents', () => {
   const merged = unwrap(mergeStudents(record, 'otter', 'ana'))
 
-  test('keeps the name and key of the target, and gives it the tokens and the claims on the other', () => {
+  test('keeps the name and key of the target, and gives it the claims on the other but not its token', () => {
     expect(merged.students).toMatchObject([
       { id: 'ana', name: 'ana', listKey: 'a1' },
       { id: 'fox', claims: 'ana' },
     ])
-    expect(merged.students.map(entry => tokensOf(entry).map(({ id }) => id))).toEqual([['otter', 'ana'], ['fox']])
+    expect(merged.students.map(entry => validTokensOf(entry).map(({ id }) => id))).toEqual([['ana'], ['fox']])
   })
 
-  test('gives the target one current seat and all past ones', () => {
-    expect(merged.clusters[0]?.seats).toEqual([null, 'ana', 'fox'])
+  test('leaves a listed target its current seat, and gives it the past ones', () => {
+    expect(merged.clusters[0]?.seats).toEqual(['ana', null, 'fox'])
     expect([1, 2].map(round => seatingOf(merged, round)?.clusters)).toEqual([
       [[null, 'ana', null]],
       [['ana', null, 'fox']],
     ])
   })
 
-  test('keeps a person on the class list when they are merged into a typed name', () => {
-    const [target] = unwrap(mergeStudents(record, 'ana', 'otter')).students
-    expect([target?.listKey, target?.claims]).toEqual(['a1', undefined])
+  test('leaves a listed target only its own seat in a round that both played', () => {
+    const seatings = [{ round: 2, clusters: [['otter'], ['ana']] }]
+    const earlierSeatings = { students: ['ana', 'otter'], rounds: [{ round: 1, clusters: [[1], [0]] }] }
+    const both = unwrap(mergeStudents({ ...record, seatings, earlierSeatings }, 'otter', 'ana'))
+    for (const round of [1, 2]) expect(seatingOf(both, round)?.clusters).toEqual([[null], ['ana']])
+  })
+
+  test('gives a typed target the current seat of the other', () => {
+    expect(unwrap(mergeStudents(record, 'fox', 'otter')).clusters[0]?.seats).toEqual(['ana', null, 'otter'])
+  })
+
+  test('rejects merging a listed student into a typed name', () => {
+    expect(mergeStudents(record, 'ana', 'otter')).toMatchObject({ reason: { code: 'merge-into-unverified' } })
   })
 
   test('rejects an unknown student, and a student with themselves', () => {
@@ -53,6 +64,26 @@ describe('mergeStudents', () => {
       { reason: { code: 'student-not-found' } },
       { reason: { code: 'merge-with-self' } },
     ])
+  })
+})
+
+describe('a record that version 1.0 stored', () => {
+  const otherTokens = [{ id: 'eve', tokenHash: 'eve' }]
+
+  test.for([{ listKey: 'a1' }, { renewals: 1 }])('with a link (%o) accepts no merged token', fields => {
+    expect(validTokensOf(student('ana', { ...fields, otherTokens }))).toEqual([{ id: 'ana', tokenHash: 'ana' }])
+  })
+
+  test('of a typed name that took over a list key accepts only a new link', () => {
+    const typed = student('otter', { listKey: 'a1', joinedBy: 'game', otherTokens })
+    expect(validTokensOf(typed)).toEqual([])
+    expect(validTokensOf(withCurrentLink(typed, () => 'link'))).toEqual([{ id: 'otter', tokenHash: 'link' }])
+  })
+
+  test('counts a link as used if its student has a seat or work', () => {
+    const students = ['ana', 'author', 'absent'].map(id => student(id, { listKey: id }))
+    const roster = toRoster({ ...record, students }, new Set(['author']))
+    expect(roster.map(({ isLinkUsed }) => isLinkUsed)).toEqual([true, true, false])
   })
 })
 

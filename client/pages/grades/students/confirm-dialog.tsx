@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
+import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { Button, Dialog, Notice } from '../../../components/index.ts'
@@ -50,7 +51,7 @@ export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...prop
 /** A record that is to be merged. `into` has no id if it is a person who is not on the class list yet. */
 interface MergePreview {
   from: RosterEntry
-  into: Pick<RosterEntry, 'name' | 'listKey'> & { id?: string }
+  into: Pick<RosterEntry, 'name' | 'listKey' | 'isLinkUsed'> & { id?: string }
 }
 
 interface MergeDialogProps extends Pick<ConfirmDialogProps, 'request' | 'refresh' | 'onClose'> {
@@ -64,6 +65,7 @@ export function MergeDialog({ work, merges, children, ...props }: MergeDialogPro
   const itemsOf = (id: string | undefined): string[] =>
     work.pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item))
   const { merge: t } = texts
+  const hasLink = (into: MergePreview['into']): boolean => hasPersonalLink({ id: '', ...into })
   return (
     <ConfirmDialog title={merges.length === 1 ? t.title : t.titleMany} confirmLabel={t.yes} {...props}>
       <ul class="merge-pairs" tabIndex={0} aria-label={texts.suggestions.title(merges.length)}>
@@ -73,12 +75,21 @@ export function MergeDialog({ work, merges, children, ...props }: MergeDialogPro
             <small>
               {describeOrigin(from)} · {texts.pieces(itemsOf(from.id).length)}
             </small>
-            {itemsOf(from.id).some(item => itemsOf(into.id).includes(item)) && <span>{t.overlap}</span>}
+            {into.isLinkUsed === true && (
+              <Notice kind="error">
+                {texts.linkUsed(into.name)} {t.askFirst}
+              </Notice>
+            )}
+            {itemsOf(from.id).some(item => itemsOf(into.id).includes(item)) && (
+              <span>{hasLink(into) ? t.overlapKept(into.name) : t.overlap}</span>
+            )}
           </li>
         ))}
       </ul>
       {children}
       <p>{t.effect}</p>
+      {merges.some(({ into }) => hasLink(into)) && <p>{t.signsOut}</p>}
+      {merges.some(({ into }) => !hasLink(into)) && <p>{t.signsIn}</p>}
     </ConfirmDialog>
   )
 }

@@ -1,22 +1,24 @@
 // The students' personal links: one in a dialog, or all as a CSV file for a mail merge or on paper.
 
 import { useEffect, useState } from 'preact/hooks'
-import { isListed } from '#shared/classroom/seats.ts'
+import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
 import type { RosterEntry, StudentCredentials } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
-import type { ClassAccess } from '../../../link/api/access.ts'
 import { getPublicUrl } from '../../../link/api/origins.ts'
-import { fetchPersonalLinks, renewSeatToken } from '../../../link/api/work.ts'
+import { fetchPersonalLinks, renewSeatToken, renewPersonalLinks } from '../../../link/api/work.ts'
 import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { texts as all } from '../../../texts/students.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { nameWithKey } from './student-name.tsx'
+import { ConfirmDialog } from './confirm-dialog.tsx'
 
 const texts = all.links
+
+const leakedKeyCommand = (code: string): string => `netsplit classes new-key ${code} --leaked`
 
 const linkOf = (code: string, credentials: StudentCredentials): string =>
   new URL(personalUrl(code, credentials), getPublicUrl()).href
@@ -24,18 +26,18 @@ const linkOf = (code: string, credentials: StudentCredentials): string =>
 /** Shows a student's link, and replaces it on request. An unverified student has none until one is made. */
 export function PersonalLinkDialog({
   access,
+  refresh,
   student,
   onClose,
-}: {
-  access: ClassAccess
+}: GradesTabProps & {
   student: RosterEntry
   onClose: () => void
 }) {
   const [credentials, setCredentials] = useState<StudentCredentials | null>(null)
   const [errorText, setErrorText] = useState<string | null>(null)
-  const [isBusy, setBusy] = useState(isListed(student))
+  const [isBusy, setBusy] = useState(hasPersonalLink(student))
   useEffect(() => {
-    if (!isListed(student)) return
+    if (!hasPersonalLink(student)) return
     void fetchPersonalLinks(access).then(response => {
       setBusy(false)
       if (response.ok) setCredentials(response.value.links.find(link => link.student.id === student.id) ?? null)
@@ -49,6 +51,7 @@ export function PersonalLinkDialog({
     setBusy(false)
     setErrorText(response.ok ? null : response.reason)
     if (response.ok) setCredentials(response.value)
+    await refresh()
   }
   const link = credentials && linkOf(access.code, credentials)
   return (
@@ -77,13 +80,20 @@ export interface LinkRow {
   link: string
 }
 
-interface LinkButtonsProps extends Pick<GradesTabProps, 'access' | 'work'> {
+interface LinkButtonsProps extends GradesTabProps {
   onPrint: (rows: readonly LinkRow[]) => void
   onError: (errorText: string | null) => void
 }
 
-/** Buttons that fetch the links of all verified students, and save or print them. */
-export function LinkButtons({ access, work, onPrint, onError }: LinkButtonsProps) {
+/** Buttons that save, print or renew all personal links. */
+export function LinkButtons({ access, work, refresh, onPrint, onError }: LinkButtonsProps) {
+  const [isConfirming, setConfirming] = useState(false)
+  const [isRenewed, setRenewed] = useState(false)
+  const renewAll = async () => {
+    const response = await renewPersonalLinks(access)
+    setRenewed(response.ok)
+    return response
+  }
   const withRows = async (use: (rows: readonly LinkRow[]) => void): Promise<void> => {
     const response = await fetchPersonalLinks(access)
     onError(response.ok ? null : response.reason)
@@ -107,6 +117,23 @@ export function LinkButtons({ access, work, onPrint, onError }: LinkButtonsProps
         {texts.download}
       </Button>
       <Button onClick={() => void withRows(onPrint)}>{texts.print}</Button>
+      <Button onClick={() => setConfirming(true)}>{texts.renewAll.button}</Button>
+      {isRenewed && <Notice kind="info">{texts.renewAll.done}</Notice>}
+      {isConfirming && (
+        <ConfirmDialog
+          title={texts.renewAll.button}
+          confirmLabel={texts.renewAll.yes}
+          kind="halt"
+          request={renewAll}
+          refresh={refresh}
+          onClose={() => setConfirming(false)}
+        >
+          <p>{texts.renewAll.effect}</p>
+          <p>
+            {texts.renewAll.leaked} <code translate={false}>{leakedKeyCommand(access.code)}</code>
+          </p>
+        </ConfirmDialog>
+      )}
     </>
   )
 }

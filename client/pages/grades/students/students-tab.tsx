@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import { isListed } from '#shared/classroom/seats.ts'
+import { hasPersonalLink, identityRankOf } from '#shared/classroom/tokens.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
@@ -39,7 +40,7 @@ function MergeStudentsDialog({
   onClose,
 }: GradesTabProps & { proposed: readonly Merge[]; onClose: () => void }) {
   const [merges, setMerges] = useState(proposed)
-  const canSwap = merges.length === 1 && merges.every(({ from, into }) => isListed(from) === isListed(into))
+  const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
   // Newest first, because a student may claim an older record that is itself merged into another.
   const request = () =>
     mergeStudents(
@@ -105,7 +106,7 @@ export function StudentsTab(props: GradesTabProps) {
         <h2>{texts.title(students.length)}</h2>
         <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
         <div class="list-line">
-          {verified.length > 0 && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
+          {students.some(hasPersonalLink) && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
           <Button
             kind={verified.length === 0 ? 'primary' : 'plain'}
             icon="plus"
@@ -125,6 +126,7 @@ export function StudentsTab(props: GradesTabProps) {
           people={verified}
           idOf={({ id }) => id}
           labelOf={({ name, listKey }) => nameWithKey(name, listKey)}
+          holderOf={person => person}
           onConfirm={pairings =>
             setDialog({ is: 'merge', merges: pairings.map(({ student, person }) => ({ from: student, into: person })) })
           }
@@ -155,7 +157,7 @@ export function StudentsTab(props: GradesTabProps) {
             {newer !== undefined && ticked.length === 2 && (
               <Button
                 onClick={() => {
-                  const keepsNewer = isListed(newer) && !isListed(older)
+                  const keepsNewer = identityRankOf(newer) > identityRankOf(older)
                   const merge = keepsNewer ? { from: older, into: newer } : { from: newer, into: older }
                   setDialog({ is: 'merge', merges: [merge] })
                 }}
@@ -170,7 +172,7 @@ export function StudentsTab(props: GradesTabProps) {
           </p>
         )}
         {dialog?.is === 'list' && <ClassListDialog {...props} list={list} onClose={close} />}
-        {dialog?.is === 'link' && <PersonalLinkDialog access={access} student={dialog.student} onClose={close} />}
+        {dialog?.is === 'link' && <PersonalLinkDialog {...props} student={dialog.student} onClose={close} />}
         {dialog?.is === 'merge' && <MergeStudentsDialog {...props} proposed={dialog.merges} onClose={close} />}
         {dialog?.is === 'remove' && (
           <ConfirmDialog

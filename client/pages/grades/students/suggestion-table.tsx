@@ -23,6 +23,8 @@ interface SuggestionTableProps<Person> {
   /** Returns a unique value that survives a refetch. */
   idOf: (person: Person) => string
   labelOf: (person: Person) => string
+  /** Returns the record that a person has in the class, if any. */
+  holderOf: (person: Person) => RosterEntry | undefined
   onConfirm: (pairings: Pairing<Person>[]) => void
 }
 
@@ -32,6 +34,7 @@ export function SuggestionTable<Person>({
   people,
   idOf,
   labelOf,
+  holderOf,
   onConfirm,
 }: SuggestionTableProps<Person>) {
   const [choices, setChoices] = useState<Readonly<Record<string, string>>>({})
@@ -62,6 +65,10 @@ export function SuggestionTable<Person>({
   const renderRow = (suggestion: Suggestion<Person>) => {
     const { student, candidates, fit, competitors } = suggestion
     const person = chosenFor(suggestion)
+    const holders = [...new Set(person === undefined ? candidates : [...candidates, person])]
+      .flatMap(candidate => holderOf(candidate) ?? [])
+      .filter(holder => holder.isLinkUsed === true || competitors.includes(holder))
+    const others = competitors.filter(competitor => !holders.includes(competitor))
     return (
       <tr key={student.id}>
         <th scope="row">
@@ -85,7 +92,10 @@ export function SuggestionTable<Person>({
         </td>
         <td>
           {candidates.length > 1 ? texts.several(candidates.length) : fit === null ? texts.noFit : texts.fits[fit]}
-          {competitors.length > 0 && <b>{texts.competitors(competitors.map(({ name }) => name).join(', '))}</b>}
+          {holders.map(({ id, name, isLinkUsed }) => (
+            <b key={id}>{isLinkUsed === true ? all.linkUsed(name) : all.hasWork(name)}</b>
+          ))}
+          {others.length > 0 && <b>{texts.competitors(others.map(({ name }) => name).join(', '))}</b>}
         </td>
         <td>
           <Button

@@ -129,6 +129,7 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
         people={roster.people}
         idOf={({ key }) => key}
         labelOf={({ name, key }) => nameWithKey(name, key)}
+        holderOf={person => matches.get(person)}
         onConfirm={propose}
       />
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}

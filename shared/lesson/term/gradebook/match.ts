@@ -20,7 +20,7 @@ export interface Suggestion<Person> {
   candidates: readonly Person[]
   /** `claim`: the student said that they are this person. Null if there are no candidates. */
   fit: NameFit | 'claim' | null
-  /** The other students who fit one of the candidates, or who are that person and have work. */
+  /** The other students who fit one of the candidates, or who are that person and have work or use their link. */
   competitors: readonly RosterEntry[]
 }
 
@@ -49,12 +49,14 @@ function createNameSearch<Person extends Named>(
 
 function withCompetitors<Person>(
   suggestions: readonly Omit<Suggestion<Person>, 'competitors'>[],
-  activeHolderOf: (person: Person) => RosterEntry | undefined,
+  holderOf: (person: Person) => RosterEntry | undefined,
+  activeIds: ReadonlySet<string>,
 ): Suggestion<Person>[] {
+  const isActive = ({ id, isLinkUsed }: RosterEntry): boolean => isLinkUsed === true || activeIds.has(id)
   return suggestions.map(own => ({
     ...own,
     competitors: [
-      ...(own.fit === 'claim' ? [] : own.candidates.flatMap(person => activeHolderOf(person) ?? [])),
+      ...own.candidates.flatMap(person => holderOf(person) ?? []).filter(isActive),
       ...suggestions
         .filter(other => other !== own && other.candidates.some(person => own.candidates.includes(person)))
         .map(({ student }) => student),
@@ -111,10 +113,8 @@ export function matchStudents(
     students
       .filter(student => !matched.has(student) && (!isListed(student) || activeIds.has(student.id)))
       .map(student => ({ student, ...search(student.name) })),
-    person => {
-      const holder = matches.get(person)
-      return holder !== undefined && activeIds.has(holder.id) ? holder : undefined
-    },
+    person => matches.get(person),
+    activeIds,
   )
   return { matches, suggestions }
 }
@@ -132,5 +132,5 @@ export function suggestMerges(
       return { student, ...(claimed === undefined ? search(student.name) : { candidates: [claimed], fit: 'claim' }) }
     })
     .filter(({ fit }) => fit !== null)
-  return withCompetitors(suggestions, person => (activeIds.has(person.id) ? person : undefined))
+  return withCompetitors(suggestions, person => person, activeIds)
 }

@@ -1,5 +1,5 @@
 import type { Json } from '#shared/sim/model/types.ts'
-import type { StudentCredentials } from '#shared/wire/work.ts'
+import type { PersonalLinks, StudentCredentials } from '#shared/wire/work.ts'
 import { openClassAt } from '../../../server/harness/classroom.ts'
 import { httpRequest } from '../../../server/harness/played-class.ts'
 import type { HttpResult } from '../../../server/harness/played-class.ts'
@@ -14,6 +14,14 @@ export async function createClassWithAdaAndEve(url: string) {
   const enrol = async (name: string): Promise<StudentCredentials> =>
     (await request<StudentCredentials>('', 'POST', '/students', { name })).body
   return { code, secret, request, ada: await enrol('Ada'), eve: await enrol('Eve') }
+}
+
+/** Like `createClassWithAdaAndEve`, with Ana on the class list. She has not used her link yet. */
+export async function createClassWithListedAna(url: string) {
+  const created = await createClassWithAdaAndEve(url)
+  const { request, secret } = created
+  await request(secret, 'POST', '/list', { people: [{ key: 'a1', name: 'Ana' }] })
+  return { ...created, ana: (await request<PersonalLinks>(secret, 'GET', '/links')).body.links[0]! }
 }
 
 /** Returns the request body of a page's first write. */

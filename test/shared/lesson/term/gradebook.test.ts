@@ -167,7 +167,20 @@ describe('matchStudents', () => {
   })
 })
 
+describe('a student who uses their link', () => {
+  test('is no clear match in a gradebook, even without work', () => {
+    const students = [{ ...listed('Ana Ruiz', 'ana@uni.example'), isLinkUsed: true }, typed('Ana Ruiz 2')]
+    const { people } = rosterOf('Name,Email\nAna Ruiz,ana@uni.example')
+    expect(matchStudents(students, people, new Set()).suggestions.map(isClear)).toEqual([false])
+  })
+})
+
 describe('suggestMerges', () => {
+  test('does not offer a claim on a student with work at once', () => {
+    const students = [listed('Ana Ruiz', 'a'), { ...typed('Calm Badger'), claims: 'a' }]
+    expect(suggestMerges(students, new Set(['a'])).map(isClear)).toEqual([false])
+  })
+
   test('offers claims and exact names at once, unless two students want one record', () => {
     const students = [
       listed('Ana Ruiz', 'a'),
@@ -179,7 +192,7 @@ describe('suggestMerges', () => {
       typed('Cy Orr'),
       typed('Nobody'),
     ]
-    expect(suggestMerges(students, new Set(['a'])).map(item => [item.student.name, isClear(item)])).toEqual([
+    expect(suggestMerges(students, new Set()).map(item => [item.student.name, isClear(item)])).toEqual([
       ['Calm Badger', true],
       ['Bo Ek 2', true],
       ['Warm Fox', false],
