@@ -35,6 +35,7 @@ const paths = {
   down: 'M5 8l5 5 5-5',
   expand: 'M12 3h5v5M8 17H3v-5M17 3l-6 6M3 17l6-6',
   share: 'M10 13V3M6 6.5l4-4 4 4M4 11v6h12v-6',
+  exit: 'M8 3H3v14h5M8 10h9M13 6l4 4-4 4',
   flag: 'M5 18V3h11l-3 4 3 4H5',
   help: 'M7 7a3 3 0 1 1 4.5 2.7c-1 .600-1.5 1.1-1.5 2.3M10 15v1',
   lock: 'M4 9h12v8H4zM6.5 9V6a3.5 3.5 0 0 1 7 0v3',

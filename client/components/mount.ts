@@ -1,6 +1,8 @@
 import { render } from 'preact'
 import type { ComponentChildren } from 'preact'
 import { restrictBrowserTranslation } from './browser-translation.ts'
+import { watchSignOut } from '../link/page/sign-out.ts'
+import { takeUrlCredential } from '../link/page/url-credential.ts'
 
 let root: HTMLElement | null = null
 
@@ -9,6 +11,8 @@ function initRoot(): HTMLElement | null {
   const element = document.getElementById('app')
   if (element === null) return null
   restrictBrowserTranslation(element)
+  takeUrlCredential()
+  watchSignOut()
   element.replaceChildren()
   return element
 }

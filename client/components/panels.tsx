@@ -6,20 +6,26 @@ import { texts } from '../texts/common.ts'
 import { crackPath } from '../stage/packet-paths.ts'
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
+import { SignOutButton } from './identity/sign-out.tsx'
 
 export interface TopBarProps {
   left?: ComponentChildren
   right?: ComponentChildren
   tall?: boolean
+  /** False on a page that has the button in a menu, or that shows nobody's data. */
+  offersSignOut?: boolean
 }
 
 /** The top bar, for information from outside the simulation: round timer, meters and connection state. */
-export function TopBar({ left, right, tall = false }: TopBarProps) {
+export function TopBar({ left, right, tall = false, offersSignOut = true }: TopBarProps) {
   return (
     <header class={tall ? 'topbar topbar-tall' : 'topbar'}>
       <Wordmark />
       <div class="topbar-left">{left}</div>
-      <div class="topbar-right">{right}</div>
+      <div class="topbar-right">
+        {right}
+        {offersSignOut && <SignOutButton />}
+      </div>
     </header>
   )
 }

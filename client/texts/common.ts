@@ -52,8 +52,22 @@ export const english = {
   close: 'Close',
   copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Selected. Press Ctrl+C.' },
   /** Text for the list of classes whose keys this browser has saved. */
+  signOut: {
+    label: 'Sign out',
+    title: 'Sign out of this browser?',
+    effect: 'This removes the names, keys and work of all classes from this browser. What was handed in is kept.',
+    wayBack: 'To come back, you need a personal link from your instructor.',
+    unsentWork: 'Some work or notes exist only in this browser, and will be lost. Hand them in or save them first.',
+    unsavedLink: (title: string): string =>
+      `Save your instructor link for ${title} first. Without it you lose the class and its grades.`,
+    history: 'If you opened a private link here, also delete it from the browser’s history.',
+    anyway: 'Sign out anyway',
+    cancel: 'Stay signed in',
+    done: 'You are signed out.',
+    signInNote: 'Shared computer? Sign out when you finish, and delete your link from the browser’s history.',
+  },
   storageUnavailable:
-    'This browser cannot store data: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
+    'This browser cannot store data: are cookies blocked? The key of your class is lost when you close this tab, so save your instructor link. Reports will have no names.',
   savedClasses: 'Opened in this browser',
   rounds: {
     round: (n: number): string => `Round ${n}`,

@@ -69,7 +69,12 @@ export const english = {
   away: 'away, a bot plays',
   present: 'here',
   instructorStarts: 'Your instructor starts the round.',
-  changeLaptopHint: 'To change laptops, open this address there.',
+  seatLink: {
+    open: 'Change laptops',
+    note: 'Open this link on the other device. Do not share it: whoever opens it gets your seat and your work.',
+    label: 'Link to your seat',
+    close: 'Close',
+  },
   changeLaptopByLink: 'To change laptops, open your personal link there.',
   formsClusters: 'Your instructor forms the clusters.',
   nextMission: 'Next mission',

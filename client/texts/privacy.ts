@@ -15,7 +15,7 @@ export const english = {
     ],
     list: [
       'The class list',
-      'If your instructor uploads one: your name, and your student ID, user name or e-mail address. Only instructors see the ID. Your class sees the name when you join a game, and whoever types it learns that it is in the class. Both are deleted with the other names.',
+      'If your instructor uploads one: your name, and your student ID, user name or e-mail address. Only instructors see the ID, and whether your personal link has been used. Your class sees the name when you join a game, and whoever types it learns that it is in the class. Both are deleted with the other names.',
     ],
     rounds: [
       'Your rounds',
@@ -67,9 +67,10 @@ export const english = {
       'the moments that you bookmarked in a replay, with your notes',
       'if you teach: the keys of your classes and the key for opening one, where your lesson stands, your session plans, and who injects faults',
       'if you open the term overview: its metrics, as numbers without names. They are deleted with the key of the class, and when you remove its names here',
-      'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key of the projector',
+      'until you close the tab: your practice round, your answer during a pause, a round that one page hands to another, and the key or seat that the page was opened with',
     ],
-    forget: "It stays until you delete the data of this site in your browser's settings.",
+    forget:
+      '“Sign out” removes all of it except settings, practice progress and session plans. A link that you opened stays in your browser’s history until you delete it there.',
   },
   classes: {
     title: 'Your classes',

@@ -42,9 +42,6 @@ export const english = {
     unknown:
       'This server does not know the class. If it was not deleted, tell your instructor. What you typed for it is still in this browser.',
     erased: 'The names and work of this class were erased. You can still fill a sheet and print it.',
-    forget: 'Remove my data',
-    forgetDescription:
-      'This removes the seats, drafts and homework of this class from this browser. What the server does not have is lost.',
   },
   roundLost: 'Your round could not be fetched, so the sheet shows an example.',
   example: 'Example',

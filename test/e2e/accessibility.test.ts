@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
-import { openCoach, skipCoach, skipCoachButton, waitForDebrief, waitForRound } from './student/steps.ts'
+import { openCoach, skipCoach, skipCoachButton, waitForDebrief, waitForRound, readSeatLink } from './student/steps.ts'
 import { showAdvanced } from './instructor/steps.ts'
 import { openFault } from './instructor/round-steps.ts'
 
@@ -238,7 +238,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     const tablet = await app.browser.newContext({ hasTouch: true })
     try {
       const touched = await tablet.newPage()
-      await touched.goto(page.url())
+      await touched.goto(await readSeatLink(page))
       // Tap rather than click: a mouse pointer resting elsewhere would close the tooltip.
       await touched.getByRole('button', { name: 'Yes, I am' }).tap()
       await skipCoachButton(touched).tap()

@@ -47,7 +47,7 @@ export function markLinkSaved(code: string, secret: string): void {
 }
 
 /** Buttons that copy and download the instructor link. `onResult` receives a sentence, and whether it was saved. */
-function SaveLinkButtons({
+export function SaveLinkButtons({
   code,
   secret,
   title,

@@ -3,7 +3,7 @@ import { exercisePath } from '#shared/wire/homework.ts'
 import type { OwnWork } from '#shared/wire/work.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
-import { loadSeat } from '../../link/storage/seats.ts'
+import { seatFragment } from '../../link/storage/seats.ts'
 import { listHomework, gradedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
 import type { GradedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '../../texts/homework.ts'
@@ -15,31 +15,23 @@ import './open-homework.css'
 /** The maximum number of grades listed here. The list of all worksheets shows the rest. */
 const GRADES_MAX = 2
 
-interface Seat {
-  code: string
-  token: string
-}
-
-/** Returns the URL fragment that carries the seat token, or '' if the browser has stored the token. */
-const seatFragment = ({ code, token }: Seat): string => (loadSeat(code)?.token === token ? '' : location.hash)
-
-const homeworkPath = (seat: Seat, id: string): string => pathTo(exercisePath(seat.code, { id })) + seatFragment(seat)
+const homeworkPath = (code: string, id: string): string => pathTo(exercisePath(code, { id })) + seatFragment(code)
 
 /** Returns a worksheet's URL. A homework's worksheet is on the page of its exercise. */
-const gradedSheetPath = (seat: Seat, { sheet, occasion }: GradedSheet): string =>
+const gradedSheetPath = (code: string, { sheet, occasion }: GradedSheet): string =>
   'round' in occasion
-    ? sheetPath({ code: seat.code, sheet, occasion }) + seatFragment(seat)
-    : homeworkPath(seat, occasion.homework)
+    ? sheetPath({ code, sheet, occasion }) + seatFragment(code)
+    : homeworkPath(code, occasion.homework)
 
 /** Lists a student's open homework and latest grades. Renders nothing if there are neither. */
-export function OpenHomeworkList({ ownWork, ...seat }: Seat & { ownWork: OwnWork }) {
+export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: OwnWork }) {
   const [open, graded] = [listHomework(ownWork, Date.now()), gradedSheets(ownWork).slice(0, GRADES_MAX)]
   if (open.length + graded.length === 0) return null
   return (
     <ul class="open-homework" aria-label={texts.open.title}>
       {open.map(({ exercise, isDone, lateMs }) => (
         <li key={exercise.id}>
-          <a href={homeworkPath(seat, exercise.id)} target="_blank" rel="noopener">
+          <a href={homeworkPath(code, exercise.id)} target="_blank" rel="noopener">
             {texts.title}: {exerciseTitle(exercise)}
           </a>{' '}
           <small>
@@ -52,8 +44,8 @@ export function OpenHomeworkList({ ownWork, ...seat }: Seat & { ownWork: OwnWork
         </li>
       ))}
       {graded.map(gradedSheet => (
-        <li key={gradedSheetPath(seat, gradedSheet) + gradedSheet.sheet}>
-          <a href={gradedSheetPath(seat, gradedSheet)} target="_blank" rel="noopener">
+        <li key={gradedSheetPath(code, gradedSheet) + gradedSheet.sheet}>
+          <a href={gradedSheetPath(code, gradedSheet)} target="_blank" rel="noopener">
             {sheetTexts.grade.short}: {sheetTitle(gradedSheet.sheet, language)}
           </a>{' '}
           {gradedSheet.grade.line !== '' && <small>{texts.open.withComment}</small>}
@@ -68,7 +60,7 @@ export function OpenHomeworkList({ ownWork, ...seat }: Seat & { ownWork: OwnWork
  * are submitted. A third link leads to the latest grade, which is not displayed here because neighbours can see the
  * screen.
  */
-export function WorkLinks({ ownWork, mission, ...seat }: Seat & { ownWork: OwnWork; mission: string }) {
+export function WorkLinks({ ownWork, mission, code }: { code: string; ownWork: OwnWork; mission: string }) {
   const sheet = sheetToDo(ownWork, mission)
   const homework = listHomework(ownWork, Date.now()).find(({ isDone }) => !isDone)
   const [graded] = gradedSheets(ownWork)
@@ -79,9 +71,9 @@ export function WorkLinks({ ownWork, mission, ...seat }: Seat & { ownWork: OwnWo
   )
   return (
     <span class="work-keys">
-      {sheet !== null && renderLink(sheetTexts.ofRound, sheetPath({ code: seat.code, sheet }) + seatFragment(seat))}
-      {homework !== undefined && renderLink(texts.title, homeworkPath(seat, homework.exercise.id))}
-      {graded !== undefined && renderLink(sheetTexts.grade.short, gradedSheetPath(seat, graded))}
+      {sheet !== null && renderLink(sheetTexts.ofRound, sheetPath({ code, sheet }) + seatFragment(code))}
+      {homework !== undefined && renderLink(texts.title, homeworkPath(code, homework.exercise.id))}
+      {graded !== undefined && renderLink(sheetTexts.grade.short, gradedSheetPath(code, graded))}
     </span>
   )
 }

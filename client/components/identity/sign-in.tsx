@@ -1,16 +1,20 @@
-// Opens a personal link: checks its token with the server, stores it, and removes it from the address bar.
+// Opens a personal link: checks its token with the server and stores it.
 
 import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { replaceUrl } from '../../link/page/history-entry.ts'
 import { idOfToken, switchStudent } from '../../link/storage/identities.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/identity.ts'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import { mount } from '../mount.ts'
+import { reloadOnNewCredential, setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
+import { texts as common } from '../../texts/common.ts'
+import { Notice } from '../inbox-cards.tsx'
 import './identity.css'
 
 const t = texts.link
+
+let wasOpenedByLink = false
 
 /** Shows a question in place of the page. Resolves to true for `yes`, and to false for `no` or if it is closed. */
 function ask(title: string, note: string, yes: string, no: string): Promise<boolean> {
@@ -51,7 +55,7 @@ async function signIn(code: string, token: string): Promise<boolean> {
   const { id, name } = own.value.student
   const heldWork = heldOwn?.ok === true ? heldOwn.value : null
   // If the two were merged, there is nobody to replace.
-  if (isOtherId && heldWork?.student.id !== id) {
+  if (isOtherId && heldWork?.student.id !== id && !own.value.formerIds.includes(idOfToken(heldToken))) {
     const heldName = heldWork?.student.name ?? held?.name ?? ''
     if (!(await ask(t.switchTitle(name), t.switchNote(heldName), t.continueAs(name), t.stayAs(heldName)))) return true
   }
@@ -60,15 +64,15 @@ async function signIn(code: string, token: string): Promise<boolean> {
 
 /**
  * Signs in with the token in the URL's fragment, if there is one. Call it before rendering the page. The token stays in
- * the fragment only if the browser cannot store it.
+ * the history entry only if the browser cannot store it.
  */
 export async function signInFromUrl(code: string | null | undefined): Promise<void> {
-  const tokenInUrl = (): string | null => parseSeatHash(location.hash)?.token ?? null
-  if (typeof code !== 'string') return
-  // Opening a URL that differs only in its fragment does not reload the page.
-  addEventListener('hashchange', () => {
-    if (tokenInUrl() !== null) location.reload()
-  })
-  const token = tokenInUrl()
-  if (token !== null && (await signIn(code, token))) replaceUrl(location.pathname + location.search)
+  const token = parseSeatHash(takeUrlCredential())?.token ?? null
+  reloadOnNewCredential()
+  if (typeof code !== 'string' || token === null) return
+  wasOpenedByLink = true
+  if (await signIn(code, token)) setUrlCredential('')
 }
+
+/** Tells a student who has just opened their link that the browser's history keeps it. */
+export const SignInNotice = () => wasOpenedByLink && <Notice kind="info">{common.signOut.signInNote}</Notice>

@@ -1,5 +1,5 @@
 import { fetchRounds } from '../../link/api/rounds.ts'
-import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { findSeatToken, seatFragment } from '../../link/storage/seats.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 
 /**
@@ -13,20 +13,16 @@ async function fetchLastMission(code: string, token: string | null): Promise<str
 
 /** Links from a class to its worksheets. `mission` is the mission just played, if the page knows it. */
 export function ClassSheetLinks({ code, mission }: { code: string; mission?: string }) {
-  const storedToken = loadSeat(code)?.token ?? null
-  const token = parseSeatHash(location.hash)?.token ?? storedToken
   const loaded = useLoaded(
     () =>
       Promise.all([
         import('./sheet-links.tsx'),
         import('../../link/page/sheet-address.ts'),
-        mission ?? fetchLastMission(code, token),
+        mission ?? fetchLastMission(code, findSeatToken(code)),
       ]),
     [mission],
   )
   if (loaded === null) return null
   const [{ SheetLinks }, { sheetPath }, lastMission] = loaded
-  // Put the seat token in the URL only if the browser has not stored it.
-  const seatFragment = token === storedToken ? '' : location.hash
-  return <SheetLinks mission={lastMission} pathOf={sheet => sheetPath({ code, sheet }) + seatFragment} />
+  return <SheetLinks mission={lastMission} pathOf={sheet => sheetPath({ code, sheet }) + seatFragment(code)} />
 }

@@ -1,6 +1,5 @@
 import { ADDRESS_KEYS_MAX, KEYS_HEADER } from '#shared/wire/headers.ts'
-import { loadSavedClasses } from '../storage/saved-classes.ts'
-import { getTabItem } from '../storage/tab-storage.ts'
+import { loadSavedClasses, findUrlKey } from '../storage/saved-classes.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult } from './http.ts'
 
@@ -11,14 +10,10 @@ const KEY_CHECK_INTERVAL_MS = 100
  * The key of any class will do, so it lists that of the page first, and then those of the newest saved classes.
  */
 function getAddressHeaders(): Record<string, string> | null {
-  const fragment = location.hash.slice(1)
-  // The grades page has the code in its query and only the key in its fragment.
-  const code = new URLSearchParams(location.search).get('class')
-  const keys = [
-    code === null ? fragment : `${code}.${fragment}`,
-    getTabItem('projector') ?? '',
-    ...loadSavedClasses().map(saved => `${saved.code}.${saved.secret}`),
-  ].filter(key => /^\w{6}\.[\w-]{1,100}$/.test(key))
+  const keys = [findUrlKey() ?? [], loadSavedClasses()]
+    .flat()
+    .map(({ code, secret }) => `${code}.${secret}`)
+    .filter(key => /^\w{6}\.[\w-]{1,100}$/.test(key))
   return keys.length === 0 ? null : { [KEYS_HEADER]: `Bearer ${keys.slice(0, ADDRESS_KEYS_MAX).join(',')}` }
 }
 

@@ -3,7 +3,7 @@
 
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { fetchJson } from './http.ts'
-import { tryOr } from '../storage/safe-storage.ts'
+import { tryOr, storeItem } from '../storage/safe-storage.ts'
 import { texts } from '../../texts/common.ts'
 import { PHASES } from '#shared/classroom/phase.ts'
 
@@ -22,7 +22,7 @@ export async function createClass(title: string, typedKey?: string): Promise<Cre
   const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title, key }, timeoutMs })
   if (!result.ok) throw new (result.needsKey === true ? OpenClassKeyError : Error)(result.reason)
   if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
-  if (key !== '') tryOr(() => localStorage.setItem(KEY_STORAGE_NAME, key), undefined)
+  if (key !== '') storeItem(KEY_STORAGE_NAME, key)
   return result.value
 }
 

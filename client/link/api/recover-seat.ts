@@ -1,7 +1,7 @@
 // A server that runs on an old backup refuses a valid token, and the student then joins again and gets another. The
 // browser therefore remembers refused seats, and goes back to one when the server accepts it again.
 
-import { tryOr } from '../storage/safe-storage.ts'
+import { tryOr, storeItem } from '../storage/safe-storage.ts'
 import { loadSeat, saveSeat } from '../storage/seats.ts'
 import { fetchOwnWork } from './own-work.ts'
 
@@ -19,8 +19,7 @@ export async function recoverSeat(code: string, token: string | null): Promise<b
   if (token === null || saved?.token !== token) return false
   const key = `netsplit-refused-${code}`
   const seats = loadRefusedSeats(key).set(token, saved.name)
-  const store = (): void =>
-    tryOr(() => localStorage.setItem(key, new URLSearchParams([...seats]).toString()), undefined)
+  const store = (): boolean => storeItem(key, new URLSearchParams([...seats]).toString())
   store()
   for (const [earlier, name] of seats) {
     if (earlier === token || !(await fetchOwnWork({ code, key: earlier })).ok) continue

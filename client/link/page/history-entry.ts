@@ -1,11 +1,15 @@
 import { withQueryCopy } from '../../boot/query-copy.ts'
-import { tryOr } from '../storage/safe-storage.ts'
+import { tryOr, hasSignedOut, readSignOutId } from '../storage/safe-storage.ts'
 
 /**
  * The state in this page's history entry. It survives a reload even if storage is blocked, and is not part of a copied
  * URL.
  */
 interface HistoryState {
+  /** The sign-out after which this state was written. A later one invalidates it. */
+  signOutId?: string
+  /** The fragment with a key or token that was taken out of the URL: see `url-credential.ts`. */
+  credential?: string
   /** The token of the seat that this page plays. */
   seat?: string
   /** Whether the user said that they are the absent student whose name they typed. Absent until they answer. */
@@ -16,12 +20,16 @@ interface HistoryState {
   failedStarts?: number
 }
 
-export const getHistoryState = (): HistoryState => (history.state ?? {}) as HistoryState
+/** Returns the state of this entry, which is empty if the user has signed out since it was written. */
+export function getHistoryState(): HistoryState {
+  const state = (history.state ?? {}) as HistoryState
+  return (state.signOutId ?? '') === readSignOutId() ? state : {}
+}
 
 /** Merges `changes` into the history state. Returns false if the browser refuses. */
 export const updateHistoryState = (changes: HistoryState): boolean =>
   tryOr(() => {
-    history.replaceState({ ...getHistoryState(), ...changes }, '')
+    history.replaceState(hasSignedOut() ? null : { ...getHistoryState(), ...changes, signOutId: readSignOutId() }, '')
     return true
   }, false)
 

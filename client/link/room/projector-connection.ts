@@ -3,12 +3,9 @@ import type { ReadonlySignal } from '@preact/signals'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { isClassDeleted } from '../api/rounds.ts'
-import { isClassCode } from '#shared/classroom/class-code.ts'
-import { setTabItem, getTabItem } from '../storage/tab-storage.ts'
 import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../page/auto-reload.ts'
-import { replaceUrl } from '../page/history-entry.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 const POLL_INTERVAL_MS = 500
@@ -25,23 +22,6 @@ export interface ProjectorKey {
  * be deleted.
  */
 type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
-
-/** Parses `#CODE.KEY`. Returns null for anything else. */
-function readProjectorHash(hash: string): ProjectorKey | null {
-  const [code = '', key = ''] = hash.replace(/^#/, '').split('.')
-  return isClassCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
-}
-
-/**
- * Reads the key from the URL and moves it to session storage, because the projector shows the URL to everybody. After a
- * reload, reads it from there.
- */
-export function takeProjectorKey(): ProjectorKey | null {
-  const fromUrl = readProjectorHash(location.hash)
-  if (fromUrl !== null && setTabItem('projector', `${fromUrl.code}.${fromUrl.key}`))
-    replaceUrl(location.pathname + location.search)
-  return fromUrl ?? readProjectorHash(getTabItem('projector') ?? '')
-}
 
 export interface ProjectorConnection {
   readonly view: ReadonlySignal<ProjectorView | null>

@@ -1,7 +1,7 @@
 // Stores worksheet drafts in the browser: worksheets that belong to no class, and changes that the server does not have
 // yet.
 
-import { tryOr } from './safe-storage.ts'
+import { tryOr, storeItem } from './safe-storage.ts'
 
 const KEY_PREFIX = 'netsplit-draft-'
 
@@ -25,8 +25,8 @@ export function draftSlot(code: string, name: string): DraftSlot {
     read: () => tryOr<unknown>(() => JSON.parse(localStorage.getItem(key) ?? 'null'), null),
     write: value =>
       tryOr(() => {
-        if (value === null) localStorage.removeItem(key)
-        else localStorage.setItem(key, JSON.stringify(value))
+        if (value !== null) return storeItem(key, JSON.stringify(value))
+        localStorage.removeItem(key)
         return true
       }, false),
     watch(onChange) {

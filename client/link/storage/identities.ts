@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import type { StudentCredentials } from '#shared/wire/work.ts'
 import { fetchOwnWork } from '../api/own-work.ts'
-import { tryOr } from './safe-storage.ts'
+import { tryOr, storeItem } from './safe-storage.ts'
 import { loadSeat, saveSeat } from './seats.ts'
 
 // The pages' Content-Security-Policy forbids `eval`, which Zod would try when it builds the first schema.
@@ -31,7 +31,7 @@ export const listPreviousStudents = (code: string): StudentCredentials[] =>
 
 /**
  * Signs this browser in with a token that the server has accepted, and remembers the student before. Resolves to false,
- * and stays signed in as before, if storage is blocked or full.
+ * and stays signed in as before, if storage is blocked or full, or if the server cannot say who that student is.
  */
 export async function switchStudent(code: string, seat: { name: string; token: string }): Promise<boolean> {
   const held = loadSeat(code)
@@ -40,15 +40,13 @@ export async function switchStudent(code: string, seat: { name: string; token: s
   const heldId = heldToken === null ? null : idOfToken(heldToken)
   if (heldId === id) return saveSeat(code, seat)
   const heldWork = heldToken === null ? null : await fetchOwnWork({ code, key: heldToken })
+  if (heldWork?.ok === false && heldWork.isTransient === true) return false
   const own = heldWork?.ok === true ? heldWork.value : null
   const previous = loadIdentities(code).previous.filter(student => student.id !== id && student.id !== heldId)
   // A student with a personal link is not remembered, so that the next user of a shared laptop cannot switch to them.
-  const hasOwnLink = own?.isListed === true && own.student.id === heldId
+  const hasOwnLink = heldWork?.ok === false ? heldWork.needsLink === true : own?.isListed === true
   // The server may have numbered the typed name, or an instructor may have changed it.
   const name = own?.student.name ?? held?.name ?? ''
   if (heldToken !== null && !hasOwnLink) previous.push({ id: idOfToken(heldToken), name, token: heldToken })
-  return tryOr(() => {
-    localStorage.setItem(storageKey(code), JSON.stringify({ previous }))
-    return saveSeat(code, seat)
-  }, false)
+  return storeItem(storageKey(code), JSON.stringify({ previous })) && saveSeat(code, seat)
 }

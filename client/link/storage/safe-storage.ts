@@ -14,3 +14,30 @@ export const isStorageUnavailable = (): boolean =>
     localStorage.removeItem('netsplit-trial')
     return false
   }, true)
+
+export const SIGN_OUT_KEY = 'netsplit-signed-out'
+
+/**
+ * Returns the id of this browser's latest sign-out, or '' if there was none. Where storage is blocked, the id is the
+ * name of the window, which all history entries of a tab share.
+ */
+export const readSignOutId = (): string =>
+  tryOr(() => localStorage.getItem(SIGN_OUT_KEY), null) ??
+  tryOr(() => (window.name.startsWith(SIGN_OUT_KEY) ? window.name : ''), '')
+
+/** Data that a sign-out cannot reach, such as that of other history entries, is valid only under this id. */
+export const signOutIdAtLoad = readSignOutId()
+
+/** Tests whether the user has signed out, in any tab, since this page was loaded. */
+export const hasSignedOut = (): boolean => ![signOutIdAtLoad, ''].includes(readSignOutId())
+
+/**
+ * Writes a user's data to local storage, and returns whether that succeeded. It fails after a sign-out, because pages
+ * save their state as they close.
+ */
+export const storeItem = (key: string, value: string): boolean =>
+  !hasSignedOut() &&
+  tryOr(() => {
+    localStorage.setItem(key, value)
+    return true
+  }, false)

@@ -1,6 +1,8 @@
 // Stores the instructor keys of the classes that this browser can run.
 
-import { tryOr } from './safe-storage.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
+import { tryOr, storeItem } from './safe-storage.ts'
+import { takeUrlCredential } from '../page/url-credential.ts'
 
 const storageKey = 'netsplit-host-classes'
 
@@ -28,11 +30,7 @@ export function loadSavedClasses(): SavedClass[] {
 export const findSavedClass = (code: string): SavedClass | undefined =>
   loadSavedClasses().find(saved => saved.code === code)
 
-const writeClasses = (classes: readonly SavedClass[]): boolean =>
-  tryOr(() => {
-    localStorage.setItem(storageKey, JSON.stringify(classes))
-    return true
-  }, false)
+const writeClasses = (classes: readonly SavedClass[]): boolean => storeItem(storageKey, JSON.stringify(classes))
 
 const classesExcept = (code: string): SavedClass[] => loadSavedClasses().filter(saved => saved.code !== code)
 
@@ -59,4 +57,13 @@ export function deleteTermData(code: string): void {
 export function removeSavedClass(code: string): boolean {
   deleteTermData(code)
   return writeClasses(classesExcept(code))
+}
+
+/** Returns the instructor's or projector's key that came in this page's URL, unless it has been saved since. */
+export function findUrlKey(): { code: string; secret: string } | null {
+  // The grades page has the code in its query and only the key in its fragment.
+  const [, codeText = new URLSearchParams(location.search).get('class'), secret] =
+    /^#(?:(\w{6})\.)?([^=]+)$/.exec(takeUrlCredential()) ?? []
+  const code = parseClassCode(codeText ?? '')
+  return code === null || secret === undefined ? null : { code, secret }
 }

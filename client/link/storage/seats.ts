@@ -1,6 +1,7 @@
-import { tryOr } from './safe-storage.ts'
+import { tryOr, storeItem } from './safe-storage.ts'
 import { extractPartialCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
+import { takeUrlCredential } from '../page/url-credential.ts'
 
 /** A student's seat as the browser stores it, by class code, so that closing the tab does not lose it. */
 export interface SavedSeat {
@@ -34,10 +35,7 @@ export function listSavedSeatCodes(): string[] {
 
 /** Saves a seat and returns whether that succeeded. */
 export function saveSeat(code: string, seat: SavedSeat): boolean {
-  return tryOr(() => {
-    localStorage.setItem(seatStorageKey(code), JSON.stringify(seat))
-    return true
-  }, false)
+  return storeItem(seatStorageKey(code), JSON.stringify(seat))
 }
 
 /**
@@ -52,11 +50,11 @@ export function playUrl(code: string, name: string, isSaved: boolean): string {
  * Returns a URL that restores a seat in any browser. The token is in the fragment, which browsers do not send to the
  * server.
  */
-export function seatUrl(code: string, { name, token }: SavedSeat): string {
-  return pathTo(
-    `/play?code=${code}${token === null ? '' : `#${new URLSearchParams({ name, seat: token }).toString()}`}`,
-  )
-}
+export const seatUrl = (code: string, seat: SavedSeat): string => pathTo(`/play?code=${code}${formatSeatHash(seat)}`)
+
+/** Returns the URL fragment that carries a seat, or '' if it has no token. */
+export const formatSeatHash = ({ name, token }: SavedSeat): string =>
+  token === null ? '' : `#${new URLSearchParams({ name, seat: token }).toString()}`
 
 /** Parses a seat, or just a name, from a URL fragment. Returns null if there is no name. */
 export function parseSeatHash(hash: string): SavedSeat | null {
@@ -65,6 +63,14 @@ export function parseSeatHash(hash: string): SavedSeat | null {
   const token = params.get('seat') ?? ''
   return name === '' ? null : { name, token: token === '' ? null : token }
 }
+
+/** Returns the token of this page's student: the one that came in its URL, or else the saved one. */
+export const findSeatToken = (code: string): string | null =>
+  parseSeatHash(takeUrlCredential())?.token ?? loadSeat(code)?.token ?? null
+
+/** Returns the fragment that passes this page's seat on to a linked page, or '' if the browser has saved that seat. */
+export const seatFragment = (code: string | undefined): string =>
+  code === undefined || findSeatToken(code) === loadSeat(code)?.token ? '' : takeUrlCredential()
 
 export function deleteSeat(code: string): void {
   tryOr(() => localStorage.removeItem(seatStorageKey(code)), undefined)

@@ -1,4 +1,4 @@
-import { tryOr } from './safe-storage.ts'
+import { tryOr, hasSignedOut, signOutIdAtLoad } from './safe-storage.ts'
 
 /** The keys in session storage, which survives a reload but not the closing of the tab. */
 
@@ -6,7 +6,6 @@ type TabStorageKey =
   | 'recording'
   | 'practice'
   | 'guess'
-  | 'projector'
   | 'session-link'
   | 'one-screen'
   | 'paused-vote'
@@ -15,16 +14,20 @@ type TabStorageKey =
   | 'survey-put-away'
   | 'typing-row'
 
+/** A tab that was closed during a sign-out can be restored with its storage, and must then not find the items. */
+const keyOf = (name: TabStorageKey): string => `netsplit-${name}${signOutIdAtLoad}`
+
 /** Stores a string, or removes it if null. Returns false if storage is blocked or full. */
 export function setTabItem(name: TabStorageKey, text: string | null): boolean {
+  if (hasSignedOut()) return false
   return tryOr(() => {
-    if (text === null) sessionStorage.removeItem(`netsplit-${name}`)
-    else sessionStorage.setItem(`netsplit-${name}`, text)
+    if (text === null) sessionStorage.removeItem(keyOf(name))
+    else sessionStorage.setItem(keyOf(name), text)
     return true
   }, false)
 }
 
 /** Returns null if the item is missing or storage is blocked. */
 export function getTabItem(name: TabStorageKey): string | null {
-  return tryOr(() => sessionStorage.getItem(`netsplit-${name}`), null)
+  return tryOr(() => sessionStorage.getItem(keyOf(name)), null)
 }

@@ -9,13 +9,13 @@ import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
 import {
   playUrl,
-  seatUrl,
   deleteSeat,
   saveSeat,
   saveTheme,
   loadSeat,
   loadTheme,
   parseSeatHash,
+  formatSeatHash,
 } from '../../link/storage/seats.ts'
 import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
 import { withPrerequisites } from '../../link/room/ordered-handlers.ts'
@@ -33,6 +33,7 @@ import { texts } from '../../texts/play.ts'
 import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
 import { deleteStudentWork } from '../../link/storage/student-data.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
+import { setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
 
 interface OwnSeating {
   cluster: string
@@ -184,20 +185,20 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
 }
 
 /**
- * Stores a seat that the server has accepted, and puts its token in the URL, which then restores the seat on another
- * device or without storage. A listed student has a personal link for that, so their token stays out of the address
- * bar.
+ * Stores a seat that the server has accepted. The history entry holds it too, so that a reload works without storage and
+ * with two seats in one browser. It does not hold a saved personal link, to which the next user could otherwise go back.
  */
 async function rememberSeat(code: string, seat: { name: string; token: string }, isListed: boolean): Promise<void> {
   const heldToken = loadSeat(code)?.token ?? null
   const isFirstJoin = getHistoryState().seat !== seat.token
-  const isFromUrl = parseSeatHash(location.hash)?.token === seat.token
+  const isFromUrl = parseSeatHash(takeUrlCredential())?.token === seat.token
   updateHistoryState({ seat: seat.token })
   // A tab that reconnects or reloads must not undo a sign-in that has happened in another tab since.
   if (heldToken === null || heldToken === seat.token || (isFirstJoin && !isFromUrl)) saveSeat(code, seat)
   else if (isFirstJoin)
     await preload(async () => (await import('../../link/storage/identities.ts')).switchStudent(code, seat))
-  replaceUrl(seatUrl(code, isListed && loadSeat(code)?.token === seat.token ? { ...seat, token: null } : seat))
+  setUrlCredential(isListed && loadSeat(code)?.token === seat.token ? '' : formatSeatHash(seat))
+  replaceUrl(playUrl(code, seat.name, true))
 }
 
 /**
@@ -250,7 +251,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
     const refusalCode = link.refusedBy.value
     if (refusalCode === 'removed') {
       if (loadSeat(code)?.token === seat.token) deleteSeat(code)
-      replaceUrl(seatUrl(code, { ...seat, token: null }))
+      setUrlCredential('')
       const id = student.studentId.peek()
       if (id !== null) deleteStudentWork(code, id)
     }
@@ -258,7 +259,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
     if (refusalCode === 'badToken' || refusalCode === 'malformed')
       void import('../../link/api/recover-seat.ts')
         .then(({ recoverSeat }) => recoverSeat(code, seat.token))
-        .then(isRecovered => isRecovered && location.replace(playUrl(code, '', true)))
+        .then(isRecovered => isRecovered && setUrlCredential('') && location.reload())
   })
   effect(() => {
     if (link.refusedBy.value === 'ended') void saveSeatOfEndedClass(code, seat)

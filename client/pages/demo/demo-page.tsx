@@ -86,6 +86,7 @@ export function DemoPage({ demo }: { demo: DemoConnection }) {
   return (
     <div class="demo">
       <TopBar
+        offersSignOut={false}
         tall
         left={
           <>

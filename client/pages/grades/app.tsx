@@ -11,7 +11,7 @@ import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchClassWork } from '../../link/api/work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { findSavedClass } from '../../link/storage/saved-classes.ts'
+import { findSavedClass, findUrlKey } from '../../link/storage/saved-classes.ts'
 import { texts } from '../../texts/grades.ts'
 import { clearPieceFromUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
@@ -37,7 +37,7 @@ const tabIds = Object.keys(allTabs)
  */
 function readAccessFromUrl(): ClassAccess | null {
   const code = parseClassCode(new URLSearchParams(location.search).get('class') ?? '')
-  const key = code === null ? '' : location.hash.slice(1) || (findSavedClass(code)?.secret ?? '')
+  const key = code === null ? '' : ((findUrlKey() ?? findSavedClass(code))?.secret ?? '')
   return code === null || key === '' ? null : { code, key }
 }
 

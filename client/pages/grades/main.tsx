@@ -5,8 +5,10 @@ import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/grades.ts'
 import { App } from './app.tsx'
+import { reloadOnNewCredential } from '../../link/page/url-credential.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
+reloadOnNewCredential()
 reportLongPastes()
 mount(<App />)

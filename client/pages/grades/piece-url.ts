@@ -1,6 +1,7 @@
 import { itemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
+import { takeUrlCredential } from '../../link/page/url-credential.ts'
 
 /**
  * Identifies a piece of work (one student's submitted round or worksheet) in the page's URL, so that the grades tab
@@ -14,6 +15,7 @@ export function pieceUrl({ student, item }: PieceRef): string {
   url.searchParams.set('tab', item.kind === 'round' ? 'homework' : 'sheets')
   url.searchParams.set('item', itemKey(item))
   url.searchParams.set('student', student)
+  url.hash = takeUrlCredential()
   return url.href
 }
 

@@ -10,6 +10,7 @@ import { SoloBriefing } from '../solo/solo-briefing.tsx'
 import { SoloRound } from '../solo/solo-round.tsx'
 import { HomeworkWorkspace } from './workspace.tsx'
 import type { Homework } from './homework.ts'
+import { SignOutButton } from '../../components/identity/sign-out.tsx'
 
 /** A running round is saved periodically, because no unload event fires when a laptop loses power. */
 const AUTOSAVE_INTERVAL_MS = 5_000
@@ -42,7 +43,10 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
 
   const go = (): void => {
     setBriefing(false)
-    setSolo(startSolo(choice))
+    const started = startSolo(choice)
+    // Saved at once, so that signing out warns of it.
+    saveRound(started)
+    setSolo(started)
   }
   if (isBriefing) return <SoloBriefing choice={choice} onGo={go} onBack={() => setBriefing(false)} />
   if (solo === null)
@@ -87,6 +91,7 @@ export function ExerciseLoadError({ reason }: { reason: string }) {
         <Button kind="primary" onClick={() => location.reload()}>
           {texts.unopened.again}
         </Button>
+        <SignOutButton />
       </main>
     </FogPanel>
   )

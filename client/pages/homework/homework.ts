@@ -11,7 +11,7 @@ import { itemKey } from '#shared/wire/work.ts'
 import type { OwnPiece, WorkItem } from '#shared/wire/work.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
-import { saveSeat } from '../../link/storage/seats.ts'
+import { saveSeat, formatSeatHash } from '../../link/storage/seats.ts'
 import { parseWorkForSheet } from '../../model/sheets/draft.ts'
 import type { SoloGame } from '../../solo/solo-game.ts'
 import { enrolByName } from './enrolment.tsx'
@@ -19,6 +19,8 @@ import { hasWork, homeworkStorageKey, moveStoredHomework, readStoredHomework, wr
 import type { StoredHomework } from './storage.ts'
 import { fetchOwnSeat, fetchPieces } from './load-exercise.ts'
 import type { LoadedExercise, OwnSeat } from './load-exercise.ts'
+import { setUrlCredential } from '../../link/page/url-credential.ts'
+import { warnOfUnsavedWork } from '../../link/page/sign-out.ts'
 
 /** A finished attempt. `code` is its encoded form, which is both stored and submitted. */
 export interface Attempt {
@@ -76,6 +78,7 @@ export function createHomework(loaded: LoadedExercise): Homework {
   }
   const stored = signal(readStoredHomework(ownKey()))
   const isPersisted = signal(!isStorageUnavailable())
+  warnOfUnsavedWork(() => !isPersisted.peek() && hasWork(stored.peek()) && !stored.peek().isSent)
   // Pick up what other tabs write, unless this tab holds changes that it could not store.
   addEventListener('storage', ({ key }) => {
     if (key?.startsWith(ownKey()) === true && isPersisted.peek()) stored.value = readStoredHomework(ownKey())
@@ -106,7 +109,8 @@ export function createHomework(loaded: LoadedExercise): Homework {
     return attempts.value.find(attempt => attempt.code === chosen) ?? attempts.value.at(-1) ?? null
   })
 
-  function save(change: Partial<StoredHomework>): void {
+  function save(fields: Partial<StoredHomework>): void {
+    const change = { isSent: false, ...fields }
     stored.value = { ...stored.peek(), ...change }
     isPersisted.value = writeStoredHomework(ownKey(), isPersisted.peek() ? change : stored.peek())
   }
@@ -145,7 +149,8 @@ export function createHomework(loaded: LoadedExercise): Homework {
       const enrolment = await enrolByName(code, stored.peek().name, task.exercise.id)
       if (!enrolment.ok) return enrolment
       token = enrolment.value.token
-      saveSeat(code, { name: enrolment.value.student.name, token })
+      const newSeat = { name: enrolment.value.student.name, token }
+      setUrlCredential(saveSeat(code, newSeat) ? '' : formatSeatHash(newSeat))
     }
     const result = await fetchOwnSeat({ code, key: token }, exercise)
     if (!result.ok) return result

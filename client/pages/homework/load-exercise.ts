@@ -15,7 +15,7 @@ import { recoverSeat } from '../../link/api/recover-seat.ts'
 import { fetchOwnPiece } from '../../link/api/work.ts'
 import { isStaticSite } from '../../link/page/paths.ts'
 import { deleteClassWork } from '../../link/storage/student-data.ts'
-import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { findSeatToken } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
 
@@ -43,6 +43,8 @@ export interface LoadedExercise {
   task: HomeworkTask
   seat: OwnSeat | null
   pieces: readonly OwnPiece[]
+  /** Why the browser's seat is no longer valid, if a personal link would restore it. */
+  needsLinkText?: string
 }
 
 /** Fetches the student's pieces of an exercise, with their content. Never rejects. */
@@ -66,8 +68,7 @@ export async function loadExercise(search: string): Promise<LoadResult> {
   const code = parseClassCode(params.get('class') ?? '')
   const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
-  // Without browser storage, the seat token is in the URL.
-  const token = parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? ''
+  const token = findSeatToken(code) ?? ''
   const exerciseResult = await fetchExercise({ code, key: token }, id)
   if (!exerciseResult.ok && exerciseResult.isErased === true) deleteClassWork(code)
   if (!exerciseResult.ok) return exerciseResult
@@ -80,7 +81,14 @@ export async function loadExercise(search: string): Promise<LoadResult> {
   const seat = seatResult?.ok === true ? seatResult.value : null
   const pieces = seat && (await fetchPieces({ code, key: token }, exercise))
   if (pieces?.ok === false) return pieces
-  return loadFiles(exercise, { code, title, hasServer: true, seat, pieces: pieces?.value ?? [] })
+  return loadFiles(exercise, {
+    code,
+    title,
+    hasServer: true,
+    seat,
+    pieces: pieces?.value ?? [],
+    ...(seatResult?.ok === false && seatResult.needsLink === true && { needsLinkText: seatResult.reason }),
+  })
 }
 
 /** Loads an exercise whose link contains all of it. */

@@ -2,7 +2,7 @@
 // was changed in it: a round that runs in one tab never overwrites the answers that are typed in another.
 
 import { z } from 'zod'
-import { tryOr } from '../../link/storage/safe-storage.ts'
+import { tryOr, storeItem } from '../../link/storage/safe-storage.ts'
 
 const storedHomeworkSchema = z.object({
   /** The name typed by a student who has no seat yet. */
@@ -23,6 +23,8 @@ const storedHomeworkSchema = z.object({
   replaceable: z.record(z.string(), z.array(z.string())).catch({}),
   /** By worksheet: the checksum of the answers that this browser last handed in. */
   handedIn: z.record(z.string(), z.string()).catch({}),
+  /** Whether nothing was played or written since the last hand-in. Signing out reads it to warn of unsent work. */
+  isSent: z.boolean().catch(false),
 })
 export type StoredHomework = z.infer<typeof storedHomeworkSchema>
 
@@ -44,10 +46,7 @@ export function readStoredHomework(key: string): StoredHomework {
 
 /** Writes the given fields and returns whether that succeeded. */
 export const writeStoredHomework = (key: string, change: Partial<StoredHomework>): boolean =>
-  tryOr(() => {
-    for (const [field, value] of Object.entries(change)) localStorage.setItem(`${key}.${field}`, JSON.stringify(value))
-    return true
-  }, false)
+  Object.entries(change).every(([field, value]) => storeItem(`${key}.${field}`, JSON.stringify(value)))
 
 /** Returns whether a round was started or anything was written. */
 export const hasWork = ({ round, attempts, answers }: StoredHomework): boolean =>
@@ -67,6 +66,7 @@ export function moveStoredHomework(fromKey: string, toKey: string): void {
     round: to.round ?? from.round,
     attempts: [...new Set([...from.attempts, ...to.attempts])],
     answers,
+    isSent: false,
   })
   if (isWritten && Object.entries(from.answers).every(([form, text]) => answers[form] === text))
     for (const key of [fromKey, ...FIELDS.map(field => `${fromKey}.${field}`)]) localStorage.removeItem(key)

@@ -30,6 +30,7 @@ export type SubmitResult = { is: 'submitted' | 'outdated' } | { is: 'failed'; re
 export async function submitHomework(homework: Homework, sheets: readonly SheetWork[]): Promise<SubmitResult> {
   const { exercise } = homework.task
   const attempt = homework.selectedAttempt.peek()
+  const { answers } = homework.stored.peek()
   const shownRound = homework.submittedAttempt.peek()?.code
   const shownSheets = sheets.map(({ sheet }) => homework.remoteSheet(sheet))
   const seat = await homework.ensureSeat()
@@ -67,5 +68,7 @@ export async function submitHomework(homework: Homework, sheets: readonly SheetW
     if (result.value.outcome === 'newer') return { is: 'outdated' }
     if (work !== undefined) homework.save(recordHandIn(homework.stored.peek(), work))
   }
+  // The student may have typed on in the meantime.
+  homework.save({ isSent: JSON.stringify(homework.stored.peek().answers) === JSON.stringify(answers) })
   return { is: 'submitted' }
 }

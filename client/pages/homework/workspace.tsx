@@ -28,6 +28,7 @@ import { createBlankSheetsInSteps } from '#shared/lesson/homework/sheets.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
+import { SignInNotice } from '../../components/identity/sign-in.tsx'
 
 function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
   const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
@@ -97,6 +98,10 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
       />
       <main key={step} aria-busy={step > 0 && sheet === undefined}>
         {!homework.isPersisted.value && <Notice kind="info">{texts.storageUnavailable}</Notice>}
+        {homework.seat.value === null && homework.needsLinkText !== undefined && (
+          <Notice kind="error">{homework.needsLinkText}</Notice>
+        )}
+        {step === 0 && <SignInNotice />}
         {step === 0 && <ExerciseBrief homework={homework} onPlay={onPlay} />}
         {sheet !== undefined && <Worksheet title={titles[step - 1] ?? ''} sheet={sheet} homework={homework} />}
       </main>

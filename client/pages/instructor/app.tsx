@@ -1,4 +1,3 @@
-import { signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
@@ -33,10 +32,8 @@ import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
-import { restoreEarlierSecret, storeSecretIfValid, takeClassFromUrl } from './state/class-secret.ts'
-
-/** The class code and secret from the URL, or null if the URL names no class. */
-const address = signal(takeClassFromUrl())
+import { restoreEarlierSecret, storeSecretIfValid, takeClassFromUrl, currentClass } from './state/class-secret.ts'
+import { setUrlCredential } from '../../link/page/url-credential.ts'
 
 /** Blurs a button or link after a mouse click, so that Space presses the yellow button and not this one again. */
 function releaseFocus(event: MouseEvent): void {
@@ -52,7 +49,7 @@ export function App() {
     const syncWithUrl = (): void => {
       void takePlanFromUrl()
       takeSessionFragmentFromUrl()
-      address.value = takeClassFromUrl()
+      currentClass.value = takeClassFromUrl()
     }
     void takePlanFromUrl()
     takeSessionFragmentFromUrl()
@@ -62,7 +59,7 @@ export function App() {
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme.value
   }, [theme.value])
-  const current = address.value
+  const current = currentClass.value
   if (current === null) return <OpenClassPage />
   if (current.secret === null) return <MissingSecretPage code={current.code} />
   return <InClass key={`${current.code}.${current.secret}`} code={current.code} secret={current.secret} />
@@ -171,9 +168,10 @@ function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
     if (
       (refusalCode === 'badSecret' || refusalCode === 'malformed') &&
       (findSavedClass(session.code)?.secret ?? session.secret) !== session.secret
-    )
-      location.replace(`#${session.code}`)
-    else if (refusalCode === 'badSecret')
+    ) {
+      setUrlCredential('')
+      currentClass.value = takeClassFromUrl()
+    } else if (refusalCode === 'badSecret')
       void restoreEarlierSecret(session.code).then(isRestored => isRestored && location.reload())
     if (refusalCode === 'noClass')
       void fetchClassRetention(session.code, session.secret).then(response => {
@@ -217,13 +215,13 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
 }
 
 /**
- * Button that leaves this class and forgets nothing. The current URL stays in the history because it may hold the only
+ * Button that leaves this class and forgets nothing. The current entry stays in the history because it may hold the only
  * copy of the secret.
  */
 function OpenAnotherClassButton({ kind }: { kind?: 'primary' }) {
   const leave = (): void => {
     history.pushState(null, '', location.pathname + location.search)
-    address.value = null
+    currentClass.value = null
   }
   return (
     <Button {...(kind === undefined ? {} : { kind })} onClick={leave}>

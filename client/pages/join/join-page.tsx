@@ -12,6 +12,7 @@ import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { OpenClassForm } from './open-class-form.tsx'
 import { StudentForm } from './student-form.tsx'
+import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 
 /** A narrower window has no room for the picture, so a phone never downloads it. `join.css` repeats the width. */
 const WIDE_WINDOW = '(min-width: 960px)'
@@ -98,6 +99,7 @@ export function JoinPage({ code }: { code: string }) {
           </div>
         </section>
         <p class="join-links">
+          <SignOutStatus />
           <LanguageButtons />
           <a class="link" href={pathTo('/privacy')}>
             {texts.privacy}

@@ -27,9 +27,9 @@ export function OpenClassForm() {
     setError(null)
     createClass(title.trim()).then(
       ({ code, secret }) => {
-        // The instructor view stores the secret itself, but does not know the title yet.
-        saveClass({ code, secret, title: title.trim() })
-        location.assign(pathTo(`/instructor#${code}.${secret}`))
+        const isSaved = saveClass({ code, secret, title: title.trim() })
+        // A URL stays in the browser's history, so it carries the key only if there is no other way.
+        location.assign(pathTo(`/instructor#${code}${isSaved ? '' : `.${secret}`}`))
       },
       (reason: unknown) => {
         setBusy(false)

@@ -9,6 +9,7 @@ import { currentPath, pathTo, projectUrl } from '../../link/page/paths.ts'
 import { getOfflineState } from '../../offline/registration.ts'
 import type { OfflineState } from '../../offline/registration.ts'
 import { texts } from '../../texts/site.ts'
+import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 import './site-page.css'
 
 const TOOLS = ['lab', 'cards', 'sheet', 'replay'] as const
@@ -103,6 +104,7 @@ export function SitePage({ title, picture, languages }: SitePageProps) {
           <OfflineStatus />
         </section>
         <p class="join-links">
+          <SignOutStatus />
           {languages}
           <span translate={false}>v{VERSION}</span>
         </p>

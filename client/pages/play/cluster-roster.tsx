@@ -1,3 +1,5 @@
+import { useState } from 'preact/hooks'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
@@ -5,6 +7,8 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 /** Footer that lists the cluster's seats and what the class is waiting for. */
 export function ClusterRoster({ game, note }: { game: StudentSession; note: string }) {
   const place = game.seating.value
+  const [isLinkOpen, setLinkOpen] = useState(false)
+  const module = useLoaded(() => (isLinkOpen ? import('./seat-link-dialog.tsx') : undefined), [isLinkOpen])
   return (
     <footer class="mates">
       {place !== null && (
@@ -37,8 +41,17 @@ export function ClusterRoster({ game, note }: { game: StudentSession; note: stri
       )}
       <p class="mates-note" role="status">
         <b>{note}</b>
-        <span>{game.isListed.value ? texts.changeLaptopByLink : texts.changeLaptopHint}</span>
+        <span>
+          {game.isListed.value ? (
+            texts.changeLaptopByLink
+          ) : (
+            <button type="button" class="link" onClick={() => setLinkOpen(true)}>
+              {texts.seatLink.open}
+            </button>
+          )}
+        </span>
       </p>
+      {isLinkOpen && module !== null && <module.SeatLinkDialog game={game} onClose={() => setLinkOpen(false)} />}
     </footer>
   )
 }

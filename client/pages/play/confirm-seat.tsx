@@ -4,6 +4,7 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import type { SavedSeat } from '../../link/storage/seats.ts'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
+import { texts as common } from '../../texts/common.ts'
 
 interface Props {
   /** The seat in the URL. Its name is untrusted, since it is chosen by the URL's author. */
@@ -30,6 +31,7 @@ export function ConfirmSeat({ urlSeat, ownSeat, onTake, onDecline }: Props) {
           {ownSeat === null ? t.ownName : joinTexts.back(ownSeat.name)}
         </Button>
         <Button onClick={onTake}>{ownSeat === null ? t.take(urlSeat.name) : t.change}</Button>
+        <p class="quiet">{common.signOut.signInNote}</p>
       </main>
     </FogPanel>
   )

@@ -11,9 +11,10 @@ import { SlideLoader } from './slides/slide-loader.tsx'
 import { ConfirmSeat } from './confirm-seat.tsx'
 import { getHistoryState } from '../../link/page/history-entry.ts'
 import { getTabItem } from '../../link/storage/tab-storage.ts'
+import { reloadOnNewCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
 
 const code = parseCodeFromUrl({ search: location.search, hash: '', pathname: '' })
-const urlSeat = parseSeatHash(location.hash)
+const urlSeat = parseSeatHash(takeUrlCredential() || location.hash)
 const storedSeat = loadSeat(code)
 
 /** Starts the game, or redirects to the join page if there is neither a seat nor a name. */
@@ -42,7 +43,4 @@ else {
   )
 }
 
-// Pasting a URL that differs only in its fragment does not reload the page.
-addEventListener('hashchange', () => {
-  if (parseSeatHash(location.hash) !== null) location.reload()
-})
+reloadOnNewCredential()

@@ -10,26 +10,19 @@ import { Button } from '../../components/controls.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { RoundList } from '../../components/class/round-list.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
-import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { findSeatToken } from '../../link/storage/seats.ts'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { pathTo } from '../../link/page/paths.ts'
-
-/**
- * Returns the access token of the student's seat in the class. A token in the URL takes precedence over the stored one,
- * so this also works without browser storage.
- */
-const findSeatToken = (code: string): string | null =>
-  parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? null
+import { SignOutButton } from '../../components/identity/sign-out.tsx'
 
 /** Short enough that homework set at the end of a lesson appears before the students leave. */
 const POLL_INTERVAL_MS = 20_000
 
-/** A student's work, with the credentials to access it. */
+/** A student's work, with the code of its class. */
 interface SeatWork {
   code: string
-  token: string
   ownWork: OwnWork
 }
 
@@ -37,7 +30,7 @@ interface SeatWork {
 export function useOwnWork({ code }: StudentSession): SeatWork | null {
   const token = findSeatToken(code) ?? ''
   const ownWork = usePolled(fetchOwnWork, { code, key: token }, POLL_INTERVAL_MS).value
-  return ownWork === null ? null : { code, token, ownWork }
+  return ownWork === null ? null : { code, ownWork }
 }
 
 /** Lazily loads the homework components once `isWanted`. Returns null until then, or if loading fails. */
@@ -103,6 +96,7 @@ export function ClassEnded({ game }: { game: StudentSession }) {
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>
           {texts.toStart}
         </Button>
+        <SignOutButton />
       </main>
     </FogPanel>
   )

@@ -22,6 +22,7 @@ import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { usePreloadDebrief } from './debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { loadSeat, playUrl } from '../../link/storage/seats.ts'
+import { SignOutButton } from '../../components/identity/sign-out.tsx'
 
 /** Explains why the page will not reconnect automatically, and what the student can do. */
 function JoinRefused({ game }: { game: StudentSession }) {
@@ -60,6 +61,7 @@ function JoinRefused({ game }: { game: StudentSession }) {
           </Button>
         )}
         {reason === 'full' && <SoloLink />}
+        <SignOutButton />
       </main>
     </FogPanel>
   )

@@ -13,6 +13,7 @@ import { texts } from '../../texts/privacy.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 import type { RetentionPolicy } from '#shared/wire/retention.ts'
 import { pathTo } from '../../link/page/paths.ts'
+import { SignOutButton } from '../../components/identity/sign-out.tsx'
 
 const { server, until, who, browser } = texts
 
@@ -41,6 +42,7 @@ export function PrivacyPage() {
                 {LANGUAGES[locale]}
               </button>
             ))}
+          <SignOutButton />
         </div>
       </header>
       <main>

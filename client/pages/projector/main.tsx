@@ -1,24 +1,34 @@
 import '../../style/index.css'
 import './projector.css'
-import { takeProjectorKey, connectProjector } from '../../link/room/projector-connection.ts'
+import { connectProjector } from '../../link/room/projector-connection.ts'
 import { texts } from '../../texts/projector.ts'
 import { ProjectorPage, ProjectorNotice } from './projector.tsx'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'
+import { SignOutButton } from '../../components/identity/sign-out.tsx'
+import { findUrlKey } from '../../link/storage/saved-classes.ts'
+import { reloadOnNewCredential } from '../../link/page/url-credential.ts'
 
 // Always use the light theme, which is easier to read on a projector in a bright room.
 document.documentElement.dataset['theme'] = 'light'
 document.title = texts.pageTitle
-const key = takeProjectorKey()
+const key = findUrlKey()
+reloadOnNewCredential()
 startPollingOrigins()
 mount(
   key === null ? (
     <ProjectorNotice title={texts.noKey} note={texts.noKeyNote} />
   ) : (
-    <ProjectorPage link={connectProjector(key)} hasKeys />
+    <>
+      <ProjectorPage link={connectProjector({ code: key.code, key: key.secret })} hasKeys />
+      <aside class="projector-sign-out">
+        <SignOutButton kind="button button-plain" />
+      </aside>
+    </>
   ),
 )
 
+document.documentElement.classList.add('is-quiet')
 let hideCursorTimer: ReturnType<typeof setTimeout> | undefined
 addEventListener('pointermove', () => {
   clearTimeout(hideCursorTimer)

@@ -1,13 +1,11 @@
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
-import { Dialog } from '../../components/dialog.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { EarlierVersionsButton } from '../../components/sheets/earlier-versions.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
-import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { texts } from '../../texts/sheet.ts'
 import type { ParsedSheetAddress } from './address.ts'
 import { SheetPageFrame } from './frame.tsx'
@@ -15,6 +13,7 @@ import { SheetList } from './list.tsx'
 import { identifyUser, openSheet } from './open-sheet.ts'
 import type { OpenedSheet, SheetUser, NoResponse } from './open-sheet.ts'
 import { SheetPage } from './sheet-page.tsx'
+import { SignInNotice } from '../../components/identity/sign-in.tsx'
 
 const RETRY_DELAY_MS = 5_000
 
@@ -27,40 +26,17 @@ async function loadPage(
   if (sheet?.kind === 'unanswered') return sheet
   // Pin the occasion (the round or homework that the worksheet belongs to) in the URL, so that a reload opens the same
   // submission even after further rounds.
-  if (sheet?.occasion) replaceUrl(sheetPath({ ...address, occasion: sheet.occasion }) + location.hash)
+  if (sheet?.occasion) replaceUrl(sheetPath({ ...address, occasion: sheet.occasion }))
   return { kind: 'ready', user, sheet }
-}
-
-/** Lets a student clean a shared laptop of a class that the server no longer knows. */
-function RemoveClassDataButton({ code }: { code: string }) {
-  const [isConfirming, setConfirming] = useState(false)
-  const remove = (): void => {
-    deleteClassWork(code)
-    location.replace(pathTo('/sheet'))
-  }
-  return (
-    <>
-      <Button onClick={() => setConfirming(true)}>{texts.alone.forget}</Button>
-      {isConfirming && (
-        <Dialog title={texts.alone.forget} closeLabel={texts.close} onClose={() => setConfirming(false)}>
-          <p>{texts.alone.forgetDescription}</p>
-          <Button kind="halt" onClick={remove}>
-            {texts.alone.forget}
-          </Button>
-        </Dialog>
-      )}
-    </>
-  )
 }
 
 /** Explains why work cannot be submitted although the URL names a class. */
 function NotInClassNotice({ user, code = '' }: { user: SheetUser; code: string | undefined }) {
   if (user.kind === 'student' || user.reason === 'no-class') return null
+  if (user.reason === 'needs-link') return <Notice kind="error">{user.text}</Notice>
   if (user.reason === 'erased') return <Notice kind="error">{texts.alone.erased}</Notice>
   return user.reason === 'unknown' ? (
-    <Notice kind="error" action={<RemoveClassDataButton code={code} />}>
-      {texts.alone.unknown}
-    </Notice>
+    <Notice kind="error">{texts.alone.unknown}</Notice>
   ) : (
     <Notice kind="error" action={<a href={pathTo(`/?code=${code}`)}>{texts.alone.join}</a>}>
       {texts.alone.noSeat(code)}
@@ -93,7 +69,7 @@ export function App({ address }: { address: ParsedSheetAddress }) {
     )
   const { user, sheet } = loaded
   const summary = sheet?.store.summary.value
-  const notice = <NotInClassNotice user={user} code={address.code} />
+  const notice = user.kind === 'student' ? <SignInNotice /> : <NotInClassNotice user={user} code={address.code} />
   return sheet === null ? (
     <SheetList user={user} address={address}>
       {address.unknownSheet !== undefined && <Notice kind="error">{texts.unknown(address.unknownSheet)}</Notice>}

@@ -6,7 +6,6 @@ import { createSheetWork, isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
 import type { Occasion } from '#shared/wire/work.ts'
-import { currentFragment } from '../../boot/query-copy.ts'
 import { Button } from '../../components/controls.tsx'
 import { describeSubmission } from '../../components/sheets/editor/submit-button.tsx'
 import { OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
@@ -25,6 +24,7 @@ import type { SheetUser } from './open-sheet.ts'
 import { StudentHome } from './student-home.tsx'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
+import { seatFragment } from '../../link/storage/seats.ts'
 
 const t = texts.list
 
@@ -50,7 +50,7 @@ function SheetProgress({ sheet, user }: { sheet: SheetId; user: SheetUser }) {
         return (
           occasion !== null && (
             <div key={submission.item.occasion}>
-              <a href={submissionPath(user.access.code, sheet, occasion) + location.hash}>
+              <a href={submissionPath(user.access.code, sheet, occasion) + seatFragment(user.access.code)}>
                 {'round' in occasion ? t.afterRound(occasion.round) : t.homework}
               </a>{' '}
               {submission.handed === null ? t.begun : describeSubmission(submission)}
@@ -100,7 +100,7 @@ export function SheetList({
               <li key={sheet}>
                 <div>
                   <h2>
-                    <a href={sheetPath({ code, sheet, isHandedOver }) + currentFragment()}>
+                    <a href={sheetPath({ code, sheet, isHandedOver }) + seatFragment(code)}>
                       {sheetTitle(sheet, language)}
                     </a>
                   </h2>

@@ -8,13 +8,12 @@ import { fetchRounds } from '../../link/api/rounds.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { createPieceWriter, fetchOwnPiece } from '../../link/api/work.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
-import { replaceUrl } from '../../link/page/history-entry.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { recoverSeat } from '../../link/api/recover-seat.ts'
 import { draftSlot, studentDraftSlot } from '../../link/storage/drafts.ts'
 import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { loadHandedOverRecording } from '../../link/storage/hand-over.ts'
-import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { findSeatToken } from '../../link/storage/seats.ts'
 import { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import type { SheetEndpoint } from '../../model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '../../model/sheets/occasion.ts'
@@ -25,6 +24,7 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchJson } from '../../link/api/http.ts'
 import type { LoadState } from '../replay/load.ts'
+import { setUrlCredential } from '../../link/page/url-credential.ts'
 
 /** Limited because each candidate round is replayed in the browser. */
 const CANDIDATE_ROUNDS_MAX = 3
@@ -92,6 +92,7 @@ async function createSheetFromSoloRound(sheet: SheetId, text: string): Promise<S
 export type SheetUser =
   | { kind: 'student'; access: ClassAccess; own: OwnWork }
   | { kind: 'alone'; reason: 'no-class' | 'no-seat' | 'unknown' | 'erased' }
+  | { kind: 'alone'; reason: 'needs-link'; text: string }
 
 /** A request failed. The page retries by itself only if `isTransient`, because refusals count as wrong guesses. */
 export interface NoResponse {
@@ -102,8 +103,7 @@ export interface NoResponse {
 
 export async function identifyUser(code: string | undefined): Promise<SheetUser | NoResponse> {
   if (code === undefined) return { kind: 'alone', reason: 'no-class' }
-  // Without browser storage, the seat token is in the URL.
-  const key = parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? null
+  const key = findSeatToken(code)
   if (key === null) return { kind: 'alone', reason: 'no-seat' }
   const result = await fetchOwnWork({ code, key })
   if (result.ok) return { kind: 'student', access: { code, key }, own: result.value }
@@ -113,8 +113,11 @@ export async function identifyUser(code: string | undefined): Promise<SheetUser 
     deleteClassWork(code)
     return { kind: 'alone', reason: 'erased' }
   }
-  if (!(await recoverSeat(code, key))) return { kind: 'alone', reason: 'no-seat' }
-  replaceUrl(location.pathname + location.search)
+  if (!(await recoverSeat(code, key)))
+    return result.needsLink === true
+      ? { kind: 'alone', reason: 'needs-link', text: result.reason }
+      : { kind: 'alone', reason: 'no-seat' }
+  setUrlCredential('')
   return identifyUser(code)
 }
 

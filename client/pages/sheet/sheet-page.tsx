@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact'
 import { formatDuration } from '#shared/i18n/format.ts'
-import { currentFragment } from '../../boot/query-copy.ts'
 import { Button } from '../../components/controls.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
@@ -18,6 +17,7 @@ import { SheetPageFrame } from './frame.tsx'
 import type { OpenedSheet } from './open-sheet.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
+import { seatFragment } from '../../link/storage/seats.ts'
 
 /** Longest wait for the server to store the draft before returning to the class. */
 const SAVE_WAIT_MS_MAX = 1_500
@@ -65,7 +65,7 @@ function BackToClass({ code, classState: { status, hasMovedOn, untilMs }, store 
       : saved)
     if (status !== null) window.close()
     // If the browser refuses to close the tab, rejoin the class in this tab instead.
-    if (!window.closed) location.assign(pathTo(`/play?code=${code}`) + location.hash)
+    if (!window.closed) location.assign(pathTo(`/play?code=${code}`) + seatFragment(code))
   }
   return (
     <div class="sheet-back" role="status">
@@ -143,7 +143,7 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, classTit
               <bdi>{name}</bdi>
               {from !== null && `${name === '' ? '' : ', '}${texts.youWere(from.node)}`}
             </span>
-            <a href={sheetPath({ code, isHandedOver }) + currentFragment()}>{texts.all}</a>
+            <a href={sheetPath({ code, isHandedOver }) + seatFragment(code)}>{texts.all}</a>
             <Button onClick={() => print()}>{texts.print}</Button>
           </>
         }

@@ -7,6 +7,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { personalUrl } from '../../link/page/personal-link.ts'
 import { listPreviousStudents } from '../../link/storage/identities.ts'
 import { texts } from '../../texts/identity.ts'
+import { seatFragment } from '../../link/storage/seats.ts'
 
 /** What a personal link opens with: who the student is, the way into the game, and their homework. */
 export function StudentHome({ access: { code, key }, own }: { access: ClassAccess; own: OwnWork }) {
@@ -32,13 +33,13 @@ export function StudentHome({ access: { code, key }, own }: { access: ClassAcces
           <Button
             kind="primary"
             iconAfter="right"
-            onClick={() => location.assign(pathTo(`/play?code=${code}`) + location.hash)}
+            onClick={() => location.assign(pathTo(`/play?code=${code}`) + seatFragment(code))}
           >
             {t.joinGame}
           </Button>
         )}
       </div>
-      <OpenHomeworkList code={code} token={key} ownWork={own} />
+      <OpenHomeworkList code={code} ownWork={own} />
     </section>
   )
 }

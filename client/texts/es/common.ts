@@ -46,8 +46,23 @@ export const texts: Translation<typeof english> = {
   },
   close: 'Cerrar',
   copyLink: { copy: 'Copiar', copied: 'Copiado.', select: 'Seleccionado. Pulsa Ctrl+C.' },
+  signOut: {
+    label: 'Cerrar sesión',
+    title: '¿Cerrar sesión en este navegador?',
+    effect:
+      'Se quitan de este navegador los nombres, las claves y el trabajo de todas las clases. Lo entregado se conserva.',
+    wayBack: 'Para volver necesitas un enlace personal de tu docente.',
+    unsentWork: 'Hay trabajo o notas que solo están en este navegador y se perderán. Entrégalos o guárdalos antes.',
+    unsavedLink: title =>
+      `Guarda antes tu enlace de docente de ${title}. Sin él pierdes la clase y sus calificaciones.`,
+    history: 'Si abriste aquí un enlace privado, bórralo también del historial del navegador.',
+    anyway: 'Cerrar sesión igualmente',
+    cancel: 'Mantener la sesión',
+    done: 'Has cerrado la sesión.',
+    signInNote: '¿Ordenador compartido? Cierra sesión al terminar y borra tu enlace del historial del navegador.',
+  },
   storageUnavailable:
-    'Este navegador no guarda nada: ¿bloquea las cookies? La clave de tu clase queda en la barra de direcciones. Guarda esa página en marcadores, y no la proyectes. Los informes no tendrán nombres.',
+    'Este navegador no guarda nada: ¿bloquea las cookies? La clave de tu clase se pierde al cerrar esta pestaña, así que guarda tu enlace de docente. Los informes no tendrán nombres.',
   savedClasses: 'Abiertas en este navegador',
   rounds: {
     round: n => `Ronda ${n}`,

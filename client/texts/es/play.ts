@@ -67,7 +67,12 @@ export const texts: Translation<typeof english> = {
   away: 'fuera, juega un bot',
   present: 'aquí',
   instructorStarts: 'El docente empieza la ronda.',
-  changeLaptopHint: 'Para cambiar de ordenador, llévate la dirección de esta página.',
+  seatLink: {
+    open: 'Cambiar de ordenador',
+    note: 'Abre este enlace en el otro dispositivo. No lo compartas: quien lo abre obtiene tu puesto y tu trabajo.',
+    label: 'Enlace a tu puesto',
+    close: 'Cerrar',
+  },
   changeLaptopByLink: 'Para cambiar de portátil, abre allí tu enlace personal.',
   formsClusters: 'El docente forma los clústeres.',
   nextMission: 'Siguiente misión',

@@ -11,7 +11,7 @@ export const texts: Translation<typeof english> = {
     name: ['Tu nombre', 'Como lo escribes al entrar. No tiene que ser el verdadero. En la clase lo ven todos.'],
     list: [
       'La lista de la clase',
-      'Si el docente sube una: tu nombre y tu número de estudiante, nombre de usuario o correo electrónico. Solo los docentes ven ese identificador. La clase ve el nombre cuando entras en un juego, y quien lo escriba sabrá que está en la clase. Ambos se borran con los demás nombres.',
+      'Si el docente sube una: tu nombre y tu número de estudiante, nombre de usuario o correo electrónico. Solo los docentes ven ese identificador, y si tu enlace personal se ha usado. La clase ve el nombre cuando entras en un juego, y quien lo escriba sabrá que está en la clase. Ambos se borran con los demás nombres.',
     ],
     rounds: [
       'Tus rondas',
@@ -63,9 +63,10 @@ export const texts: Translation<typeof english> = {
       'los momentos que marcaste en una repetición, con tus notas',
       'si das clase: las claves de tus clases y la clave para abrir una, por dónde va tu lección, tus planes de sesión, y quién inyecta fallos',
       'si abres la tabla del curso: sus métricas, como números sin nombres. Se borran con la clave de la clase, y cuando quitas aquí sus nombres',
-      'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave del proyector',
+      'hasta que cierres la pestaña: tu ronda de práctica, tu respuesta durante una pausa, una ronda que una página pasa a otra, y la clave o el puesto con que se abrió la página',
     ],
-    forget: 'Se queda hasta que borres los datos de este sitio en los ajustes del navegador.',
+    forget:
+      '«Cerrar sesión» lo quita todo, salvo los ajustes, el progreso de práctica y los planes de sesión. Un enlace que hayas abierto sigue en el historial del navegador hasta que lo borres allí.',
   },
   classes: {
     title: 'Tus clases',

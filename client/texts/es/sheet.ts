@@ -41,9 +41,6 @@ export const texts: Translation<typeof english> = {
     unknown:
       'Este servidor no conoce la clase. Si no se borró, avisa a tu docente. Lo que escribiste para ella sigue en este navegador.',
     erased: 'Los nombres y trabajos de esta clase se borraron. Aún puedes rellenar una ficha e imprimirla.',
-    forget: 'Quitar mis datos',
-    forgetDescription:
-      'Esto quita de este navegador los puestos, borradores y tareas de esta clase. Se pierde lo que no tenga el servidor.',
   },
   roundLost: 'No se pudo cargar tu ronda, así que la ficha muestra un ejemplo.',
   example: 'Ejemplo',

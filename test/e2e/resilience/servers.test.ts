@@ -44,7 +44,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     const projector = await app.visit(
       `/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`,
     )
-    await student.waitForURL(/seat=/)
+    await student.getByText('meet your node').waitFor()
     await instructorView.locator('.join-code').waitFor()
     await projector.locator('.projector-join').waitFor()
     await app.served.stop()
@@ -80,7 +80,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     })
     const requestedUrls: string[] = []
     await page.goto(`${app.served.url}/play?code=${opened.code}#name=Ana`)
-    await page.waitForURL(/seat=/)
+    await page.getByText('meet your node').waitFor()
     await page.route('**/assets/in-class-*', route => route.fulfill({ status: 404 }))
     page.on('request', request => requestedUrls.push(request.url()))
     await startRound(instructor)
@@ -117,7 +117,7 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     const proxy = await BlockingProxy.start(app.served.url, 'open')
     onTestFinished(() => proxy.stop())
     await page.goto(`${proxy.url}/play?code=${code}#name=Ana`)
-    await page.waitForURL(/seat=/)
+    await page.getByText('meet your node').waitFor()
     const seat = page.url()
     proxy.joinStatusOverride = 401
     proxy.dropSockets()

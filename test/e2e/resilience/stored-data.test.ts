@@ -21,7 +21,7 @@ describe.skipIf(isMissing('chromium'))('what the browser stores', () => {
   }
   async function joinGame(page: Page, code: string, name: string): Promise<void> {
     await page.goto(`${app.served.url}/play?code=${code}#name=${name}`)
-    await page.waitForURL(/seat=/)
+    await page.getByText('meet your node').waitFor()
   }
   async function openSheet(page: Page, code: string, sheet = 'explain'): Promise<void> {
     await page.goto(`${app.served.url}/sheet?class=${code}&sheet=${sheet}`)

@@ -20,6 +20,7 @@ import {
   waitForCanvas,
   waitForDebrief,
   waitForRound,
+  readSeatLink,
 } from './steps.ts'
 
 /** Tests the student pages in a real browser against a real server. The instructor connects through the SDK. */
@@ -222,9 +223,9 @@ describe.skipIf(isMissing('chromium'))('a student', () => {
     const { code, instructor } = await classWithInstructor()
     const first = await joinClass(code)
     await fits(first)
+    const address = await readSeatLink(first)
     await startRoundFor(instructor, first)
     await startElection(first)
-    const address = first.url()
     const second = await app.laptop()
     await second.goto(address)
     await second.getByRole('button', { name: 'Yes, I am' }).click()

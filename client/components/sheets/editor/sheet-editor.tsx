@@ -20,6 +20,7 @@ import { FilledSheet } from '../filled-sheet.tsx'
 import { ExampleSheetButton } from './example.tsx'
 import { describeSubmission, SubmitButton } from './submit-button.tsx'
 import { ConflictNotice, OwnGrade } from './sheet-notices.tsx'
+import { warnOfUnsavedWork } from '../../../link/page/sign-out.ts'
 
 /** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
 function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {
@@ -60,13 +61,9 @@ function useSheetSync(store: SheetSync): void {
     addEventListener('focus', () => void store.resume(), { signal })
     addEventListener('pagehide', () => store.release(), { signal })
     addEventListener('online', () => void store.save(), { signal })
-    addEventListener(
-      'beforeunload',
-      event => {
-        const isSafe = !store.isDirty.value || store.isInBrowser.value
-        if (!isSafe || store.submitState.value === 'on-its-way') event.preventDefault()
-      },
-      { signal },
+    warnOfUnsavedWork(
+      () => (store.isDirty.peek() && !store.isInBrowser.peek()) || store.submitState.peek() === 'on-its-way',
+      signal,
     )
     return () => {
       controller.abort()

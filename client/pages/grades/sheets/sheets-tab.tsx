@@ -12,6 +12,7 @@ import { texts as all } from '../../../texts/grades.ts'
 import { findPieceInUrl } from '../piece-url.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { GradingView } from './grading.tsx'
+import { warnOfUnsavedWork } from '../../../link/page/sign-out.ts'
 import './sheets-tab.css'
 
 const texts = all.sheets
@@ -19,9 +20,7 @@ const dayFormat = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'sh
 
 /** Module-level, so that grades continue to be sent while another tab is open. */
 const outbox = new GradeOutbox()
-addEventListener('beforeunload', event => {
-  if (outbox.hasUnsavedInput()) event.preventDefault()
-})
+warnOfUnsavedWork(() => outbox.hasUnsavedInput())
 
 function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
   const occasion = parseOccasion(item.occasion)

@@ -6,7 +6,7 @@ import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { SHORTFALLS } from '#shared/sim/model/results.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
-import { tryOr } from '../../../link/storage/safe-storage.ts'
+import { tryOr, storeItem } from '../../../link/storage/safe-storage.ts'
 import { termStorageKey } from '../../../link/storage/saved-classes.ts'
 import { COUNTING_VERSION } from '#shared/lesson/homework/result.ts'
 
@@ -63,12 +63,5 @@ export const loadStoredTerm = (code: string): StoredTerm =>
 
 /** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */
 export function storeTerm(code: string, change: Partial<StoredTerm>): void {
-  tryOr(
-    () =>
-      localStorage.setItem(
-        termStorageKey(code),
-        JSON.stringify({ ...loadStoredTerm(code), ...change, counting: COUNTING_VERSION }),
-      ),
-    undefined,
-  )
+  storeItem(termStorageKey(code), JSON.stringify({ ...loadStoredTerm(code), ...change, counting: COUNTING_VERSION }))
 }

@@ -6,6 +6,7 @@ import { texts } from '../../../texts/instructor.ts'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { theme, toggleTheme } from '../state/theme.ts'
+import { SignOutButton } from '../../../components/identity/sign-out.tsx'
 
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400
@@ -40,6 +41,7 @@ export function ClassActions({ session, lobby }: SessionProps) {
           {texts.bar.close}
         </Button>
       )}
+      <SignOutButton />
       <ConnectionBadge state={link.state.value === 'live' ? liveState : 'gone'} latencyMs={rttMs} />
     </>
   )

@@ -15,6 +15,7 @@ import { linkedSessionFragment } from '../session/session-link.ts'
 import { lastDeletedTitle } from './close-class.tsx'
 import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
+import { enterClass } from '../state/class-secret.ts'
 
 const TITLE_LENGTH_MAX = 60
 const newKeyCommand = (code: string): string => `netsplit classes new-key ${code}`
@@ -37,8 +38,8 @@ export function OpenClassPage() {
     try {
       const newClass = await createClass(title.trim() === '' ? texts.open.defaultName : title.trim(), key?.trim())
       if (passedTitle !== null) replaceUrl(location.pathname)
-      const isStored = saveClass({ ...newClass, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
-      location.hash = isStored ? newClass.code : `${newClass.code}.${newClass.secret}`
+      saveClass({ ...newClass, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
+      enterClass(newClass.code, newClass.secret)
     } catch (error) {
       if (error instanceof OpenClassKeyError && key === null) setKey('')
       else setErrorText(error instanceof Error ? error.message : String(error))
@@ -142,7 +143,7 @@ export function MissingSecretPage({ code }: { code: string }) {
       setIsInvalid(true)
       return
     }
-    location.hash = `${parsed.code}.${parsed.secret}`
+    enterClass(parsed.code, parsed.secret)
   }
   return (
     <div class="instructor-open">

@@ -28,6 +28,7 @@ export function InstructorFrame({ topLeft, topRight, advanced, children, ...bott
     <div class="frame">
       <TopBar
         tall
+        offersSignOut={false}
         left={topLeft ?? <ClassSummary session={session} lobby={lobby} />}
         right={
           <>

@@ -1,14 +1,15 @@
 // Moves the secret of a class from the URL into browser storage.
 
+import { signal } from '@preact/signals'
 import type { SavedClass } from '../../../link/storage/saved-classes.ts'
 import { findSavedClass, saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
 import { fetchClassRetention } from '../../../link/api/retention.ts'
-import { replaceUrl } from '../../../link/page/history-entry.ts'
+import { setUrlCredential, takeUrlCredential } from '../../../link/page/url-credential.ts'
 
-/** Stores a class's secret and, only if that succeeds, removes it from the URL, which may be visible on a projector. */
+/** Stores a class's secret in the browser. Until that succeeds, the history entry holds it. */
 export function storeSecret(stored: SavedClass): void {
-  if (saveClass(stored)) replaceUrl(`${location.pathname}${location.search}#${stored.code}`)
+  if (saveClass(stored)) setUrlCredential('')
 }
 
 /**
@@ -17,7 +18,7 @@ export function storeSecret(stored: SavedClass): void {
  * the primary instructor's.
  */
 export function takeClassFromUrl(): { code: string; secret: string | null } | null {
-  const fromUrl = parseInstructorHash(location.hash)
+  const fromUrl = parseInstructorHash(takeUrlCredential() || location.hash)
   if (fromUrl === null) return null
   const { code } = fromUrl
   const stored = findSavedClass(code)
@@ -25,6 +26,16 @@ export function takeClassFromUrl(): { code: string; secret: string | null } | nu
   if (secret !== null && secret === (stored?.secret ?? secret))
     storeSecret({ code, secret, title: stored?.title ?? code })
   return { code, secret }
+}
+
+/** The class that the page shows, or null if its URL names none. */
+export const currentClass = signal(takeClassFromUrl())
+
+/** Goes to a class without putting its secret in a URL, which the browser's history would record. */
+export function enterClass(code: string, secret: string): void {
+  history.pushState(null, '', `#${code}`)
+  setUrlCredential(`#${code}.${secret}`)
+  currentClass.value = takeClassFromUrl()
 }
 
 /** Stores `secret` if the server accepts it as the primary instructor's. Resolves to whether it does. Never rejects. */

@@ -6,6 +6,9 @@ import type { Theme } from '../../../link/storage/seats.ts'
 import { readKey } from '../../../model/read-key.ts'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts } from '../../../texts/play.ts'
+import { texts as common } from '../../../texts/common.ts'
+import { canSignOut } from '../../../link/page/sign-out.ts'
+import { openSignOutDialog } from '../../../components/identity/sign-out.tsx'
 
 export interface MenuItem {
   icon: IconName
@@ -47,6 +50,7 @@ export function PlayMenu({ theme, items }: { theme: Signal<Theme>; items: readon
     { icon: 'eye', label: texts[otherTheme], onPress: () => (theme.value = otherTheme) },
     ...items,
   ]
+  if (isOpen && canSignOut()) allItems.push({ icon: 'exit', label: common.signOut.label, onPress: openSignOutDialog })
   return (
     <div class="play-menu" ref={root} onKeyDown={closeOnEscape}>
       <button

@@ -11,6 +11,7 @@ import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts } from '../../../texts/slides.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
+import { seatFragment } from '../../../link/storage/seats.ts'
 import './slide-overlay.css'
 
 /**
@@ -60,10 +61,9 @@ function FullScreenDialog({ onClose, children }: { onClose(): void; children: pr
 
 /** Returns null for slides that appear only in the projector view. */
 function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
-  // Keep the fragment: without browser storage, it holds the seat token.
   const sheetUrl = (sheet: string, question?: number, untilMs?: number): string =>
     sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question, untilMs }) +
-    location.hash
+    seatFragment(code)
   switch (slide.kind) {
     case 'card':
       return <SlideBox>{isCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>

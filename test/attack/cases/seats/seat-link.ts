@@ -17,7 +17,7 @@ export const seatLink: Attack = {
     const browser = await launch()
     try {
       const page = await visit(browser, address)
-      await page.waitForURL(/seat=/)
+      await page.getByText('meet your node').waitFor()
       const tab = await page.context().newPage()
       await tab.goto(`${address}&seat=${token}`)
       await tab.getByText(/holds another seat|meet your node/).waitFor()

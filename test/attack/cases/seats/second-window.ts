@@ -11,7 +11,7 @@ export const secondWindow: Attack = {
     const browser = await launch()
     try {
       const first = await visit(browser, `${url}/play?code=${opened.code}#name=Ana`)
-      await first.waitForURL(/seat=/)
+      await first.getByText('meet your node').waitFor()
       const page = await first.context().newPage()
       await page.goto(`${url}/${opened.code}`)
       await startRound(instructor)

@@ -3,9 +3,9 @@ import { SURVEY_TIMES } from '#shared/classroom/questions/surveys.ts'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
 import { Button } from '../../../../components/index.ts'
 import { describeSurveyStatus } from '../../../../localized/survey-status.ts'
-import { pathTo } from '../../../../link/page/paths.ts'
 import { texts as all } from '../../../../texts/survey.ts'
 import type { InstructorSession } from '../../state/session.ts'
+import { gradesPath } from '../../../../components/class/grades-link.tsx'
 
 const texts = all.instructor
 
@@ -17,12 +17,7 @@ export function SurveyPanel({ session }: { session: InstructorSession }) {
       {SURVEY_TIMES.map(time => (
         <SurveyRow key={time} session={session} time={time} />
       ))}
-      <a
-        class="link"
-        href={pathTo(`/grades?class=${session.code}&tab=survey#${session.secret}`)}
-        target="_blank"
-        rel="noopener"
-      >
+      <a class="link" href={gradesPath(session.code, session.secret, 'survey')} target="_blank" rel="noopener">
         {texts.results}
       </a>
     </div>
