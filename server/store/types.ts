@@ -263,7 +263,7 @@ export interface OperatorStore {
   replaceKeys(classId: string, instructorSecretHash: string, keys: JsonValue): Promise<void>
   /**
    * Atomically invalidates all personal links of a class. Their hashes are replaced with `unusedHash`, which must be
-   * secret and match no token. The new links become valid when an instructor fetches them. Rejects with 'unknown-class'.
+   * secret and match no token. New links become valid when an instructor fetches them. Rejects with 'unknown-class'.
    */
   revokePersonalLinks(classId: string, unusedHash: string): Promise<void>
   /** Removes the share links to all recordings of a class. */

@@ -13,7 +13,7 @@ import { REPO_ROOT } from '../tools/repo-root.ts'
 import { LAPTOP_VIEWPORT, setUpApp } from './browser.ts'
 import { answerClient, followTour, pressPartition } from './demo/steps.ts'
 import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
-import { chooseMenuItem, openReplay, startSoloRound, waitForDebrief } from './student/steps.ts'
+import { chooseMenuItem, openReplay, startSoloRound, waitForDebrief, chooseMenuItem } from './student/steps.ts'
 
 const DIST = join(REPO_ROOT, 'dist')
 const WAIT_MS = 60_000
@@ -105,6 +105,18 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     await instructor.getByText('1 worksheet. Imported.').waitFor()
     expect(unwanted).toEqual([])
   }, 240_000)
+
+  test('signs out of homework, after a warning', async () => {
+    const root = join(app.folder, 'sign-out')
+    await buildSite(DIST, root)
+    const page = await openBlankPage()
+    await page.goto(formatSiteLink((await serveFiles(root)).origin, taskOf('heartbeat'), 'Day 1'))
+    await beginAndSuspect(page, 'Ana')
+    await chooseMenuItem(page, 'Sign out')
+    await press(page, 'Sign out anyway')
+    await page.getByText('You are signed out.').waitFor()
+    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('homework')
+  })
 
   test('refuses to start homework that was set with another version of its mission', async () => {
     const root = join(app.folder, 'version')

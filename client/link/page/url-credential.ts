@@ -4,7 +4,7 @@
 import { getHistoryState, replaceUrl, updateHistoryState } from './history-entry.ts'
 import { currentPath } from './paths.ts'
 
-/** Returns what may stay of a fragment: nothing of `#name=N&seat=TOKEN` or `/grades#KEY`, and `#CODE` of `#CODE.KEY`. */
+/** Returns what may stay of a fragment: nothing of `#name=N&seat=TOKEN` or `/grades#KEY`, `#CODE` of `#CODE.KEY`. */
 function publicPartOf(hash: string): string {
   if (/[#&]seat=/.test(hash) || currentPath().startsWith('/grades')) return ''
   return /^#\w{6}(?=\.)/.exec(hash)?.[0] ?? hash

@@ -185,8 +185,8 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
 }
 
 /**
- * Stores a seat that the server has accepted. The history entry holds it too, so that a reload works without storage and
- * with two seats in one browser. It does not hold a saved personal link, to which the next user could otherwise go back.
+ * Stores a seat that the server has accepted. The history entry holds it too, so that a reload works without storage
+ * and with two seats in one browser. It omits a saved personal link, to which the next user could go back.
  */
 async function rememberSeat(code: string, seat: { name: string; token: string }, isListed: boolean): Promise<void> {
   const heldToken = loadSeat(code)?.token ?? null

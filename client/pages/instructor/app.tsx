@@ -215,8 +215,8 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
 }
 
 /**
- * Button that leaves this class and forgets nothing. The current entry stays in the history because it may hold the only
- * copy of the secret.
+ * Button that leaves this class and forgets nothing. The current entry stays in the history because it may hold the
+ * only copy of the secret.
  */
 function OpenAnotherClassButton({ kind }: { kind?: 'primary' }) {
   const leave = (): void => {

@@ -3,7 +3,7 @@ import type { PersonalLinks } from '#shared/wire/work.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { createClassWithHomework } from '../homework/steps.ts'
 
-/** Creates a class with Ana on its list. Returns a link to each page that takes a credential, and a text it then shows. */
+/** Creates a class with Ana on its list. Returns a link to each page that takes a credential, and a text on it. */
 export async function createSignInLinks(url: string) {
   const { code, path: homework, tab } = await createClassWithHomework(url)
   const secret = tab.slice(tab.indexOf('#') + 1)
