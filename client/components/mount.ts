@@ -2,7 +2,6 @@ import { render } from 'preact'
 import type { ComponentChildren } from 'preact'
 import { restrictBrowserTranslation } from './browser-translation.ts'
 import { watchSignOut } from '../link/page/sign-out.ts'
-import { takeUrlCredential } from '../link/page/url-credential.ts'
 
 let root: HTMLElement | null = null
 
@@ -11,7 +10,6 @@ function initRoot(): HTMLElement | null {
   const element = document.getElementById('app')
   if (element === null) return null
   restrictBrowserTranslation(element)
-  takeUrlCredential()
   watchSignOut()
   element.replaceChildren()
   return element

@@ -13,7 +13,7 @@ import { REPO_ROOT } from '../tools/repo-root.ts'
 import { LAPTOP_VIEWPORT, setUpApp } from './browser.ts'
 import { answerClient, followTour, pressPartition } from './demo/steps.ts'
 import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
-import { chooseMenuItem, openReplay, startSoloRound, waitForDebrief, chooseMenuItem } from './student/steps.ts'
+import { chooseMenuItem, openReplay, startSoloRound, waitForDebrief } from './student/steps.ts'
 
 const DIST = join(REPO_ROOT, 'dist')
 const WAIT_MS = 60_000

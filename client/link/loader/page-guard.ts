@@ -6,6 +6,7 @@ import { getHistoryState, updateHistoryState } from '../page/history-entry.ts'
 import { STALL_S, downloadAsset, onStall, reportProgress } from './download.ts'
 import { showLoadFailure, showWaiting } from './notice.ts'
 import { fileOf, isAsset, listPageFiles, waitForServer } from './page-files.ts'
+import { takeUrlCredential } from '../page/url-credential.ts'
 
 /** Reloads in a row after which the page stops trying and offers a button. */
 const RELOADS_MAX = 4
@@ -52,3 +53,6 @@ document.addEventListener('error', event => void (isOwn(event, 'script, [rel="st
 document.addEventListener('load', event => isOwn(event, '[type="module"]') && onStarted(), true)
 // A browser without modules never loads one.
 document.addEventListener('DOMContentLoaded', onStarted)
+
+// A key must not stay in the address bar while the page's own scripts are late.
+takeUrlCredential()

@@ -1,12 +1,11 @@
 // Links carry keys and tokens in their fragment. An address bar gets projected, photographed and copied, so every page
-// moves such a fragment into its history entry before it renders. There it survives a reload, even without storage.
+// moves such a fragment into its history entry as it starts. There it survives a reload, even without storage.
 
 import { getHistoryState, replaceUrl, updateHistoryState } from './history-entry.ts'
-import { currentPath } from './paths.ts'
 
 /** Returns what may stay of a fragment: nothing of `#name=N&seat=TOKEN` or `/grades#KEY`, `#CODE` of `#CODE.KEY`. */
 function publicPartOf(hash: string): string {
-  if (/[#&]seat=/.test(hash) || currentPath().startsWith('/grades')) return ''
+  if (/[#&]seat=/.test(hash) || /\/grades(\.html|\/)?$/.test(location.pathname)) return ''
   return /^#\w{6}(?=\.)/.exec(hash)?.[0] ?? hash
 }
 

@@ -69,7 +69,7 @@ export function App({ address }: { address: ParsedSheetAddress }) {
     )
   const { user, sheet } = loaded
   const summary = sheet?.store.summary.value
-  const notice = user.kind === 'student' ? <SignInNotice /> : <NotInClassNotice user={user} code={address.code} />
+  const notice = <NotInClassNotice user={user} code={address.code} />
   return sheet === null ? (
     <SheetList user={user} address={address}>
       {address.unknownSheet !== undefined && <Notice kind="error">{texts.unknown(address.unknownSheet)}</Notice>}
@@ -83,6 +83,7 @@ export function App({ address }: { address: ParsedSheetAddress }) {
       name={user.kind === 'student' ? user.own.student.name : ''}
     >
       {notice}
+      <SignInNotice />
       {user.kind === 'student' && summary?.hasHistory === true && (
         <EarlierVersionsButton access={user.access} piece={{ item: summary.item }} />
       )}

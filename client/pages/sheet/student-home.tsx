@@ -8,6 +8,7 @@ import { personalUrl } from '../../link/page/personal-link.ts'
 import { listPreviousStudents } from '../../link/storage/identities.ts'
 import { texts } from '../../texts/identity.ts'
 import { seatFragment } from '../../link/storage/seats.ts'
+import { SignInNotice } from '../../components/identity/sign-in.tsx'
 
 /** What a personal link opens with: who the student is, the way into the game, and their homework. */
 export function StudentHome({ access: { code, key }, own }: { access: ClassAccess; own: OwnWork }) {
@@ -39,6 +40,7 @@ export function StudentHome({ access: { code, key }, own }: { access: ClassAcces
           </Button>
         )}
       </div>
+      <SignInNotice />
       <OpenHomeworkList code={code} ownWork={own} />
     </section>
   )

@@ -102,8 +102,9 @@ describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs'
       await page.goto([...links].find(link => link.includes('tab=survey')) ?? '')
       await page.getByRole('radio', { name: /term/i }).click()
       await collectLinks('student=')
+      // A link needs the key only where the browser could not store it.
+      expect([...links].some(link => link.includes(secret))).toBe(initScript !== undefined)
       for (const link of links) {
-        if (initScript === undefined) expect(link).not.toContain(secret)
         await page.goto('about:blank')
         await page.goto(link)
         await page
@@ -113,6 +114,14 @@ describe.skipIf(isMissing('chromium'))('seat tokens and instructor keys in URLs'
         for (const key of [secret, co, projector]) expect(page.url()).not.toContain(key)
       }
     })
+  })
+
+  test("takes a key out of the address while the page's scripts have not arrived", async () => {
+    const { url, credential } = (await createSignInLinks(app.served.url)).grades
+    const page = await newIsolatedPage(app.browser)
+    await page.route('**/assets/*.js', () => {})
+    await page.goto(url, { waitUntil: 'commit' })
+    await expect.poll(() => page.url()).not.toContain(credential)
   })
 
   test("does not replace the stored instructor key with a wrong key or a co-instructor's", async () => {

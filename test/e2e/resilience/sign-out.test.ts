@@ -33,7 +33,8 @@ describe.skipIf(isMissing('chromium'))('signing out', () => {
     async name => {
       const link = (await createSignInLinks(app.served.url))[name]
       const page = await open(await newIsolatedPage(app.browser), link)
-      if (name === 'instructor') await showClassActions(page)
+      if (name === 'projector') await page.mouse.move(9, 9)
+    if (name === 'instructor') await showClassActions(page)
       await press(page, 'Sign out')
       await confirm(page)
       expect(await readStorage(page)).not.toContain(link.credential)
@@ -92,7 +93,7 @@ describe.skipIf(isMissing('chromium'))('signing out', () => {
       await unsentWarning(page).waitFor()
       await confirm(page)
       await waitForSignOut(tab)
-      if (initScript === undefined) expect(await readStorage(tab)).not.toContain('Private.')
+      expect(initScript === undefined ? await readStorage(tab) : '').not.toContain('Private.')
     })
 
     test('lets the next user sign in and reload', async () => {

@@ -7,6 +7,7 @@ import { Button, Dialog, Notice } from '../../../components/index.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
 import { texts } from '../../../texts/students.ts'
 import { describeOrigin, nameWithKey } from './student-name.tsx'
+import '../../../components/identity/identity.css'
 import './lists.css'
 
 interface ConfirmDialogProps {
@@ -76,9 +77,9 @@ export function MergeDialog({ work, merges, children, ...props }: MergeDialogPro
               {describeOrigin(from)} · {texts.pieces(itemsOf(from.id).length)}
             </small>
             {into.isLinkUsed === true && (
-              <Notice kind="error">
+              <p class="identity-warning">
                 {texts.linkUsed(into.name)} {t.askFirst}
-              </Notice>
+              </p>
             )}
             {itemsOf(from.id).some(item => itemsOf(into.id).includes(item)) && (
               <span>{hasLink(into) ? t.overlapKept(into.name) : t.overlap}</span>
