@@ -255,11 +255,12 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
       const id = student.studentId.peek()
       if (id !== null) deleteStudentWork(code, id)
     }
-    // The seat stays, because a server that runs on the wrong data refuses valid tokens too.
-    if (refusalCode === 'badToken' || refusalCode === 'malformed')
-      void import('../../link/api/recover-seat.ts')
-        .then(({ recoverSeat }) => recoverSeat(code, seat.token))
-        .then(isRecovered => isRecovered && setUrlCredential('') && location.reload())
+    if (refusalCode !== 'badToken' && refusalCode !== 'malformed') return
+    // A reload goes back to the saved seat. That stays, because a server on the wrong data refuses valid tokens too.
+    if (typeof loadSeat(code)?.token === 'string') setUrlCredential('')
+    void import('../../link/api/recover-seat.ts')
+      .then(({ recoverSeat }) => recoverSeat(code, seat.token))
+      .then(isRecovered => isRecovered && location.reload())
   })
   effect(() => {
     if (link.refusedBy.value === 'ended') void saveSeatOfEndedClass(code, seat)

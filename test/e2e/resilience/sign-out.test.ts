@@ -34,7 +34,7 @@ describe.skipIf(isMissing('chromium'))('signing out', () => {
       const link = (await createSignInLinks(app.served.url))[name]
       const page = await open(await newIsolatedPage(app.browser), link)
       if (name === 'projector') await page.mouse.move(9, 9)
-    if (name === 'instructor') await showClassActions(page)
+      if (name === 'instructor') await showClassActions(page)
       await press(page, 'Sign out')
       await confirm(page)
       expect(await readStorage(page)).not.toContain(link.credential)
