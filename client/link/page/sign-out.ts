@@ -77,7 +77,8 @@ function leave(): void {
   updateHistoryState({})
   // The start page may be slow to arrive.
   document.body.style.display = 'none'
-  location.replace(pathTo(`/${SIGNED_OUT_QUERY}`))
+  // The URL has no fragment, so that the start page is loaded again even if it is the current one.
+  location.replace(pathTo('/') + SIGNED_OUT_QUERY)
 }
 
 /** Removes all identities, keys and work from this browser, and sends its tabs to the start page. Needs no server. */
