@@ -7,7 +7,19 @@ const STALL_S_MAX = 40
 const RETRY_DELAY_MS = 500
 const RETRY_DELAY_MS_MAX = 4_000
 
+// The worker of the demo class replaces the global timers with simulated ones, while it is still loading.
+const { setTimeout, setInterval, clearInterval } = globalThis
+
 let progressCount = 0
+
+/**
+ * Calls `callback` each second, until the returned function is called. The loader counts these ticks instead of reading
+ * a clock, so the time for which a page is busy or suspended does not count.
+ */
+export function everySecond(callback: () => void): () => void {
+  const timer = setInterval(callback, 1_000)
+  return () => clearInterval(timer)
+}
 
 /**
  * Restarts every timer of `onStall`. All downloads share their progress, because the browser queues a request while
@@ -17,19 +29,15 @@ export function reportProgress(): void {
   progressCount++
 }
 
-/**
- * Calls `callback` each second once nothing has progressed for `seconds`, until the returned function is called. It
- * counts ticks instead of reading a clock, so the time for which a page is busy or suspended does not count.
- */
+/** Calls `callback` each second once nothing has progressed for `seconds`, until the returned function is called. */
 export function onStall(seconds: number, callback: () => void): () => void {
   let lastCount = progressCount
   let idleS = 0
-  const timer = setInterval(() => {
+  return everySecond(() => {
     idleS = progressCount === lastCount ? idleS + 1 : 0
     lastCount = progressCount
     if (idleS >= seconds) callback()
-  }, 1_000)
-  return () => clearInterval(timer)
+  })
 }
 
 interface DownloadOptions extends Pick<RequestInit, 'headers' | 'cache'> {

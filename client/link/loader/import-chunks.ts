@@ -6,7 +6,7 @@
 //    (https://bugs.webkit.org/show_bug.cgi?id=242740). A top-level `await` in any of its dependencies is enough, even
 //    one that never executes. So each chunk is imported once, and only after its dependencies have finished.
 
-import { downloadAsset, reportProgress } from './download.ts'
+import { downloadAsset, everySecond, reportProgress } from './download.ts'
 
 /** Time that the browser gets to load a downloaded file, in addition to twice the slowest download. */
 const LOAD_TIMEOUT_MS = 6_000
@@ -45,14 +45,14 @@ export function watchLoad<T>(loading: Promise<T>, onTimeout?: () => void): Promi
   const watch = { waitedMs: 0 }
   watches.add(watch)
   // A module may be waiting for imports of its own. So downloads pause the timer, and a finished load restarts it.
-  const timer = setInterval(() => {
+  const stopTimer = everySecond(() => {
     if (pendingDownloads.size === 0) watch.waitedMs += 1_000
     if (watch.waitedMs < LOAD_TIMEOUT_MS + 2 * downloadMsMax) return
-    clearInterval(timer)
+    stopTimer()
     onTimeout()
-  }, 1_000)
+  })
   return loading.finally(() => {
-    clearInterval(timer)
+    stopTimer()
     watches.delete(watch)
     for (const other of watches) other.waitedMs = 0
   })

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { download, downloadAsset } from '#client/link/loader/download.ts'
+import type * as Download from '#client/link/loader/download.ts'
 
 type Answer = (signal: AbortSignal) => Response
 
@@ -44,8 +44,15 @@ const within = async <T>(ms: number, pending: Promise<T>): Promise<T | 'pending'
   return Promise.race([pending, timeout]).finally(() => timeout)
 }
 
-beforeEach(() => void vi.useFakeTimers())
-afterEach(() => void vi.useRealTimers())
+let download: typeof Download.download
+let downloadAsset: typeof Download.downloadAsset
+
+beforeEach(async () => {
+  // The module keeps the timers that it finds when it loads.
+  vi.useFakeTimers().resetModules()
+  ;({ download, downloadAsset } = await import('#client/link/loader/download.ts'))
+})
+afterEach(() => void vi.useRealTimers().resetModules())
 
 describe('download', () => {
   test('lets a slow file take as long as data keeps arriving', async () => {
