@@ -5,7 +5,7 @@ import { getHistoryState, replaceUrl, updateHistoryState } from './history-entry
 
 /** Returns what may stay of a fragment: nothing of `#name=N&seat=TOKEN` or `/grades#KEY`, `#CODE` of `#CODE.KEY`. */
 function publicPartOf(hash: string): string {
-  if (/[#&]seat=/.test(hash) || /\/grades(\.html|\/)?$/.test(location.pathname)) return ''
+  if (/[#&]seat=/.test(hash) || /\/grades(\.html|\/)?$/i.test(location.pathname)) return ''
   return /^#\w{6}(?=\.)/.exec(hash)?.[0] ?? hash
 }
 
