@@ -1,4 +1,5 @@
-// Finds styles that no page uses. The search is textual, so it errs on the side of keeping a style.
+// Finds styles that no page uses, or that ignore the browser's font size setting. The search is textual, so it errs on
+// the side of keeping a style.
 import { describe, expect, test } from 'vitest'
 import { readFiles } from './sources.ts'
 
@@ -26,6 +27,10 @@ function findUndefinedProperties(css: string, code: string): string[] {
   return [...captures(css, /var\((--[\w-]+)\)/g)].filter(name => !defined.has(name))
 }
 
+/** Finds the font sizes and breakpoints in px, except those in the units of a drawing's view box. */
+const findPixelSizes = (css: string): string[] =>
+  css.replace(/svg\[viewBox\] \{[^}]*\}/, '').match(/(?:\bfont(?:-size)?:|--t-[\w-]+:|@media)[^;{}]*\dpx/g) ?? []
+
 describe('style sheets', () => {
   const css = readAll('client/**/*.css')
   const code = readAll('{client,server,shared}/**/*.{ts,tsx,html}', 'vite.config.ts')
@@ -33,6 +38,15 @@ describe('style sheets', () => {
   test('have no unused class', () => expect(findUnusedClasses(css, code)).toEqual([]))
 
   test('read no undefined custom property', () => expect(findUndefinedProperties(css, code)).toEqual([]))
+
+  test('have no font size or breakpoint in px', () => expect(findPixelSizes(css)).toEqual([]))
+
+  test.each([
+    'a { font: 700 13px/1 serif }',
+    'a { font-size: max(9px, 2vw) }',
+    'a { --t-9: 9px }',
+    '@media (width < 9px) {}',
+  ])('reports the px in %s', text => expect(findPixelSizes(text)).toHaveLength(1))
 
   test('reports an unused class, but not a computed one', () =>
     expect(findUnusedClasses('.card.is-open, .old { top: 0 }', "`card is-${'open'}`")).toEqual(['old']))

@@ -1,3 +1,5 @@
+import { toRem } from '../../style/rem.ts'
+
 /** The logo is a node's ring torn in two along these points, with the right half displaced. */
 const TEAR_POINTS = '19,-2 15.5,8 20,13 12.5,19.5 17,24 13,34'
 
@@ -30,7 +32,7 @@ export interface WordmarkProps {
 /** The logo with the product name on two baselines. `sizePx` is the logo's height. */
 export function Wordmark({ sizePx = 30 }: WordmarkProps) {
   return (
-    <span class="wordmark" role="img" aria-label="Netsplit" style={{ fontSize: `${sizePx * 0.8}px` }}>
+    <span class="wordmark" role="img" aria-label="Netsplit" style={{ fontSize: toRem(sizePx * 0.8) }}>
       <Logo sizePx={sizePx} />
       <span class="wordmark-text" aria-hidden="true">
         <b>net</b>

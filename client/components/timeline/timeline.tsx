@@ -1,6 +1,7 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import type { TimelineBand } from './timeline-band.tsx'
 import type { ComponentChildren } from 'preact'
+import { toRem } from '../../style/rem.ts'
 import { useRef } from 'preact/hooks'
 import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layout.ts'
 import { texts } from '../../texts/common.ts'
@@ -116,7 +117,7 @@ export function Timeline({
           style={{
             left: percent(band.fromMs),
             width: `calc(${percent(band.toMs)} - ${percent(band.fromMs)})`,
-            top: `${(rows[index] ?? 0) * 18}px`,
+            top: toRem((rows[index] ?? 0) * 18),
           }}
         />
       ))}

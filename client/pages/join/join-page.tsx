@@ -15,7 +15,7 @@ import { StudentForm } from './student-form.tsx'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 
 /** A narrower window has no room for the picture, so a phone never downloads it. `join.css` repeats the width. */
-const WIDE_WINDOW = '(min-width: 960px)'
+const WIDE_WINDOW = '(min-width: 60em)'
 /** The picture waits until nobody has typed for this long, so that it never slows down a student who is joining. */
 const PICTURE_DELAY_MS = 1_000
 

@@ -41,7 +41,7 @@ const REPLAY_LEAD_IN_MS = 3_000
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
 /** Matches the screens on which `student-debrief.css` shows one panel at a time. */
-const ONE_PANEL_QUERY = '(max-width: 760px), (max-width: 900px) and (orientation: portrait)'
+const ONE_PANEL_QUERY = '(max-width: 47.5em), (max-width: 56.25em) and (orientation: portrait)'
 
 export interface StudentDebriefProps {
   mission: Mission
