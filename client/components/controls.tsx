@@ -15,6 +15,8 @@ export interface ButtonProps {
   /** Why the button is disabled. Used as its tooltip and read by screen readers. */
   disabledReason?: string | null
   pressed?: boolean
+  /** Tells screen readers, and the layout check, that a press opens a dialog. */
+  opensDialog?: boolean
   label?: string
   /** Tooltip, such as the keyboard shortcut. `disabledReason` overrides it. */
   title?: string
@@ -29,6 +31,7 @@ export function Button(props: ButtonProps) {
       class={`button button-${kind}`}
       aria-disabled={disabledReason ? true : undefined}
       aria-pressed={props.pressed}
+      aria-haspopup={props.opensDialog === true ? 'dialog' : undefined}
       aria-label={props.label}
       title={disabledReason ?? props.title}
       onClick={event => {

@@ -3,6 +3,8 @@ import type { ComponentChildren } from 'preact'
 import { Icon } from './icon.tsx'
 
 export interface DialogProps {
+  /** Identifies the dialog to the layout check, which fails unless it has opened every name. */
+  name: string
   title: string
   /** Accessible name of the close button. */
   closeLabel: string
@@ -11,7 +13,7 @@ export interface DialogProps {
 }
 
 /** A modal dialog. It traps the focus, closes on Escape or a click outside, and then restores the focus. */
-export function Dialog({ title, closeLabel, onClose, children }: DialogProps) {
+export function Dialog({ name, title, closeLabel, onClose, children }: DialogProps) {
   const dialogRef = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     dialogRef.current?.showModal()
@@ -19,6 +21,7 @@ export function Dialog({ title, closeLabel, onClose, children }: DialogProps) {
   return (
     <dialog
       class="sheet"
+      data-dialog={name}
       ref={dialogRef}
       aria-label={title}
       onClose={onClose}

@@ -1,3 +1,5 @@
+import { toRem } from '../style/rem.ts'
+
 /** Icon paths, on a 20 px grid with a 2 px stroke. An icon always comes with visible text or a label. */
 const paths = {
   clock: 'M10 2.5a7.5 7.5 0 1 1 0 15a7.5 7.5 0 1 1 0-15M10 6v4.5l3 2',
@@ -72,7 +74,14 @@ export function Icon({ name, sizePx = 18, label }: IconProps) {
   const solid = name === 'play' || name === 'step' || name === 'stepBack'
   const ariaProps = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
-    <svg class={`icon icon-${name}`} width={sizePx} height={sizePx} viewBox="0 0 20 20" {...ariaProps}>
+    <svg
+      class={`icon icon-${name}`}
+      width={sizePx}
+      height={sizePx}
+      style={{ '--icon-size': toRem(sizePx) }}
+      viewBox="0 0 20 20"
+      {...ariaProps}
+    >
       <path
         d={paths[name]}
         fill={solid ? 'currentColor' : 'none'}

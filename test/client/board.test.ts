@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { rangeOf, targetAt, touchSize, valueAfterDrag, valueAfterKey } from '#client/stage/board/gestures.ts'
 import type { Slider } from '#client/stage/board/gestures.ts'
-import { fadeInAlpha, fadeOutAlpha, fitBoard, moveTo, pointOnArc } from '#client/stage/board/motion.ts'
+import { fitBoard } from '#client/stage/board/fit.ts'
+import { fadeInAlpha, fadeOutAlpha, moveTo, pointOnArc } from '#client/stage/board/motion.ts'
 import { positionAt, restingAt, TRANSITION_MS } from '#client/stage/board/motion.ts'
 import { fogDensityAt } from '#client/stage/fog.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
@@ -12,9 +13,13 @@ describe('fitBoard', () => {
     ['a small laptop', 1024, 400, WIDE_BOARD, 0.75],
     ['a phone', 390, 420, COMPACT_BOARD, 1],
     ['an upright tablet', 820, 640, COMPACT_BOARD, 2],
-    ['a phone on its side', 700, 160, COMPACT_BOARD, 0.5],
+    ['a phone on its side', 500, 288, COMPACT_BOARD, 0.9],
   ])('fits %s', (_, width, height, size, scale) => {
     expect(fitBoard(width, height)).toEqual({ size, scale: expect.closeTo(scale) })
+  })
+
+  test('prefers the compact board if the text of the wide one is too small for the font size setting', () => {
+    expect(fitBoard(1024, 400, 1.5).size).toBe(COMPACT_BOARD)
   })
 })
 

@@ -99,11 +99,11 @@ export function ForgetClassButton({ onForgotten, ...savedClass }: SavedClass & {
   }
   return (
     <>
-      <button type="button" class="link" aria-label={label} onClick={() => setOpen(true)}>
+      <button type="button" class="link" aria-label={label} aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {texts.forget}
       </button>
       {isOpen && (
-        <Dialog title={label} closeLabel={texts.cancel} onClose={() => setOpen(false)}>
+        <Dialog name="instructor-link" title={label} closeLabel={texts.cancel} onClose={() => setOpen(false)}>
           <p>{texts.forgetDescription}</p>
           <div class="save-link-buttons">
             <SaveLinkButtons {...savedClass} onResult={setStatusText} />

@@ -2,6 +2,7 @@ import { useRef } from 'preact/hooks'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import { findCourseEntry, courseEntries, getCourseEntryText } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
+import { readFontScale } from '../../style/rem.ts'
 import { nextMission, missionsInCourse } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
 import { texts } from '../../texts/course.ts'
@@ -40,7 +41,10 @@ export function CourseMap(props: CourseMapProps) {
   const sortedEdges = edges.toSorted((a, b) => Number(a.to === selectedId) - Number(b.to === selectedId))
   const gridRef = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(gridRef)
-  const isTight = !CELL_SIZES_MIN.some(cell => width / columns >= cell.width && height / rows >= cell.height)
+  const fontScale = width === 0 ? 1 : readFontScale()
+  const isTight = !CELL_SIZES_MIN.some(
+    cell => width / columns >= cell.width * fontScale && height / rows >= cell.height * fontScale,
+  )
   return (
     <div
       class={isTight ? 'course-map is-tight' : 'course-map'}

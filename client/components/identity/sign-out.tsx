@@ -44,7 +44,7 @@ function SignOutDialog({ onClose }: { onClose: () => void }) {
   const isStudent = listSavedSeatCodes().length > 0 || parseSeatHash(takeUrlCredential()) !== null
   const isRisky = hasUnsentWork || unsavedClasses.length > 0
   return (
-    <Dialog title={t.title} closeLabel={t.cancel} onClose={onClose}>
+    <Dialog name="sign-out" title={t.title} closeLabel={t.cancel} onClose={onClose}>
       <p>
         {t.effect} {isStudent && t.wayBack}
       </p>
@@ -82,7 +82,14 @@ export function openSignOutDialog(): void {
 export function SignOutButton({ kind = 'button button-quiet' }: { kind?: string }) {
   const { label } = common.signOut
   return canSignOut() ? (
-    <button type="button" class={`${kind} sign-out`} aria-label={label} title={label} onClick={openSignOutDialog}>
+    <button
+      type="button"
+      class={`${kind} sign-out`}
+      aria-label={label}
+      title={label}
+      aria-haspopup="dialog"
+      onClick={openSignOutDialog}
+    >
       <Icon name="exit" />
       <span>{label}</span>
     </button>

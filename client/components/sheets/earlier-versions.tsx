@@ -26,11 +26,16 @@ export function EarlierVersionsButton(props: EarlierVersionsProps) {
   const [isOpen, setOpen] = useState(false)
   return (
     <div>
-      <button type="button" class="link" onClick={() => setOpen(true)}>
+      <button type="button" class="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {texts.history.title}
       </button>
       {isOpen && (
-        <Dialog title={texts.history.title} closeLabel={texts.close} onClose={() => setOpen(false)}>
+        <Dialog
+          name="earlier-versions"
+          title={texts.history.title}
+          closeLabel={texts.close}
+          onClose={() => setOpen(false)}
+        >
           <EarlierVersions {...props} />
         </Dialog>
       )}

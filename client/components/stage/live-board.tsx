@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Board, BoardSize, PartialAction } from '#shared/sim/model/view/board.ts'
-import { fitBoard } from '../../stage/board/motion.ts'
+import { fitBoard } from '../../stage/board/fit.ts'
 import type { BoardScene } from '../../stage/board/mount-board.ts'
 import type { Renderer } from '../../stage/renderer.ts'
 import type { StagePacket } from '../../stage/scene.ts'
+import { readFontScale } from '../../style/rem.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { BoardHandles } from './board-handles.tsx'
 import type { Explored } from './board-handles.tsx'
@@ -75,7 +76,7 @@ export function LiveBoard(props: LiveBoardProps) {
   const { width, height } = useSize(root)
   const [exploration, setExploration] = useState({ resetKey, values: NOTHING_EXPLORED })
   if (exploration.resetKey !== resetKey) setExploration({ resetKey, values: NOTHING_EXPLORED })
-  const { size, scale } = fitBoard(width, height)
+  const { size, scale } = useMemo(() => fitBoard(width, height, width === 0 ? 1 : readFontScale()), [width, height])
   const clearings = useMemo(() => clearingsOf(width, height, size), [width, height, size])
   if (scale === 0) return <div ref={root} class="live-board" />
 
@@ -96,7 +97,8 @@ export function LiveBoard(props: LiveBoardProps) {
       >
         <p class="sr-only">{board.summary}</p>
         <BoardCanvas
-          key={theme}
+          // Zooming changes the pixel ratio, and a canvas keeps the resolution that it started with.
+          key={`${theme} ${devicePixelRatio}`}
           // Other changes wait for the poll. Painting them at once would hold back the frame that shows a press.
           inputs={[explored, scale]}
           scene={{ board, size, scale, packets: props.packets, nowMs: props.nowMs }}

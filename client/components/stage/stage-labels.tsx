@@ -11,7 +11,7 @@ export function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: St
   const ringPx = node.ring ? Math.max(7, r * 0.24) : 0
   const style =
     labelSide === undefined
-      ? { left: `${x}px`, top: `${y + r + ringPx + (node.badge ? 12 : 6)}px` }
+      ? { '--x': `${x}px`, left: `${x}px`, top: `${y + r + ringPx + (node.badge ? 12 : 6)}px` }
       : { left: `${x + (r * 1.3 + 6) * (labelSide === 'left' ? -1 : 1)}px`, top: `${y}px`, width: `${SIDE_LABEL_PX}px` }
   return (
     <div class={`stage-label is-${node.state} is-${labelSide ?? 'below'}${node.own ? ' is-own' : ''}`} style={style}>

@@ -45,7 +45,7 @@ export function SaveTablesDialog({ tables, onClose }: { tables: readonly TableFi
     tryOr(() => localStorage.setItem(storageKey, id), undefined)
   }
   return (
-    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="save-tables" title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <div class="save-tables">
         <p>{texts.oneEach}</p>
         <ul>

@@ -10,6 +10,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { COACHED_KEY } from '../../link/storage/coached.ts'
 import { loadTheme, seatStorageKey, seatUrl, THEME_KEY } from '../../link/storage/seats.ts'
 import { readKey } from '../../model/read-key.ts'
+import { readFontScale } from '../../style/rem.ts'
 import { language, LANGUAGE_KEY } from '../../texts/language.ts'
 
 export const VIEWS = ['instructor', 'projector', 'student'] as const
@@ -78,7 +79,7 @@ export function ViewFrame({
     if (loadedFrame.current === currentTarget) setAttempt(attempt + 1)
     loadedFrame.current = currentTarget
   }
-  const scale = Math.min(1, width / screen.width, height / screen.height)
+  const scale = Math.min(1, Math.min(width / screen.width, height / screen.height) / readFontScale())
   const size = scale > 0 ? { width: width / scale, height: height / scale } : screen
   return (
     <div class="demo-frame" ref={box} inert={isInert}>

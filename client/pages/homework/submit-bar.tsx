@@ -145,7 +145,7 @@ function CodeDialog({
   const save = (): void =>
     saveFile(`${fileStem(classTitle, ['homework', mission, name])}.txt`, [`${code}\n`], 'text/plain')
   return (
-    <Dialog title={t.title} closeLabel={t.close} onClose={onClose}>
+    <Dialog name="homework-code" title={t.title} closeLabel={t.close} onClose={onClose}>
       {submitError !== null && (
         <Notice kind="error">
           {t.notSent} {submitError}

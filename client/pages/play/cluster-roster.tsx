@@ -45,7 +45,7 @@ export function ClusterRoster({ game, note }: { game: StudentSession; note: stri
           {game.isListed.value ? (
             texts.changeLaptopByLink
           ) : (
-            <button type="button" class="link" onClick={() => setLinkOpen(true)}>
+            <button type="button" class="link" aria-haspopup="dialog" onClick={() => setLinkOpen(true)}>
               {texts.seatLink.open}
             </button>
           )}

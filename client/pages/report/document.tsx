@@ -130,7 +130,7 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
               </label>
             )}
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button icon="save" onClick={() => setSaving(true)}>
+            <Button icon="save" opensDialog onClick={() => setSaving(true)}>
               {texts.csv}
             </Button>
             <Button

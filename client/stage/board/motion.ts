@@ -1,23 +1,9 @@
 // Where the marks and packets of a board are at a given time. Positions are in the board's own px.
 
-import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { BoardSize, Point } from '#shared/sim/model/view/board.ts'
 
 /** How long a mark takes to move or to fade. */
 export const TRANSITION_MS = 180
-
-/** Below this scale, the text of the wide board is too small to read. */
-const WIDE_SCALE_MIN = 0.6
-/** An area that is less than this many times as wide as it is high gets the compact board. */
-const WIDE_ASPECT_MIN = 1.6
-
-/** Chooses the board size for an area in CSS pixels, and the scale at which it fits. */
-export function fitBoard(width: number, height: number): { size: BoardSize; scale: number } {
-  const scaleOf = (size: BoardSize): number => Math.min(width / size.width, height / size.height)
-  const isWide = width >= WIDE_ASPECT_MIN * height && scaleOf(WIDE_BOARD) >= WIDE_SCALE_MIN
-  const size = isWide ? WIDE_BOARD : COMPACT_BOARD
-  return { size, scale: scaleOf(size) }
-}
 
 /** Returns the progress of a transition, from 0 to 1. */
 export const progressAt = (startMs: number, nowMs: number): number =>

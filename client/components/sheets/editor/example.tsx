@@ -20,11 +20,11 @@ export function ExampleSheetButton({ sheet, label = texts.example }: { sheet: Sh
   const [isOpen, setOpen] = useState(false)
   return (
     <>
-      <Button icon="book" onClick={() => setOpen(true)}>
+      <Button icon="book" opensDialog onClick={() => setOpen(true)}>
         {label}
       </Button>
       {isOpen && (
-        <Dialog title={texts.exampleTitle} closeLabel={texts.close} onClose={() => setOpen(false)}>
+        <Dialog name="example-sheet" title={texts.exampleTitle} closeLabel={texts.close} onClose={() => setOpen(false)}>
           <FilledSheet work={exampleOf(sheet)} />
         </Dialog>
       )}

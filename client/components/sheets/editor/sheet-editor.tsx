@@ -29,11 +29,16 @@ function CorrectionsButton({ store: { work, summary, isDirty } }: { store: Sheet
   if (isDirty.value || summary.value === null || !isGradeCurrent(summary.value)) return null
   return (
     <div>
-      <Button icon="check" onClick={() => setOpen(true)}>
+      <Button icon="check" opensDialog onClick={() => setOpen(true)}>
         {texts.grade.corrections}
       </Button>
       {isOpen && (
-        <Dialog title={texts.grade.corrections} closeLabel={texts.close} onClose={() => setOpen(false)}>
+        <Dialog
+          name="corrections"
+          title={texts.grade.corrections}
+          closeLabel={texts.close}
+          onClose={() => setOpen(false)}
+        >
           <FilledSheet work={work.value} isGrading />
         </Dialog>
       )}
@@ -143,7 +148,7 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
           <SaveStatus store={store} />
         </div>
         {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(initialWork.given)) && (
-          <button type="button" class="link" onClick={() => setConfirming(true)}>
+          <button type="button" class="link" aria-haspopup="dialog" onClick={() => setConfirming(true)}>
             {texts.anew.button}
           </button>
         )}
@@ -154,7 +159,7 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
         {head !== null && <SubmitButton store={store} head={head} />}
       </div>
       {isConfirming && (
-        <Dialog title={texts.anew.button} closeLabel={texts.close} onClose={close}>
+        <Dialog name="restart-sheet" title={texts.anew.button} closeLabel={texts.close} onClose={close}>
           <p>{texts.anew.what}</p>
           <Button onClick={reset}>{texts.anew.do}</Button>
         </Dialog>

@@ -83,7 +83,7 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
               </Button>
             )}
             {!work.pieces.some(({ item }) => belongsToExercise(exercise, item)) && (
-              <Button kind="quiet" icon="cross" onClick={() => setWithdrawing(true)}>
+              <Button kind="quiet" icon="cross" opensDialog onClick={() => setWithdrawing(true)}>
                 {texts.withdraw.button}
               </Button>
             )}
@@ -94,7 +94,12 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <ExerciseResults {...props} task={task} />
       {isWithdrawing && (
-        <Dialog title={texts.withdraw.button} closeLabel={texts.withdraw.cancel} onClose={() => setWithdrawing(false)}>
+        <Dialog
+          name="withdraw-homework"
+          title={texts.withdraw.button}
+          closeLabel={texts.withdraw.cancel}
+          onClose={() => setWithdrawing(false)}
+        >
           <p>{texts.withdraw.sure}</p>
           <div>
             <Button kind="halt" onClick={() => void withdrawExercise(access, exercise.id).then(handleResponse)}>

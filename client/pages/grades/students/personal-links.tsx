@@ -55,7 +55,7 @@ export function PersonalLinkDialog({
   }
   const link = credentials && linkOf(access.code, credentials)
   return (
-    <Dialog title={texts.of(student.name)} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="personal-links" title={texts.of(student.name)} closeLabel={all.close} onClose={onClose}>
       {link !== null && (
         <>
           <p>{texts.private}</p>

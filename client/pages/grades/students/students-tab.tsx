@@ -110,6 +110,7 @@ export function StudentsTab(props: GradesTabProps) {
           <Button
             kind={verified.length === 0 ? 'primary' : 'plain'}
             icon="plus"
+            opensDialog
             onClick={() => setDialog({ is: 'list' })}
           >
             {verified.length === 0 ? texts.list.add : texts.list.addMore}
@@ -146,7 +147,11 @@ export function StudentsTab(props: GradesTabProps) {
                 <small>
                   {describeOrigin(student)} · {texts.pieces(countPieces([student]))}
                 </small>
-                <Button label={texts.links.of(student.name)} onClick={() => setDialog({ is: 'link', student })}>
+                <Button
+                  label={texts.links.of(student.name)}
+                  opensDialog
+                  onClick={() => setDialog({ is: 'link', student })}
+                >
                   {texts.links.open}
                 </Button>
               </li>
@@ -165,7 +170,7 @@ export function StudentsTab(props: GradesTabProps) {
                 {texts.merge.button}
               </Button>
             )}
-            <Button onClick={() => setDialog({ is: 'remove', students: ticked })}>
+            <Button opensDialog onClick={() => setDialog({ is: 'remove', students: ticked })}>
               {texts.remove.button(ticked.length)}
             </Button>
             <Button onClick={tickLater}>{texts.remove.tickLater}</Button>

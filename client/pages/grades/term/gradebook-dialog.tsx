@@ -43,7 +43,7 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
   const [acceptedRoster, setAcceptedRoster] = useState<Roster | null>(null)
   if (roster !== null && roster === acceptedRoster && list.refusal === null)
     return (
-      <Dialog title={texts.title} closeLabel={all.close} onClose={onClose}>
+      <Dialog name="gradebook" title={texts.title} closeLabel={all.close} onClose={onClose}>
         <div class="term-line">
           <b>{texts.listSummary(texts.platforms[roster.platform], roster.people.length)}</b>
           <Button onClick={() => setAcceptedRoster(null)}>{texts.changeList}</Button>
@@ -52,7 +52,7 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
       </Dialog>
     )
   return (
-    <Dialog title={texts.title} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="gradebook" title={texts.title} closeLabel={all.close} onClose={onClose}>
       {table === null && (
         <>
           <p>{texts.why}</p>

@@ -65,7 +65,7 @@ export function PointsDialog({ scale: { points, thresholds }, errorText, onChang
     onChange({ points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS })
   }
   return (
-    <Dialog title={texts.title} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="points" title={texts.title} closeLabel={all.close} onClose={onClose}>
       <p>
         {texts.text} {texts.rule}
       </p>

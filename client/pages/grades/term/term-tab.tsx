@@ -256,12 +256,14 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
             />
           )}
           <div class="term-line term-actions">
-            <Button onClick={() => setOpenDialog('points')}>{texts.points.title}</Button>
+            <Button opensDialog onClick={() => setOpenDialog('points')}>
+              {texts.points.title}
+            </Button>
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button icon="save" onClick={() => setOpenDialog('csv')}>
+            <Button icon="save" opensDialog onClick={() => setOpenDialog('csv')}>
               {texts.csv}
             </Button>
-            <Button icon="save" onClick={() => setOpenDialog('gradebook')}>
+            <Button icon="save" opensDialog onClick={() => setOpenDialog('gradebook')}>
               {texts.gradebook.title}
             </Button>
           </div>

@@ -51,7 +51,7 @@ export function BetweenRoundsDrawer(props: DrawerProps) {
           options={sections.map(value => ({ value, label: texts.sections[value] }))}
         />
         <SessionPlansButton session={session} />
-        <Button kind="quiet" icon="help" onClick={openPoll}>
+        <Button kind="quiet" icon="help" opensDialog onClick={openPoll}>
           {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
         </Button>
         <Button kind="quiet" pressed={isBlanked(lobby)} onClick={() => toggleBlank(props)}>

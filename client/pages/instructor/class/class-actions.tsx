@@ -18,7 +18,7 @@ export function ClassActions({ session, lobby }: SessionProps) {
   const liveState = (rttMs ?? 0) > SLOW_RTT_MS ? 'slow' : 'fine'
   return (
     <>
-      <Button kind="quiet" onClick={() => (sheet.value = 'share')}>
+      <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'share')}>
         {directTexts.share.title}
       </Button>
       <GradesLink code={code} secret={secret} kind="button button-quiet" />
@@ -26,7 +26,7 @@ export function ClassActions({ session, lobby }: SessionProps) {
         {texts.lobby.classList}
       </a>
       {lobby.roundNumber > 0 && (
-        <Button kind="quiet" onClick={() => (sheet.value = 'rounds')}>
+        <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'rounds')}>
           {texts.bar.rounds}
         </Button>
       )}
@@ -37,7 +37,7 @@ export function ClassActions({ session, lobby }: SessionProps) {
         {soundOn.value ? texts.bar.soundOff : texts.bar.soundOn}
       </Button>
       {lobby.phase !== 'round' && (
-        <Button kind="quiet" onClick={() => (sheet.value = 'end')}>
+        <Button kind="quiet" opensDialog onClick={() => (sheet.value = 'end')}>
           {texts.bar.close}
         </Button>
       )}

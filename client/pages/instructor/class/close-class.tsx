@@ -48,7 +48,7 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
     session.sheet.value = null
   }
   return (
-    <Dialog title={texts.bar.close} closeLabel={directTexts.close} onClose={cancel}>
+    <Dialog name="close-class" title={texts.bar.close} closeLabel={directTexts.close} onClose={cancel}>
       <p>{texts.bar.closeDescription}</p>
       <div class="instructor-row">
         <Button

@@ -41,6 +41,7 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
     session.idle.value.some(idleSeat => idleSeat.cluster === cluster && idleSeat.seat === seat)
   return (
     <Dialog
+      name="people"
       title={selected === undefined ? t.title : selected.seat.name}
       closeLabel={texts.close}
       onClose={() => {

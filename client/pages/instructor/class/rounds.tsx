@@ -36,6 +36,7 @@ export function PlayedRounds({
 export function RoundsSheet({ session }: { session: InstructorSession }) {
   return (
     <Dialog
+      name="rounds"
       title={texts.bar.roundsTitle}
       closeLabel={directTexts.close}
       onClose={() => {

@@ -18,6 +18,7 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
   const origin = getPublicUrl()
   return (
     <Dialog
+      name="share-class"
       title={t.title}
       closeLabel={texts.close}
       onClose={() => {

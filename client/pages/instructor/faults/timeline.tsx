@@ -229,7 +229,12 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
         })).slice(1, -1)}
       />
       {link !== null && (
-        <Dialog title={texts.plans.linkLong} closeLabel={common.close} onClose={() => setLink(null)}>
+        <Dialog
+          name="fault-plan-link"
+          title={texts.plans.linkLong}
+          closeLabel={common.close}
+          onClose={() => setLink(null)}
+        >
           <CopyableLink label={texts.plans.linkDescription} url={link} />
           <AddressNotice use="later" />
         </Dialog>

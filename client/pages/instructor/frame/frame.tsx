@@ -55,7 +55,7 @@ function ClassSummary({ session, lobby }: SessionProps) {
       <span class="frame-code quiet">
         {texts.code} <b class="mono">{formatClassCode(lobby.code)}</b>
       </span>
-      <Button kind="quiet" icon="people" onClick={() => (session.sheet.value = 'people')}>
+      <Button kind="quiet" icon="people" opensDialog onClick={() => (session.sheet.value = 'people')}>
         {texts.students(lobby.here)}
       </Button>
     </>

@@ -58,7 +58,7 @@ function ClassMenu({ session, lobby }: SessionProps) {
     <>
       <Menu label={lobby.title}>
         {needsSaving && (
-          <Button kind="quiet" icon="save" onClick={() => (session.sheet.value = 'share')}>
+          <Button kind="quiet" icon="save" opensDialog onClick={() => (session.sheet.value = 'share')}>
             {texts.bar.saveLink}
           </Button>
         )}
@@ -90,7 +90,7 @@ function JoinPanel({ session }: { session: InstructorSession }) {
         <div class="instructor-row">
           <ProjectorLink session={session} kind="light" />
           <Button onClick={() => void copyLink()}>{texts.join.copy}</Button>
-          <Button kind="quiet" onClick={() => setIsHelpOpen(true)}>
+          <Button kind="quiet" opensDialog onClick={() => setIsHelpOpen(true)}>
             {texts.join.trouble}
           </Button>
         </div>
@@ -106,7 +106,7 @@ function JoinPanel({ session }: { session: InstructorSession }) {
 function JoinHelp({ onClose }: { onClose(): void }) {
   const otherOrigins = publicBaseUrls.value.slice(1, 1 + OTHER_ORIGINS_MAX)
   return (
-    <Dialog title={texts.join.trouble} closeLabel={directTexts.close} onClose={onClose}>
+    <Dialog name="join-help" title={texts.join.trouble} closeLabel={directTexts.close} onClose={onClose}>
       {otherOrigins.length > 0 && <p>{texts.join.others(otherOrigins.map(stripProtocol).join(', '))}</p>}
       <p>
         {texts.join.preflight}{' '}
@@ -124,7 +124,7 @@ function Roster({ session, lobby }: SessionProps) {
       <header>
         <h2>{texts.roster.joined(lobby.here)}</h2>
         <p>{lobby.here === 0 ? texts.lobby.empty : texts.lobby.bots}</p>
-        <button type="button" class="link" onClick={() => (session.sheet.value = 'people')}>
+        <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
           {texts.roster.manage}
         </button>
       </header>

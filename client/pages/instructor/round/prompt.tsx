@@ -61,7 +61,7 @@ export function RoundVote({ session, question }: { session: InstructorSession; q
     <section class="stage-cover round-vote" aria-label={voteTexts.result}>
       <h2>{question.open ? texts.poll.open : texts.poll.closed}</h2>
       <VoteStatus question={question} />
-      <button type="button" class="link" onClick={() => (session.sheet.value = 'ask')}>
+      <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'ask')}>
         {voteTexts.more}
       </button>
     </section>

@@ -41,7 +41,7 @@ export function TimeControls({ session, lobby, nextAction }: SessionProps & { ne
     <>
       <TimeLeft session={session} lobby={lobby} />
       {nextAction.label === pause.label ? (
-        <Button icon="speech" onClick={() => (session.sheet.value = 'ask')}>
+        <Button icon="speech" opensDialog onClick={() => (session.sheet.value = 'ask')}>
           {voteTexts.key}
         </Button>
       ) : (

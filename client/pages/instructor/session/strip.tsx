@@ -32,6 +32,7 @@ export function SessionPlansButton({ session }: { session: InstructorSession }) 
     <Button
       kind="quiet"
       icon="clock"
+      opensDialog
       onClick={() => {
         session.sheet.value = 'session'
       }}

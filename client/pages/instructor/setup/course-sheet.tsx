@@ -42,7 +42,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
     void session.command({ kind: 'session', plan })
   }
   return (
-    <Dialog title={texts.title} closeLabel={directTexts.close} onClose={onClose}>
+    <Dialog name="course" title={texts.title} closeLabel={directTexts.close} onClose={onClose}>
       {/* Submitting a `dialog` form closes the dialog and restores the focus. Enter on a mission also submits it. */}
       <form class="course-sheet" method="dialog" onSubmit={() => onConfirm(selectedEntry.id)}>
         <CourseMap

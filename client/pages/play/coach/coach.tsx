@@ -76,7 +76,7 @@ function Steps({ index, count }: { index: number; count: number }) {
           <i class={step <= index ? 'is-reached' : undefined} />
         ))}
       </span>
-      {texts.progress(index + 1, count)}
+      <span class="coach-step-count">{texts.progress(index + 1, count)}</span>
     </p>
   )
 }
@@ -124,6 +124,10 @@ export function Coach({ mission, role, onDone }: CoachProps) {
   const isPlaying = progress.frameIndex !== null && !isSolved
   const hasPicked = progress.frameIndex !== null || progress.undoneIds.length > 0
   const rightLabel = situation.options.find(({ id }) => id === lesson.rightOption)?.label ?? ''
+  // On a page that scrolls, each lesson starts with the board in view.
+  useEffect(() => {
+    scrollTo(0, 0)
+  }, [index])
   // The pressed option is gone, and the keyboard focus would be lost with it.
   useEffect(() => {
     if (isSolved) document.querySelector<HTMLElement>('.decision-option')?.focus({ preventScroll: true })
@@ -156,25 +160,25 @@ export function Coach({ mission, role, onDone }: CoachProps) {
         )
       }
       tools={
-        <button type="button" class="play-tool coach-skip" onClick={onDone}>
-          {texts.skip}
-        </button>
+        <>
+          <Steps index={index} count={lessons.length} />
+          <button type="button" class="play-tool coach-skip" onClick={onDone}>
+            {texts.skip}
+          </button>
+        </>
       }
       board={
-        <div class="coach">
-          <LiveBoard
-            draw={(size, explored) => drawLesson(prepared, progress, { size, explored })}
-            resetKey={JSON.stringify([index, progress])}
-            packets={() => packets.at(performance.now())}
-            nowMs={() => performance.now()}
-            theme={loadTheme()}
-            isDisabled={isPlaying}
-            onAction={act}
-          />
-          <RemarkBox remark={remarkOf(prepared, progress, index === 0)} />
-        </div>
+        <LiveBoard
+          draw={(size, explored) => drawLesson(prepared, progress, { size, explored })}
+          resetKey={JSON.stringify([index, progress])}
+          packets={() => packets.at(performance.now())}
+          nowMs={() => performance.now()}
+          theme={loadTheme()}
+          isDisabled={isPlaying}
+          onAction={act}
+        />
       }
-      left={<Steps index={index} count={lessons.length} />}
+      remark={<RemarkBox remark={remarkOf(prepared, progress, index === 0)} />}
       card={
         <DecisionCard
           cardKey={`lesson ${index + 1}`}

@@ -14,6 +14,7 @@ import { Icon } from '../../../components/icon.tsx'
 import { BoardPicture } from '../../../components/stage/board-picture.tsx'
 import { describeViolation } from '../../../localized/fact-text.ts'
 import { resultText } from '../../../localized/result-text.ts'
+import { readableArea } from '../../../stage/board/fit.ts'
 import { texts } from '../../../texts/student-debrief.ts'
 import { MissionMetrics } from '../round/policy.tsx'
 
@@ -111,7 +112,7 @@ export function DecisionReview({ play, review, names, panelIndex, onSelectPanel 
             <h3>
               <i aria-hidden="true">{index + 1}</i> {headingOf(panel)}
             </h3>
-            <div class="debrief-picture">
+            <div class="debrief-picture" style={readableArea(COMPACT_BOARD)}>
               <BoardPicture board={explanation[panel].board} size={COMPACT_BOARD} />
               {panel === 'truth' && <i class="debrief-fog" />}
             </div>
@@ -157,7 +158,7 @@ export function MetricsReview({ mission, debrief, names }: { mission: Mission; d
       </h2>
       <div class="debrief-measured">
         {finalSelf !== null && (
-          <div class="debrief-picture">
+          <div class="debrief-picture" style={readableArea(COMPACT_BOARD)}>
             <BoardPicture board={mission.play.board(finalSelf, context)} size={COMPACT_BOARD} />
           </div>
         )}

@@ -15,6 +15,7 @@ import type { BoardContext } from '#shared/sim/model/view/play.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Dialog } from '../../../components/dialog.tsx'
+import { useMediaQuery } from '../../../components/hooks/use-media-query.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../../components/position/closing.tsx'
 import { texts as common } from '../../../texts/common.ts'
@@ -41,7 +42,7 @@ const REPLAY_LEAD_IN_MS = 3_000
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
 /** Matches the screens on which `student-debrief.css` shows one panel at a time. */
-const ONE_PANEL_QUERY = '(max-width: 47.5em), (max-width: 56.25em) and (orientation: portrait)'
+const ONE_PANEL_QUERY = '(max-width: 63.25em)'
 
 export interface StudentDebriefProps {
   mission: Mission
@@ -81,7 +82,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const [seenReviewIndex, setSeenReviewIndex] = useState<number | null>(null)
   const recordings = useMemo(() => [recording], [recording])
   const position = findStartPosition(mission, recording.header.settings.position)
-  const size = matchMedia(ONE_PANEL_QUERY).matches ? COMPACT_BOARD : WIDE_BOARD
+  const isOnePanel = useMediaQuery(ONE_PANEL_QUERY)
+  const size = isOnePanel ? COMPACT_BOARD : WIDE_BOARD
   const illustrations = play.illustrate?.(size, recording.header.settings.position) ?? []
   const steps: Step[] = [
     'review',
@@ -106,7 +108,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const screenRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
     scrollTo(0, 0)
-    if (overlay === null) screenRef.current?.focus()
+    if (overlay === null) screenRef.current?.focus({ preventScroll: true })
   }, [stepIndex, overlay === 'retry'])
 
   if (overlay === 'retry' && script !== null) {
@@ -119,7 +121,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   }
 
   function advance(): void {
-    const hasHiddenPanel = review !== undefined && panelIndex < PANELS.length - 1 && matchMedia(ONE_PANEL_QUERY).matches
+    const hasHiddenPanel = review !== undefined && panelIndex < PANELS.length - 1 && isOnePanel
     if (step === 'review' && hasHiddenPanel) return setPanelIndex(panelIndex + 1)
     setSeenReviewIndex(reviewIndex)
     setStepIndex(stepIndex + 1)
@@ -199,14 +201,19 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
             <button type="button" onClick={() => props.onReplay(replayHash)}>
               {texts.replay}
             </button>
-            <button type="button" class="debrief-more" onClick={() => setOverlay('details')}>
+            <button type="button" class="debrief-more" aria-haspopup="dialog" onClick={() => setOverlay('details')}>
               {describeDetailsLink(debrief)}
             </button>
           </div>
         </footer>
       </div>
       {overlay === 'details' && (
-        <Dialog title={texts.details.title} closeLabel={common.close} onClose={() => setOverlay(null)}>
+        <Dialog
+          name="round-details"
+          title={texts.details.title}
+          closeLabel={common.close}
+          onClose={() => setOverlay(null)}
+        >
           <div class="debrief-details">
             <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />
             {props.extras}

@@ -102,7 +102,7 @@ function usePressGuard(buttons: string) {
   return { guard, isReady: readyButtons === buttons }
 }
 
-/** Shows one decision: its deadline, the facts, one rule, and options that look alike. Its size never changes. */
+/** Shows one decision: its deadline, the facts, one rule, and options that look alike. */
 export function DecisionCard(props: DecisionCardProps) {
   const { cardKey, facts, rule, feedback = null, deadline = null, options, onPress, hasKeys = true } = props
   const { guard, isReady } = usePressGuard(JSON.stringify([cardKey, hasKeys, ...options.map(({ id }) => id)]))

@@ -1,5 +1,7 @@
 import type { ComponentChildren } from 'preact'
+import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { Wordmark } from '../../../components/stage/brand.tsx'
+import { readableArea } from '../../../stage/board/fit.ts'
 
 export interface PlayLayoutProps {
   /** The mission's title. Only the part before a colon is shown. */
@@ -13,7 +15,9 @@ export interface PlayLayoutProps {
   board: ComponentChildren
   /** Positioned absolutely over the board. It never covers the bar or the dock. */
   overlay?: ComponentChildren
-  /** Beside the card, or in a strip above it on an upright screen. */
+  /** Stands above the card, so that it never hides the board. */
+  remark?: ComponentChildren
+  /** Beside the card, or in a strip above it on a small or upright screen. */
   left?: ComponentChildren
   card: ComponentChildren
   right?: ComponentChildren
@@ -23,11 +27,12 @@ export interface PlayLayoutProps {
   isCardWide?: boolean
 }
 
-/** Lays out a play screen in three bands: the bar, the board and the dock. Only the board changes its height. */
+/** Lays out a play screen: the bar, the board, and the dock with the card, which is below or beside the board. */
 export function PlayLayout(props: PlayLayoutProps) {
   const { title, goal, isFrozen = false, isCardWide = false } = props
+  const hasSides = !isCardWide && props.left !== undefined
   return (
-    <div class={isFrozen ? 'play-screen is-frozen' : 'play-screen'}>
+    <div class={isFrozen ? 'play-screen is-frozen' : 'play-screen'} style={readableArea(COMPACT_BOARD)}>
       <header class="play-bar">
         <div class="play-bar-start">
           <Wordmark />
@@ -43,9 +48,10 @@ export function PlayLayout(props: PlayLayoutProps) {
           {props.overlay}
         </div>
         <div class={isCardWide ? 'play-dock is-wide' : 'play-dock'}>
-          {!isCardWide && <div class="play-dock-left">{props.left}</div>}
+          {props.remark}
+          {hasSides && <div class="play-dock-left">{props.left}</div>}
           <div class="play-dock-card">{props.card}</div>
-          {!isCardWide && <div class="play-dock-right">{props.right}</div>}
+          {hasSides && <div class="play-dock-right">{props.right}</div>}
         </div>
       </main>
     </div>

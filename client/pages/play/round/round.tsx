@@ -135,6 +135,10 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
 
   const question = student.question.value
   const isQuestionOpen = question?.open === true
+  // On a page that scrolls, the round starts with the board in view, and so does a question, which covers the board.
+  useEffect(() => {
+    if (!isReadOnly) scrollTo(0, 0)
+  }, [isQuestionOpen])
   const questionGuard = useMemo(createPressGuard, [])
   useLayoutEffect(() => questionGuard.show(String(isQuestionOpen && question.n), performance.now()))
   useShortcutKeys(event => {

@@ -50,7 +50,14 @@ function FullScreenDialog({ onClose, children }: { onClose(): void; children: pr
     dialog.current?.focus()
   }, [])
   return (
-    <dialog class="shown" ref={dialog} tabIndex={-1} aria-label={texts.student.label} onClose={onClose}>
+    <dialog
+      data-dialog="slide"
+      class="shown"
+      ref={dialog}
+      tabIndex={-1}
+      aria-label={texts.student.label}
+      onClose={onClose}
+    >
       {children}
       <Button kind="quiet" icon="left" onClick={onClose}>
         {texts.student.hide}

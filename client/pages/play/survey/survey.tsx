@@ -50,13 +50,18 @@ function SurveyDialog({
   if (!isOpen)
     return isDone ? null : (
       <aside class="survey-key" aria-label={title}>
-        <Button kind={survey.stage === 'open' ? 'primary' : 'plain'} icon="help" onClick={() => setIsOpen(true)}>
+        <Button
+          kind={survey.stage === 'open' ? 'primary' : 'plain'}
+          icon="help"
+          opensDialog
+          onClick={() => setIsOpen(true)}
+        >
           {title}
         </Button>
       </aside>
     )
   return (
-    <Dialog title={title} closeLabel={all.close} onClose={dismiss}>
+    <Dialog name="survey" title={title} closeLabel={all.close} onClose={dismiss}>
       {survey.stage === 'solved' ? (
         <Solutions correctOptions={survey.right} />
       ) : isDone ? (

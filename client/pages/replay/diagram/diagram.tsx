@@ -17,6 +17,7 @@ import { defaultRange, fullRange, panRange, zoomRange } from '../../../model/dia
 import { pathToHops } from '../../../model/diagram/causal-path.ts'
 import type { ReplayRound, ViolationWalkthrough } from '../../../model/replay/replay.ts'
 import { readPalette } from '../../../stage/palette.ts'
+import { readFontScale } from '../../../style/rem.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DiagramToolbar } from './toolbar.tsx'
 import './diagram.css'
@@ -259,8 +260,9 @@ export function Diagram({
     }
   }, [shouldFocusSearch])
   const pointer = useDiagramPointer({ scene, geometry, setView, onSeek, onFact })
+  const fontScale = useMemo(readFontScale, [width])
   const isNarrow =
-    width - (hasSwitch ? VIEW_SWITCH_PX : 0) <
+    width / fontScale - (hasSwitch ? VIEW_SWITCH_PX : 0) <
     TOOLBAR_PX + nodes.length * NODE_BUTTON_PX + Object.keys(round.mission.protocol.messages).length * KIND_BUTTON_PX
   const hoveredFact = pointer.hover === null ? undefined : facts[pointer.hover.fact]
 

@@ -38,7 +38,7 @@ export function MomentsDialog({
 }: MomentsDialogProps) {
   const [predictions] = useState(getCrashPredictions)
   return (
-    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="moments" title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>
         <h3>
           {texts.bookmarks} <small>{texts.keys}</small>

@@ -32,7 +32,7 @@ export function ShareRoundDialog({ id, info, text, name, onClose }: ShareRoundDi
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
   return (
-    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="share-round" title={texts.title} closeLabel={texts.close} onClose={onClose}>
       {id !== null && (
         <section class="share-part">
           <h3>{texts.link}</h3>

@@ -60,10 +60,12 @@ export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
               {texts.tools.report}
             </a>
           )}
-          <ToolButton label={texts.tools.compare} onClick={() => onSheet('compare')} />
-          <ToolButton label={texts.links.button} onClick={() => onSheet('share')} />
-          <ToolButton label={texts.save.button} onClick={() => onSheet('save')} />
-          <ToolButton label={texts.projector.button} onClick={page.toggleProjector} />
+          <DialogButton label={texts.tools.compare} onClick={() => onSheet('compare')} />
+          <DialogButton label={texts.links.button} onClick={() => onSheet('share')} />
+          <DialogButton label={texts.save.button} onClick={() => onSheet('save')} />
+          <button type="button" class="button replay-tool" onClick={page.toggleProjector}>
+            {texts.projector.button}
+          </button>
           <FilePicker label={texts.open.other} kind="button replay-tool" onFile={onFile} />
         </>
       }
@@ -71,9 +73,9 @@ export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
   )
 }
 
-function ToolButton({ label, onClick }: { label: string; onClick: () => void }) {
+function DialogButton({ label, onClick }: { label: string; onClick: () => void }) {
   return (
-    <button type="button" class="button replay-tool" onClick={onClick}>
+    <button type="button" class="button replay-tool" aria-haspopup="dialog" onClick={onClick}>
       {label}
     </button>
   )

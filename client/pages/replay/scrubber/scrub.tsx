@@ -92,7 +92,7 @@ export function Scrubber({
             <span class="sr-only">{texts.nextSpeed} </span>
             {speed}x
           </button>
-          <IconButton icon="flag" label={texts.moments} onPress={onMoments} />
+          <IconButton icon="flag" label={texts.moments} opensDialog onPress={onMoments} />
           <span class="scrub-fact">{index < 0 ? texts.start : texts.fact(index)}</span>
         </div>
       </div>
@@ -139,9 +139,23 @@ export function Scrubber({
   )
 }
 
-function IconButton({ icon, label, onPress }: { icon: IconName; label: string; onPress: () => void }) {
+interface IconButtonProps {
+  icon: IconName
+  label: string
+  opensDialog?: true
+  onPress: () => void
+}
+
+function IconButton({ icon, label, opensDialog, onPress }: IconButtonProps) {
   return (
-    <button type="button" class="scrub-key" aria-label={label} title={label} onClick={onPress}>
+    <button
+      type="button"
+      class="scrub-key"
+      aria-label={label}
+      title={label}
+      aria-haspopup={opensDialog && 'dialog'}
+      onClick={onPress}
+    >
       <Icon name={icon} />
     </button>
   )

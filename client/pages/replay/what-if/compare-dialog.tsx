@@ -38,7 +38,7 @@ export function CompareRoundsDialog({ round, id, info, onCompare, onClose }: Com
     .filter(cluster => cluster.id !== id)
     .toSorted((a, b) => Number(b.sameSeed) - Number(a.sameSeed))
   return (
-    <Dialog title={texts.head} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="compare" title={texts.head} closeLabel={texts.close} onClose={onClose}>
       <p>{texts.description}</p>
       {others.length > 0 && (
         <ul class="compare-list">

@@ -53,7 +53,7 @@ export function ComposeWhatIfDialog({ round, atMs, node, decisions, onDone, onCl
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
   const add = (part: Alternative): void => setParts(current => addAlternativePart(current, part))
   return (
-    <Dialog title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="compose" title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
       <SegmentedControl
         label={texts.what}
         value={kind}

@@ -53,6 +53,7 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
         <svg
           width={width}
           height={height}
+          viewBox={`0 0 ${width} ${height}`}
           role="img"
           aria-label={
             first === undefined || last === undefined ? texts.none : texts.curveLabel(first.percent, last.percent)

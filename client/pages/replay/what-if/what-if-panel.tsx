@@ -159,7 +159,7 @@ export function WhatIfPanel({
           >
             {texts.open}
           </Button>
-          <Button icon="plus" onClick={onCompose}>
+          <Button icon="plus" opensDialog onClick={onCompose}>
             {texts.other}
           </Button>
         </div>

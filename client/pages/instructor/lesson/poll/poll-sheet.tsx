@@ -31,6 +31,7 @@ export function PollSheet({
   return (
     <div class="ask">
       <Dialog
+        name="poll"
         title={question === null ? (inRound ? t.title : t.sendAfter) : question.open ? t.open : t.closed}
         closeLabel={texts.close}
         onClose={() => {

@@ -66,6 +66,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
   }
   return (
     <Dialog
+      name="plans"
       key={edited === null}
       title={edited === null ? texts.label : texts.edit.title}
       closeLabel={directTexts.close}

@@ -1,0 +1,12 @@
+import { useEffect, useMemo, useState } from 'preact/hooks'
+
+/** Tracks whether a media query matches, for example while a phone is rotated. */
+export function useMediaQuery(query: string): boolean {
+  const list = useMemo(() => matchMedia(query), [query])
+  const [, setLastChange] = useState<Event | null>(null)
+  useEffect(() => {
+    list.addEventListener('change', setLastChange)
+    return () => list.removeEventListener('change', setLastChange)
+  }, [list])
+  return list.matches
+}
