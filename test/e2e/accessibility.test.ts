@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { isMissing } from '../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import { findLayoutProblems } from '../shots/layout-problems.ts'
 import { setUpApp } from './browser.ts'
 import { openCoach, skipCoach, skipCoachButton, waitForDebrief, waitForRound, readSeatLink } from './student/steps.ts'
 import { showAdvanced } from './instructor/steps.ts'
@@ -12,33 +13,9 @@ import { openFault } from './instructor/round-steps.ts'
 /** 1366x768 at 200%. */
 const ZOOMED_VIEWPORT = { width: 683, height: 384 }
 
-/** Returns the controls that cannot be reached, because they are clipped outside any scroll container or covered. */
-function findUnreachableControls(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
-    const problems: string[] = []
-    const root = document.documentElement
-    const dialog = document.querySelector('dialog[open]')
-    if (root.scrollWidth > root.clientWidth + 1) problems.push(`the page scrolls sideways: ${root.scrollWidth} px`)
-    for (const element of (dialog ?? document).querySelectorAll(
-      'button, a[href], select, input:not([type=file], .code-field)',
-    )) {
-      if (
-        !element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true }) ||
-        element.closest('.sr-only, [inert]') !== null
-      )
-        continue
-      element.scrollIntoView({ block: 'center', inline: 'center' })
-      const { left, right, top, bottom } = element.getBoundingClientRect()
-      const hit = document.elementFromPoint((left + right) / 2, (top + bottom) / 2)
-      if (hit === null || !(element.contains(hit) || hit.contains(element)))
-        problems.push(
-          `${element.tagName.toLowerCase()}.${element.className} "${(element.textContent ?? '').trim().slice(0, 30)}"`,
-        )
-    }
-    scrollTo(0, 0)
-    return problems
-  })
-}
+/** Returns the layout problems of controls. Those of text are checked in test/e2e/layout, where rounds are paused. */
+const findUnreachableControls = async (page: Page): Promise<string[]> =>
+  (await findLayoutProblems(page)).filter(problem => /^scrolls|^[\w ]+: (\S+ )?(button|a|select|input)\b/.test(problem))
 
 const findLongAnimations = (page: Page): Promise<string[]> =>
   page.evaluate(() =>
@@ -61,41 +38,41 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       const student = await app.visit('/')
       await student.setViewportSize(ZOOMED_VIEWPORT)
       await student.getByRole('heading', { name: 'Learn distributed systems' }).waitFor()
-      expect(await findUnreachableControls(student)).toEqual([])
+      await expect.poll(() => findUnreachableControls(student)).toEqual([])
       await student.emulateMedia({ reducedMotion: 'reduce' })
       await student.locator('.code-field').fill(code)
       await student.getByText('Nobody is here yet.').waitFor()
       await student.getByRole('button', { name: 'Join the class' }).click()
       await student.getByText('You are A.').waitFor()
-      expect(await findUnreachableControls(student)).toEqual([])
+      await expect.poll(() => findUnreachableControls(student)).toEqual([])
       const instructorView = await app.visit(`/instructor#${code}.${secret}`)
       await instructorView.emulateMedia({ reducedMotion: 'reduce' })
       await instructorView.setViewportSize(ZOOMED_VIEWPORT)
       await instructorView.getByText('1 student has joined').waitFor()
-      expect(await findUnreachableControls(instructorView)).toEqual([])
+      await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])
       const instructor = await joinAt(app.served.url, code, { role: 'instructor', secret, device: 'comfort' })
       await expectOk(
         instructor.command({ kind: 'set-up', missionId: 'election', level: 'L1', clusterSize: 5, minutes: 10 }),
       )
       await expectOk(instructor.command({ kind: 'brief' }))
       await openCoach(student)
-      expect(await findUnreachableControls(student)).toEqual([])
+      await expect.poll(() => findUnreachableControls(student)).toEqual([])
       await skipCoach(student)
       await student.getByText('Your mission').waitFor()
-      expect(await findUnreachableControls(student)).toEqual([])
+      await expect.poll(() => findUnreachableControls(student)).toEqual([])
       await expectOk(instructor.command({ kind: 'start', chaos: false }))
       await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
       await waitForRound(student)
       await instructorView.locator('.instructor-view').waitFor()
-      expect(await findUnreachableControls(instructorView)).toEqual([])
+      await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])
       await openFault(instructorView, 'latency')
       await instructorView.getByRole('button', { name: 'Start', exact: true }).waitFor()
-      expect(await findUnreachableControls(instructorView)).toEqual([])
+      await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])
       await instructorView.getByRole('button', { name: 'Start', exact: true }).click()
       await instructorView.locator('.stage-fault').first().waitFor()
       await student.locator('.decision-option').first().waitFor()
-      expect(await findUnreachableControls(student)).toEqual([])
-      expect(await findUnreachableControls(instructorView)).toEqual([])
+      await expect.poll(() => findUnreachableControls(student)).toEqual([])
+      await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])
       for (const page of [student, instructorView]) await expect.poll(() => findLongAnimations(page)).toEqual([])
       await expectOk(instructor.command({ kind: 'end' }))
       await waitForDebrief(student)
@@ -103,19 +80,19 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
       await expect.poll(() => findUnreachableControls(student)).toEqual([])
       await showAdvanced(instructorView)
       await instructorView.getByText('Watch', { exact: true }).first().waitFor()
-      expect(await findUnreachableControls(instructorView)).toEqual([])
+      await expect.poll(() => findUnreachableControls(instructorView)).toEqual([])
       const replay = await app.visit(
         (await instructorView.getByText('Watch', { exact: true }).first().getAttribute('href')) ?? '',
       )
       await replay.setViewportSize(ZOOMED_VIEWPORT)
       await replay.locator('.replay').waitFor()
-      expect(await findUnreachableControls(replay)).toEqual([])
+      await expect.poll(() => findUnreachableControls(replay)).toEqual([])
       const report = await app.visit(
         (await instructorView.getByRole('link', { name: 'Report on' }).first().getAttribute('href')) ?? '',
       )
       await report.setViewportSize(ZOOMED_VIEWPORT)
       await report.locator('.report-seats').waitFor()
-      expect(await findUnreachableControls(report)).toEqual([])
+      await expect.poll(() => findUnreachableControls(report)).toEqual([])
     },
   )
 

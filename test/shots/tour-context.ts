@@ -1,13 +1,12 @@
 import type { Browser, Page } from 'playwright-core'
 import type { TestPage } from '../server/harness/classroom.ts'
-
-export type Viewport = { width: number; height: number }
+import type { Screen } from './layout-problems.ts'
 
 export interface TourContext {
   browser: Browser
   url: string
   /** Makes a stop. The arguments are the fields of `TourStop`. */
-  capture(name: string, page: Page, forbidScroll?: boolean, sizes?: readonly Viewport[]): Promise<void>
+  capture(name: string, page: Page, forbidScroll?: boolean, sizes?: readonly Screen[]): Promise<void>
   /** Whether stops with this name prefix are selected, so that expensive setup for others can be skipped. */
   wants(name: string): boolean
   /** Opens a page in a new, isolated browser context. */

@@ -1,4 +1,7 @@
-import type { ClassTourContext, TourContext, Viewport } from './tour-context.ts'
+import type { ClassTourContext, TourContext } from './tour-context.ts'
+import type { Screen } from './layout-problems.ts'
+import { tourIdleClass, tourRareDialogs } from './tour-idle-class.ts'
+import { tourSmallScreens } from './tour-small-screens.ts'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
@@ -34,7 +37,7 @@ export interface TourStop {
   /** True if the page must fit without scrolling. */
   forbidScroll: boolean
   /** The sizes that the page is designed for, if they differ from the usual ones. */
-  sizes: readonly Viewport[] | undefined
+  sizes: readonly Screen[] | undefined
 }
 export type StopHandler = (stop: TourStop) => Promise<void>
 
@@ -59,6 +62,9 @@ const PARTS = {
   term: tourTerm,
   grades: tourGrading,
   homework: tourHomework,
+  idle: tourIdleClass,
+  dialogs: tourRareDialogs,
+  small: tourSmallScreens,
 }
 export type TourPart = keyof typeof PARTS
 export const ALL_TOUR_PARTS = Object.keys(PARTS) as TourPart[]

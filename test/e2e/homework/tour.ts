@@ -43,4 +43,5 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   await capture('homework-set', instructor, true)
   await press(instructor, 'Set it, and show its address')
   await instructor.getByText('The grade depends on decision quality').waitFor()
+  await capture('homework-address', instructor)
 }

@@ -6,10 +6,10 @@ import type { TourContext } from '../tour-context.ts'
  */
 export async function tourCards({ capture, visit }: TourContext): Promise<void> {
   const page = await visit('/cards')
-  await page.getByRole('link', { name: '8. CAP' }).waitFor()
+  await page.locator('.cards-name a[href="#cap"]').waitFor()
   await capture('cards-all', page)
-  await page.getByRole('link', { name: '8. CAP' }).click()
-  await page.getByText('Card 8 of').waitFor()
+  await page.locator('.cards-name a[href="#cap"]').click()
+  await page.getByText(/Card \d+ of/).waitFor()
   await capture('cards-one', page, true)
   await page.getByRole('link', { name: 'To read' }).click()
   await page.getByRole('heading', { name: 'To read', level: 1 }).waitFor()

@@ -2,12 +2,12 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import type { TourContext } from '../tour-context.ts'
-import { showClassActions } from '../../e2e/instructor/steps.ts'
+import { showClassActions, showDrawerSection } from '../../e2e/instructor/steps.ts'
 
 const STUDENTS = 14
 const SUBMISSION_COUNT = 11
 
-/** Tours the grading page: empty, partly graded, in Spanish with the light theme, and restoring a lost seat. */
+/** Tours the grading page: empty, partly graded, in Spanish with the light theme, and the students. */
 export async function tourGrading({ url, capture, visit }: TourContext): Promise<void> {
   const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
   const { code, secret } = opened
@@ -44,11 +44,10 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.getByText('Según la hoja:').waitFor()
   await capture('grades-sheet-light-es', page, true)
   await page.getByRole('radio', { name: 'Estudiantes' }).click()
-  await page.getByRole('button', { name: 'Devolver el puesto' }).first().click()
-  await page.getByRole('button', { name: 'Crear el enlace' }).click()
-  await page.getByText('Se muestra una sola vez').waitFor()
-  await capture('grades-seat', page)
+  await page.locator('li [aria-haspopup]').first().waitFor()
+  await capture('grades-students', page)
   await page.goto(`${url}/instructor?lang=es#${code}`)
+  await showDrawerSection(page, 'Clase')
   await page.getByRole('link', { name: 'Calificaciones' }).waitFor()
   await capture('grades-way-es', page)
 }
