@@ -29,7 +29,7 @@ export function takeClassFromUrl(): { code: string; secret: string | null } | nu
 }
 
 /** The class that the page shows, or null if its URL names none. */
-export const currentClass = signal(takeClassFromUrl())
+export const currentClass = signal(typeof document === 'undefined' ? null : takeClassFromUrl())
 
 /** Goes to a class without putting its secret in a URL, which the browser's history would record. */
 export function enterClass(code: string, secret: string): void {
