@@ -51,6 +51,16 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     const page = await app.visit('/solo?mission=heartbeat&level=L1&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
+    // The network can be idle between downloading the preloaded modules and importing them, so wait for the imports.
+    await page.waitForFunction(() => {
+      const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
+      const imported = requests.filter(({ initiatorType }) => initiatorType !== 'fetch').map(({ name }) => name)
+      return (
+        /round-module/.test(imported.join()) &&
+        /mount-board/.test(imported.join()) &&
+        requests.every(({ name }) => !name.includes('/assets/') || imported.includes(name))
+      )
+    })
     await page.waitForLoadState('networkidle')
     const requestedUrls: string[] = []
     page.on('request', request => requestedUrls.push(request.url()))
