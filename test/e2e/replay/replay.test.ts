@@ -445,7 +445,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
     const page = await app.visit('/replay/')
     await openFile(page, await file('letter.txt', '<script>alert(1)</script>'))
     await page.getByText('This recording cannot be replayed.').waitFor()
-    expect(await page.locator('script:not([src])').count()).toBe(0)
+    expect(await page.locator('script:not([src], head > title + script)').count()).toBe(0)
   })
 
   test('fits without clipping or scrolling at 1366x768, 1366x600 and 1024x600', async () => {

@@ -239,9 +239,9 @@ describe.skipIf(!hasPostgres)('restoring into a PostgreSQL database that has cla
     const place = { NETSPLIT_DATA: '', DATABASE_URL: database.url().replace('/postgres?', '/documented?') }
     const commands = codeBlocks(documentAt('docs/operators/backup.md')).flatMap(({ code }) => code.split('\n'))
     const shell = (program: string): number | null =>
-      spawnSync('sh', ['-c', commands.find(line => line.startsWith(program)) ?? 'false'], {
+      spawnSync('sh', ['-c', commands.find(line => line.includes(program)) ?? 'false'], {
         cwd: home,
-        env: { ...place, PATH: `${postgresFolder()}:${process.env['PATH']}` },
+        env: { ...place, HOME: home, PATH: `${postgresFolder()}:${process.env['PATH']}` },
       }).status
     await addClass(place, 'Early')
     expect(shell('pg_dump')).toBe(0)

@@ -39,6 +39,7 @@ export const pages: Attack = {
         const page = await context.newPage()
         collectForeignRequests(page, url, foreignRequests)
         await page.goto(url + path)
+        await page.locator('#app > :not(.not-running)').first().waitFor({ state: 'attached' })
         await page.waitForTimeout(SETTLE_MS)
         return page
       }
@@ -65,6 +66,8 @@ export const pages: Attack = {
       await expectOk(instructor.command({ kind: 'message', student: null, text: TEXT }))
       await expectOk(instructor.command({ kind: 'ask', text: TEXT, options: [NAME, 'No'] }))
       await student.waitForTimeout(SETTLE_MS)
+      for (const [, page] of open)
+        await page.getByText('<img src=').or(page.locator('img[src*="//"]')).first().waitFor({ state: 'attached' })
       for (const [path, page] of open) await checkPage(page, path)
       await expectOk(instructor.command({ kind: 'end' }))
       const {
