@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { ClassWork } from '#shared/wire/work.ts'
 import { isMissing } from '../../needs.ts'
-import { createTestClass, expectOk, openClassAt } from '../../server/harness/classroom.ts'
+import { createTestClass, expectOk, factsOf, openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { setUpApp } from '../browser.ts'
@@ -78,7 +78,11 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
     await expectText('.live-board-canvas canvas')
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await expectText('[data-ready] .decision-option')
-    await expectText('.round-timer', /[0-3]:\d\d/, () => browser.press('1'))
+    const makeMove = async (): Promise<boolean> => {
+      await browser.press('1')
+      return factsOf(instructor, 0).some(fact => fact.kind === 'acted' && fact.node === 'A' && fact.rule === null)
+    }
+    await expect.poll(makeMove, { interval: 500 }).toBe(true)
     await expectOk(instructor.command({ kind: 'end' }))
     await expectText('.debrief-headline')
     await expectText('.work-link')
