@@ -1,4 +1,5 @@
 import '../../style/index.css'
+import '../../style/timeline.css'
 import './instructor.css'
 import '../../style/fault-fields.css'
 import './round/index.css'

@@ -1,4 +1,5 @@
 import '../../style/index.css'
+import '../../style/timeline.css'
 import '../play/style/index.css'
 import '../../style/fault-fields.css'
 import './index.css'

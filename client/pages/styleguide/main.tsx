@@ -1,4 +1,5 @@
 import '../../style/index.css'
+import '../../style/timeline.css'
 import '../../style/styleguide.css'
 import { signal } from '@preact/signals'
 import {
