@@ -1,7 +1,8 @@
 import { download } from './download.ts'
 
 /** Tests whether a URL belongs to the build. Hosts and browser extensions add files of their own to a page. */
-export const isAsset = (url: string): boolean => url.startsWith(`${location.origin}/`) && url.includes('/assets/')
+export const isAsset = (url: string): boolean =>
+  url.startsWith(`${location.origin}/`) && (import.meta.env.DEV || url.includes('/assets/'))
 
 /** Returns the URL that a script or link element loads, or '' for anything else. */
 export const fileOf = (element: unknown): string =>
