@@ -15,6 +15,11 @@ export interface AttackOutcome {
  * Longest acceptable response time for the bystanders. A page drops its connection after a little over twice as long.
  */
 const BYSTANDER_LATENCY_MS_MAX = 2_500
+/**
+ * Number of classes after which the server is replaced. All attacks come from one address, which may open 60 classes in
+ * five minutes, so this leaves 20 for any attack.
+ */
+const CLASSES_PER_SERVER = 40
 
 /** A server with a bystander class, against which attacks run one at a time. */
 export class AttackHarness {
@@ -35,6 +40,7 @@ export class AttackHarness {
    * unaffected. An error in the attack becomes the outcome's `summary`.
    */
   async run(attack: Attack, frames: number): Promise<AttackOutcome> {
+    if (this.#target.openedClassCount >= CLASSES_PER_SERVER) await this.#restart()
     const extraServers: TargetServer[] = []
     const startServer = async (folder?: string, heapMb?: number): Promise<TargetServer> => {
       const server = await TargetServer.start(folder, heapMb)
@@ -72,7 +78,7 @@ export class AttackHarness {
     }
   }
 
-  /** Replaces the server, whose state is unknown after a successful attack. */
+  /** Replaces the server and its bystanders. After a successful attack, the old server's state is unknown. */
   async #restart(): Promise<void> {
     await this.close()
     this.#target = await TargetServer.start()

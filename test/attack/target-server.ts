@@ -63,6 +63,10 @@ export class TargetServer {
   get output(): string {
     return this.#output()
   }
+  /** The number of classes that the server has logged as opened. */
+  get openedClassCount(): number {
+    return this.output.match(/A class was opened/g)?.length ?? 0
+  }
   get alive(): boolean {
     return this.#child.exitCode === null && this.#child.signalCode === null
   }

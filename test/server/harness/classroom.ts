@@ -142,6 +142,7 @@ export async function openClassAt(url: string, title = 'Distributed systems', he
     headers: { 'content-type': 'application/json', ...headers },
     body: JSON.stringify({ title }),
   })
+  if (!response.ok) throw new Error(`the server opened no class: ${response.status} ${await response.text()}`)
   return (await response.json()) as CreatedClass
 }
 
