@@ -21,7 +21,7 @@ jobs:
       image: node:20-bookworm
       # Reaps the processes that the crash tests kill.
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
