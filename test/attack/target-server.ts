@@ -48,7 +48,8 @@ export class TargetServer {
     const child = fork(MAIN, [], {
       execArgv: [...serverFlags, ...heap, '--expose-gc', '--import', PROBE],
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder, ...settings },
+      // The test runner sets a quieter level, but the attacks read the log as production writes it.
+      env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: folder, LOG_LEVEL: 'info', ...settings },
     })
     let output = ''
     for (const stream of [child.stdout, child.stderr])
