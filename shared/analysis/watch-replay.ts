@@ -13,7 +13,7 @@ const SLICE_MS = 1_000
 /**
  * Replays a recording up to `endMs` for a watcher that reads the simulation's state as well as its facts, and returns
  * the watcher. Each `next()` covers at most one simulated second. A damaged recording is replayed up to the damage.
- * Later inputs are ignored, so the `endMs` of a replay that stopped at `REPLAY_FACTS_MAX` limits this one as well.
+ * Inputs after `endMs` are ignored. Facts are not limited here: for an untrusted file, pass the `endMs` of `replay()`.
  */
 export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
   { header, entries }: Recording,
