@@ -5,7 +5,7 @@ import { reloadUnlessRecent } from '../page/auto-reload.ts'
 import { onStall } from './download.ts'
 import { importChunks, pendingDownloads } from './import-chunks.ts'
 import { showLoadFailure, showWaiting } from './notice.ts'
-import { listPageFiles, waitForServer } from './page-files.ts'
+import { listPageFiles, waitUntilReloadable } from './page-files.ts'
 
 /** Seconds without progress after which the page says that it is waiting. */
 const NOTICE_DELAY_S = 2
@@ -34,7 +34,7 @@ export function reloadForMissingFile(): void {
   if (isRecovering) return
   isRecovering = true
   const hideNotice = showWaiting()
-  void waitForServer().then(() => {
+  void waitUntilReloadable().then(() => {
     isRecovering = reloadUnlessRecent()
     if (isRecovering) return
     hideNotice()
@@ -52,6 +52,8 @@ export async function waitForFiles<T>(urls: readonly string[], loading: Promise<
     return await loading
   } catch (error) {
     reloadForMissingFile()
+    // The user may have caused the failure by leaving, and must then see no error.
+    await waitUntilReloadable()
     throw error
   } finally {
     stopTimer()

@@ -15,5 +15,18 @@ export const listPageFiles = (page: Document): string[] =>
     .map(fileOf)
     .filter(isAsset)
 
-/** Resolves once the server answers for this page. Reloading earlier would show the browser's error page. */
-export const waitForServer = (): Promise<unknown> => download(location.origin + location.pathname, { cache: 'reload' })
+/** Time that a navigation gets to replace the page. No event reports that one was cancelled. */
+const NAVIGATION_MS_MAX = 15_000
+
+/**
+ * Pending while the user may be leaving the page. Firefox and WebKit fail every unfinished import as soon as a
+ * navigation starts, and `stop()` or a reload would cancel that navigation.
+ */
+export let pendingNavigation: Promise<unknown> | undefined
+globalThis.addEventListener?.('beforeunload', () => {
+  pendingNavigation = new Promise(resolve => void setTimeout(resolve, NAVIGATION_MS_MAX))
+})
+
+/** Resolves once the user is not leaving, and a reload would get the page instead of the browser's error page. */
+export const waitUntilReloadable = (): Promise<unknown> =>
+  download(location.origin + location.pathname, { cache: 'reload' }).then(() => pendingNavigation)

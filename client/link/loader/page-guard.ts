@@ -5,7 +5,7 @@ import '../../texts/language.ts'
 import { getHistoryState, updateHistoryState } from '../page/history-entry.ts'
 import { STALL_S, downloadAsset, onStall, reportProgress } from './download.ts'
 import { showLoadFailure, showWaiting } from './notice.ts'
-import { fileOf, isAsset, listPageFiles, waitForServer } from './page-files.ts'
+import { fileOf, isAsset, listPageFiles, pendingNavigation, waitUntilReloadable } from './page-files.ts'
 import { takeUrlCredential } from '../page/url-credential.ts'
 
 /** Reloads in a row after which the page stops trying and offers a button. */
@@ -26,6 +26,7 @@ function stopWatching(): void {
 async function recover(): Promise<void> {
   if (!isWatching) return
   stopWatching()
+  await pendingNavigation
   // A stalled request blocks rendering, and other requests for the same file.
   stop()
   document.body ??= document.createElement('body')
@@ -35,7 +36,7 @@ async function recover(): Promise<void> {
   // The reload also replaces the names of files that an update has removed.
   await Promise.allSettled([...urls].map(url => downloadAsset(url).finally(showWaiting(url))))
   showWaiting()
-  await waitForServer()
+  await waitUntilReloadable()
   location.reload()
 }
 

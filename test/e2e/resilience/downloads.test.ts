@@ -1,14 +1,15 @@
 // One case for each way in which a file loads. `downloads.soak.ts` spoils every script request in turn.
 
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { browserPath, isMissing } from '../../needs.ts'
 import { createTestClass, startRound } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import type { ResponseFault } from '../student/blocking-proxy.ts'
 import { waitForRound } from '../student/steps.ts'
+import { marionetteDriver } from './browser-driver.ts'
 import { newIsolatedPage } from './isolated-page.ts'
-import { visitThroughProxy } from './spoiled-visit.ts'
+import { leaveDuringLoad, visitThroughProxy } from './spoiled-visit.ts'
 
 /** Spoils the `nth` request that matches. The test fails unless a later one follows. */
 function spoilOnce(pattern: RegExp, fault: ResponseFault, nth = 1): BlockingProxy['spoil'] {
@@ -45,6 +46,12 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
     ["the browser's own request for a downloaded mission", 'stalled', /\/paxos-/, 2],
   ] as const)('a student in WebKit reaches the debrief although %s is %s', async (_name, fault, pattern, nth) => {
     await visitThroughProxy(app, { engine: 'webkit', language: 'en', spoil: spoilOnce(pattern, fault, nth) })
+  })
+
+  test.skipIf(isMissing('firefox'))('Firefox leaves a page while it loads a lazy file', async () => {
+    const browser = await marionetteDriver(browserPath('firefox'))
+    onTestFinished(() => browser.close())
+    await leaveDuringLoad(app, browser, /\/chosen-cause-.{8}\.js/, 2)
   })
 
   test('the page names a stalled mission, and continues without a reload when it arrives', async () => {

@@ -1,6 +1,8 @@
-import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
+import { onTestFinished } from 'vitest'
+import { STALL_S } from '#client/link/loader/download.ts'
+import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import type { TestApp } from '../browser.ts'
-import { newContext } from '../page-pool.ts'
+import { newContext, WAIT_MS } from '../page-pool.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import { playwrightDriver } from './browser-driver.ts'
 import type { BrowserDriver } from './browser-driver.ts'
@@ -50,4 +52,26 @@ export async function visitThroughProxy(app: TestApp, { engine, language, spoil 
     await browser.close()
     proxy.stop()
   }
+}
+
+/**
+ * Opens the projector's debrief in a browser without a cache, and stalls the `nth` request that matches `file`. Then it
+ * leaves for a page that takes longer than the loader's timeout, and fails unless that page appears.
+ */
+export async function leaveDuringLoad(app: TestApp, browser: BrowserDriver, file: RegExp, nth: number): Promise<void> {
+  const { opened, instructor } = await createTestClass(app.served.url, 0)
+  await startRound(instructor)
+  await expectOk(instructor.command({ kind: 'end' }))
+  const proxy = await BlockingProxy.start(app.served.url, 'open')
+  let count = 0
+  proxy.spoil = path => (file.test(path) && ++count === nth ? 'stalled' : null)
+  proxy.headerOverrides = { 'cache-control': 'no-store' }
+  proxy.delayMs = path => (path === '/privacy' ? (STALL_S + 2) * 1_000 : 0)
+  onTestFinished(() => proxy.stop())
+  await browser.goto(
+    `${proxy.url}/projector#${opened.code}.${(await instructor.first('instructorWelcome')).links?.projector}`,
+  )
+  await until('the stalled request', () => count >= nth, WAIT_MS)
+  await browser.goto(`${proxy.url}/privacy`)
+  await createExpectText(browser)('html:has(script[src*="/privacy-"]) #app h1')
 }

@@ -8,6 +8,7 @@ import { createTestClass, expectOk, factsOf, openClassAt } from '../../server/ha
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { setUpApp } from '../browser.ts'
+import { leaveDuringLoad } from './spoiled-visit.ts'
 import { openWebKit } from './webkit.ts'
 import type { WebKit } from './webkit.ts'
 import { createExpectText, playFullRound } from './whole-round.ts'
@@ -104,6 +105,13 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
 
   test('shows the practice, replay, report, projector view and instructor view', async () =>
     playFullRound(await openStrictWebKit(), app.served.url, { endsEarly: true }))
+
+  test.each([
+    ['its script', /\/projector-.{8}\.js/, 1],
+    ['a lazy file', /\/chosen-cause-.{8}\.js/, 2],
+  ])('leaves a page without an error while it loads %s', async (_name, file, nth) =>
+    leaveDuringLoad(app, await openStrictWebKit(), file, nth),
+  )
 
   test('opens the pages that need no class, in Spanish, where every text is a download', async () => {
     const browser = await openStrictWebKit()

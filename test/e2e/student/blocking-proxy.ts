@@ -21,6 +21,10 @@ export class BlockingProxy {
   joinStatusOverride: number | null = null
   /** Chooses the fault for each HTTP request, or null to forward it. */
   spoil: (path: string) => ResponseFault | null = () => null
+  /** Headers that replace those of each forwarded response. */
+  headerOverrides: Record<string, string> = {}
+  /** Chooses how many ms the response to each HTTP request waits. */
+  delayMs: (path: string) => number = () => 0
   /** URLs requested outside `path`. */
   readonly requestsOutsidePath: string[] = []
   readonly #port: number
@@ -44,8 +48,8 @@ export class BlockingProxy {
       if (fault === 'stalled') return
       if (fault === '503') return void response.writeHead(503).end()
       const upstreamRequest = httpRequest({ host: '127.0.0.1', port, method, path, headers }, upstreamResponse => {
-        response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers)
-        if (fault === null) upstreamResponse.pipe(response)
+        response.writeHead(upstreamResponse.statusCode ?? 502, { ...upstreamResponse.headers, ...this.headerOverrides })
+        if (fault === null) setTimeout(() => upstreamResponse.pipe(response), this.delayMs(path))
         else
           upstreamResponse.once('data', (chunk: Buffer) =>
             response.write(chunk.subarray(0, chunk.length >> 1), () => response.destroy()),
