@@ -10,6 +10,8 @@ import type { Seed, NodeId, Settings, SimMs } from '../sim/model/types.ts'
 export const RECORDING_FORMAT = 'netsplit-recording/1'
 /** Maximum length of a recording, in characters. A typical round has well under one million. */
 export const RECORDING_CHARS_MAX = 64_000_000
+/** Maximum number of facts in a replay. It exceeds what a class produces in an hour. */
+export const REPLAY_FACTS_MAX = 500_000
 
 export interface RecordingHeader {
   format: typeof RECORDING_FORMAT

@@ -3,7 +3,7 @@
 // `seek.ts` uses for random access.
 
 import { faults } from '../faults/index.ts'
-import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, plannedDurationMs } from './format.ts'
+import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, REPLAY_FACTS_MAX, plannedDurationMs } from './format.ts'
 import type { RecordingEntry, RecordingHeader, Recording, SimVersions } from './format.ts'
 import { simVersionMismatch } from './header.ts'
 import { createEntryValidator, validateHeader } from './validate.ts'
@@ -16,8 +16,6 @@ import { SIM_VERSION, startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 
-/** Maximum number of facts in a replay. It exceeds what a class produces in an hour. */
-export const REPLAY_FACTS_MAX = 500_000
 /** Number of facts between checkpoints, which bounds the work that a seek has to repeat. */
 const FACTS_PER_CHECKPOINT = 1_000
 /**

@@ -1,5 +1,6 @@
 import { faultTitle } from '../../localized/fact-text.ts'
-import { isVerified, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/replay.ts'
+import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
+import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 

@@ -1,7 +1,7 @@
 // A replay can hold a limited number of facts. These checks keep a student from using up the capacity that the rest of
 // the round needs.
 
-import { REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
+import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
 /** Facts reserved for each remaining simulated ms: about the rate of seven nodes with frequent heartbeats. */
