@@ -1,6 +1,7 @@
 import { faults } from '../faults/index.ts'
+import { REPLAY_FACTS_MAX } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
-import { AssertionFailed } from '../sim/model/assert.ts'
+import { assert, AssertionFailed } from '../sim/model/assert.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
@@ -13,7 +14,7 @@ const SLICE_MS = 1_000
 /**
  * Replays a recording up to `endMs` for a watcher that reads the simulation's state as well as its facts, and returns
  * the watcher. Each `next()` covers at most one simulated second. A damaged recording is replayed up to the damage.
- * Inputs after `endMs` are ignored. Facts are not limited here: for an untrusted file, pass the `endMs` of `replay()`.
+ * Inputs after `endMs` are ignored. Like `replay()`, it stops after `REPLAY_FACTS_MAX` facts.
  */
 export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
   { header, entries }: Recording,
@@ -22,11 +23,11 @@ export function* watchReplayInSteps<W extends { onFact(fact: Fact): void }>(
   createWatcher: (getSim: () => Simulation) => W,
 ): Generator<void, W, void> {
   const watcher = createWatcher(() => sim)
-  const sim: Simulation = startSimulation(
-    { mission, faults, sink: fact => watcher.onFact(fact), skipDigest: true },
-    header.seed,
-    header.settings,
-  )
+  const sink = (fact: Fact): void => {
+    assert(fact.n < REPLAY_FACTS_MAX, 'the recording has too many facts')
+    watcher.onFact(fact)
+  }
+  const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, header.seed, header.settings)
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
