@@ -2,7 +2,7 @@
 // simulated. Pages connect to it through message ports instead of WebSockets and HTTP.
 
 import { deriveKeys, hashSecret, newSecret } from '#platform'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { suggestName } from '#shared/classroom/names.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { draw } from '#shared/sim/engine/random.ts'

@@ -1,5 +1,6 @@
 import { matchMaker } from '@colyseus/core'
-import { hasHomework, createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
+import { hasHomework } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { isListed } from '#shared/classroom/seats.ts'

@@ -1,18 +1,39 @@
 // Phase transitions of a class: lobby, briefing, round, debrief and closed.
 
 import type { FaultPlan } from '../chaos/plan.ts'
-import { missions } from '../missions/index.ts'
+import { FIRST_MISSION_ID, missions } from '../missions/index.ts'
 import { parameterRange, nodeCountOf } from '../sim/create-world.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RoundRecord, RoundSetup } from './class-record.ts'
-import { CLUSTERS_MAX } from './limits.ts'
+import { CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
 import { findStartPosition } from '../sim/model/view/start-position.ts'
 import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
+
+/** Returns a new class in the lobby, set up for the first mission. */
+export function createClassRecord(title: string, keys?: ClassRecord['keys']): ClassRecord {
+  const first = missions[FIRST_MISSION_ID]
+  return {
+    version: 1,
+    title,
+    phase: 'lobby',
+    round: 0,
+    students: [],
+    clusters: [],
+    playing: null,
+    applied: [],
+    ...(keys === undefined ? {} : { keys }),
+    setup: {
+      missionId: first?.id ?? '',
+      level: first?.setup.defaultLevel ?? 'L2',
+      clusterSize: first?.setup.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
+    },
+  }
+}
 
 /**
  * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because

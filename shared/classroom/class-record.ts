@@ -2,9 +2,7 @@ import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
-import { FIRST_MISSION_ID, missions } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
-import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'
 import type { ActiveSlide } from './session/slides.ts'
 import type { StoredResults } from './stored-results.ts'
@@ -169,26 +167,6 @@ export type ClassChange = { ok: true; record: ClassRecord } | { ok: false; reaso
 export const rejectChange = (reason: ServerError): ClassChange => ({ ok: false, reason })
 
 export const acceptChange = (record: ClassRecord): ClassChange => ({ ok: true, record })
-
-export function createClassRecord(title: string, keys?: ClassRecord['keys']): ClassRecord {
-  const first = missions[FIRST_MISSION_ID]
-  return {
-    version: 1,
-    title,
-    phase: 'lobby',
-    round: 0,
-    students: [],
-    clusters: [],
-    playing: null,
-    applied: [],
-    ...(keys === undefined ? {} : { keys }),
-    setup: {
-      missionId: first?.id ?? '',
-      level: first?.setup.defaultLevel ?? 'L2',
-      clusterSize: first?.setup.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
-    },
-  }
-}
 
 export const hasHomework = (record: ClassRecord | null): boolean => (record?.exercises?.length ?? 0) > 0
 

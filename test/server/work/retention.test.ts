@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { hashSecret, newSeatToken } from '#server/infra/secrets.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { startTestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'

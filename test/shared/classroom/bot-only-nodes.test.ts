@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
-import { configureRound, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord, configureRound, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { findFreeSeat } from '#shared/classroom/seats.ts'

@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { recordAppliedCommand, createClassRecord } from '#shared/classroom/class-record.ts'
+import { recordAppliedCommand } from '#shared/classroom/class-record.ts'
 import {
+  createClassRecord,
   startBriefing,
   setFaultPlan,
   closeClass,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { previousResults, withResults } from '#shared/classroom/round-results.ts'
 import { INITIAL_RESULT } from '../analysis/results.ts'

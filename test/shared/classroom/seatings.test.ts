@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { startBriefing, startDebrief, configureRound, startRound } from '#shared/classroom/class-phases.ts'
+import {
+  createClassRecord,
+  startBriefing,
+  startDebrief,
+  configureRound,
+  startRound,
+} from '#shared/classroom/class-phases.ts'
 import { joinClass, removeStudent } from '#shared/classroom/students.ts'
 import { moveStudent } from '#shared/classroom/seats.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import { mergeStudents, nameInGame, removeStudent, renameStudent, toRoster } from '#shared/classroom/students.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
 
 test("the course starts with the lesson's missions, and a new class with the first of them", () => {

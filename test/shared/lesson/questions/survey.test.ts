@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'

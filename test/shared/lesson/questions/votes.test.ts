@@ -6,7 +6,7 @@ import {
   setCorrectAnswer,
   voteAgain,
 } from '#shared/classroom/questions/questions.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
 import { answers as english } from '#shared/lesson/questions/answers-en.ts'

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
-import { startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
-import { createClassRecord } from '#shared/classroom/class-record.ts'
+import { createClassRecord, startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { previousResults, withResults } from '#shared/classroom/round-results.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
