@@ -1,6 +1,7 @@
 // Three modes, described in docs/contributors/testing.md: `test` (the fast tier), `integration` and `soak`.
-import { globSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { globSync } from 'tinyglobby'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
@@ -8,7 +9,7 @@ import { OUTSIDE_HISTORIES } from './test/shared/consistency/parse/outside.ts'
 import { filesOfSlice } from './test/tools/soak-slice.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
 
-const find = (...patterns: string[]): string[] => globSync(patterns).map(normalizePath).toSorted()
+const find = (...patterns: string[]): string[] => globSync(patterns).toSorted()
 const without = (files: string[], ...others: string[][]): string[] =>
   files.filter(file => !others.some(other => other.includes(file)))
 const containing = (files: string[], pattern: RegExp): string[] =>
@@ -28,7 +29,7 @@ const isolated = containing(server, /\bresetModules\b/)
 const timed = find(
   'test/attack/**/*.test.ts',
   'test/e2e/speed.test.ts',
-  'test/server/socket/{back,churn,pulse}.integration.test.ts',
+  'test/server/socket/{churn,heartbeat,reconnect}.integration.test.ts',
 )
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
 const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(sampleSize|sampleCases|propertyRuns)\(/)]
@@ -39,20 +40,18 @@ const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)
 const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
 const common: TestUserConfig = {
   pool: 'forks',
-  // Tests allocate many short-lived objects, and much code is hot for one mission only. A larger young generation and
-  // later optimisation save about a sixth of the time.
+  // Tests allocate many short-lived objects, so they run faster with a larger young generation.
   execArgv: [
     '--min-semi-space-size=64',
     '--max-semi-space-size=64',
     '--initial-old-space-size=512',
     '--single-threaded-gc',
-    '--invocation-count-for-maglev=1500',
-    '--invocation-count-for-turbofan=15000',
+    `--import=${new URL('server/tools/register-ts.js', import.meta.url).href}`,
   ],
   // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
   // function, which slows simulations by a third.
   server: { deps: { external: [new RegExp(`^${root}/(shared|server)/`)] } },
-  env: { LOG_LEVEL: 'warn' },
+  env: { NODE_ENV: 'test', LOG_LEVEL: 'warn' },
   setupFiles: 'test/tools/capture-logs.ts',
   // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
   testTimeout: 300_000,
@@ -68,7 +67,8 @@ function project(name: string, include: string[], options: TestUserConfig = {}):
   return { extends: true, test: { name, include, ...options } }
 }
 
-const setup = (name: string): TestUserConfig => ({ globalSetup: `test/tools/setup-${name}.ts` })
+/** A developer's machine may lack a browser or PostgreSQL. CI may lack only the histories from other projects. */
+const maySkipInTier = (name: string): boolean => process.env['CI'] !== 'true' || name.includes(OUTSIDE_HISTORIES)
 const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
   reporters: ['minimal', new SummaryReporter({ maySkip })],
 })
@@ -80,26 +80,25 @@ function configFor(mode: string): TestUserConfig {
       testTimeout: 3_600_000,
       // Some soak tests need programs that nothing installs, such as LibreOffice or an old Firefox.
       ...reporters(() => true),
-      projects: [project('soak', filesOfSlice(soak), setup('integration'))],
+      projects: [project('soak', filesOfSlice(soak))],
     }
   if (mode === 'integration')
     return {
       ...sharedWorkers,
-      // A developer's machine may lack Firefox or PostgreSQL. CI may lack only the histories from other projects.
-      ...reporters(name => process.env['CI'] !== 'true' || name.includes(OUTSIDE_HISTORIES)),
+      ...reporters(maySkipInTier),
       projects: [
-        project('timed', timed, { ...setup('integration'), maxWorkers: 2, sequence: { groupOrder: 1 } }),
-        project('integration', without(integration, timed), { ...setup('integration'), sequence: { groupOrder: 2 } }),
-        project('missions', perMission, { ...setup('pages'), sequence: { groupOrder: 2 } }),
+        project('timed', timed, { maxWorkers: 2, sequence: { groupOrder: 1 } }),
+        project('integration', without(integration, timed), { sequence: { groupOrder: 2 } }),
+        project('missions', perMission, { sequence: { groupOrder: 2 } }),
       ],
     }
   return {
     ...sharedWorkers,
-    ...reporters(() => false),
+    ...reporters(maySkipInTier),
     projects: [
-      project('browser', journeys, setup('browser')),
-      project('server', without(server, isolated), setup('pages')),
-      project('isolated', isolated, { ...setup('pages'), isolate: true }),
+      project('browser', journeys, { globalSetup: 'test/tools/setup-browser.ts' }),
+      project('server', without(server, isolated)),
+      project('isolated', isolated, { isolate: true }),
       project('unit', unit),
     ],
   }

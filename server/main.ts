@@ -1,10 +1,168 @@
-// The server's entry point. Enables Node's compile cache before loading the program, which halves the time of a
-// restart. The server also starts if the cache is not writable. The cache is flushed as soon as the server is up,
-// because a killed process cannot flush it on exit.
+// The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
+// gracefully on SIGINT or SIGTERM.
 
-import { enableCompileCache, flushCompileCache } from 'node:module'
-import { fileURLToPath } from 'node:url'
+import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { reachableAddresses, hasContainerNetwork } from './infra/reachable-addresses.ts'
+import { commandToServeOn } from './infra/invocation.ts'
+import { logger } from './infra/logger.ts'
+import { parseTrustedProxies } from './infra/proxies.ts'
+import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
+import { startServer } from './start.ts'
+import type { RunningServer } from './start.ts'
+import { describeLocalFolder } from './store/default-folder.ts'
+import { describeLocation, findVolatileStorage, locationFromEnvironment } from './store/location.ts'
+import { StoreError } from './store/types.ts'
+import { isReservedPath } from './http/site/pages.ts'
 
-enableCompileCache(fileURLToPath(new URL('../node_modules/.cache/netsplit', import.meta.url)))
-await import('./program.ts')
-flushCompileCache()
+const EXIT_SETTINGS = 2
+const PORT_MAX = 65_535
+/** Time limit for a graceful shutdown. */
+const SHUTDOWN_TIMEOUT_MS = 10_000
+const MISSING_CLASSES_HINT =
+  'If you expected classes here, stop the server. Name their "data" folder with --data or NETSPLIT_DATA, or check DATABASE_URL.'
+
+function fail(sentence: string): never {
+  process.stderr.write(`${sentence}\n`)
+  process.exit(EXIT_SETTINGS)
+}
+
+function parsePort(text: string): number {
+  const port = /^\d{1,5}$/.test(text) ? Number(text) : NaN
+  if (!(port <= PORT_MAX)) fail(`PORT must be a whole number from 0 to ${PORT_MAX}, not "${text.slice(0, 40)}".`)
+  return port
+}
+
+/** Parses PEER_ADDRESS, the URL at which other servers on the same database reach this one. */
+function parsePeerAddress(text = ''): string | undefined {
+  if (text === '') return undefined
+  const url = URL.parse(text)
+  if (url === null || !/^https?:$/.test(url.protocol) || url.origin !== text.replace(/\/$/, ''))
+    fail(`PEER_ADDRESS must read http://HOST:PORT, not "${text.slice(0, 80)}".`)
+  return url.origin
+}
+
+function parseProxies(text = ''): string | undefined {
+  if (text === '') return undefined
+  try {
+    parseTrustedProxies(text)
+  } catch {
+    fail(
+      `TRUSTED_PROXIES must be addresses, networks such as 10.0.0.0/8, or the words loopback, linklocal and uniquelocal, with commas between them, not "${text.slice(0, 80)}".`,
+    )
+  }
+  return text
+}
+
+/** Parses BASE_PATH. `netsplit`, `/netsplit` and `/netsplit/` are equivalent. */
+function parseBasePath(text = ''): string | undefined {
+  const path = `/${text.replace(/^\/|\/$/g, '')}`
+  if (path === '/') return undefined
+  if (!/^(?:\/[\w~][\w~.-]*)+$/.test(path))
+    fail(`BASE_PATH must be a path of letters and digits, such as /netsplit, not "${text.slice(0, 80)}".`)
+  if (isReservedPath(path))
+    fail(`BASE_PATH cannot be ${path}: Netsplit has that path itself. Take another, such as /netsplit.`)
+  return path
+}
+
+function parseRetentionDays(text: string): number {
+  const days = /^\d{1,5}$/.test(text) ? Number(text) : NaN
+  if (!(days >= 1 && days <= RETENTION_DAYS_MAX))
+    fail(`KEEP_DAYS must be a whole number of days from 1 to ${RETENTION_DAYS_MAX}, not "${text.slice(0, 40)}".`)
+  return days
+}
+
+/** Parses OPEN_CLASS_KEY. The error does not quote it, because it is a secret. */
+function parseOpenClassKey(text = ''): string | undefined {
+  if (text === '') return undefined
+  if (text.trim() === '' || text.length > OPEN_CLASS_KEY_LENGTH_MAX)
+    fail(`OPEN_CLASS_KEY must have 1 to ${OPEN_CLASS_KEY_LENGTH_MAX} characters, and not only spaces.`)
+  return text.trim()
+}
+
+/** Says which data the server uses, so that a start on the wrong folder or database is noticed at once. */
+function describeData({ stored, isStoreNew }: RunningServer): string[] {
+  const isDefaultFolder = location.databaseUrl === undefined && process.env['NETSPLIT_DATA'] === undefined
+  const contents = isStoreNew
+    ? 'It is new and empty.'
+    : `It holds ${stored === 0 ? 'no' : stored} ${stored === 1 ? 'class' : 'classes'}.`
+  return [
+    `The data is in ${describeLocation(location)}. ${contents}`,
+    stored === 0 ? MISSING_CLASSES_HINT : null,
+    isDefaultFolder ? describeLocalFolder(location.folder) : null,
+    findVolatileStorage(location),
+  ].filter(line => line !== null)
+}
+
+function describeStartError(error: unknown, port: number, host: string): string | null {
+  if (error instanceof StoreError) return error.message
+  const code = error instanceof Error && 'code' in error ? error.code : null
+  switch (code) {
+    case 'EADDRINUSE':
+      return `Port ${port} is in use. Stop the other program, or choose another port: ${commandToServeOn(port + 1)}`
+    case 'EACCES':
+      return `Port ${port} may not be used by this account. Choose one above 1023: ${commandToServeOn(2567)}`
+    case 'EADDRNOTAVAIL':
+    case 'ENOTFOUND':
+      return `This machine has no address "${host}". HOST=0.0.0.0 listens on all of them.`
+    default:
+      return null
+  }
+}
+
+function printStartupMessage(running: RunningServer, addresses: readonly string[], path = ''): void {
+  const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
+  if (hasContainerNetwork())
+    lines.push('This is a container. Students open the address of its host machine, at the port that you published.')
+  else
+    for (const reachable of addresses)
+      lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
+  lines.push(...describeData(running))
+  if (running.restored > 0)
+    lines.push(running.restored === 1 ? 'One class was restored.' : `${running.restored} classes were restored.`)
+  if (running.clockWarning !== null) lines.push(running.clockWarning)
+  process.stdout.write(`${lines.join('\n')}\n`)
+}
+
+const port = parsePort(process.env['PORT'] ?? '2567')
+const host = process.env['HOST'] ?? '0.0.0.0'
+// An empty value means unset, because Compose files cannot omit a variable conditionally.
+const trustedProxies = parseProxies(process.env['TRUSTED_PROXIES'])
+const address = parsePeerAddress(process.env['PEER_ADDRESS'])
+const retentionDays = parseRetentionDays(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
+const basePath = parseBasePath(process.env['BASE_PATH'])
+const openClassKey = parseOpenClassKey(process.env['OPEN_CLASS_KEY'])
+const location = locationFromEnvironment()
+
+try {
+  const running = await startServer({
+    port,
+    host,
+    ...location,
+    openClassKey,
+    address,
+    trustedProxies,
+    retentionDays,
+    basePath,
+  })
+  printStartupMessage(running, await reachableAddresses(host), basePath)
+  let stopping = false
+  const stop = (): void => {
+    // A second signal exits immediately.
+    if (stopping) process.exit(1)
+    stopping = true
+    setTimeout(() => process.exit(1), SHUTDOWN_TIMEOUT_MS).unref()
+    running.close().then(
+      () => process.exit(0),
+      (error: unknown) => {
+        logger.error({ err: error }, 'Netsplit did not shut down cleanly.')
+        process.exit(1)
+      },
+    )
+  }
+  process.on('SIGINT', stop)
+  process.on('SIGTERM', stop)
+} catch (error) {
+  const sentence = describeStartError(error, port, host)
+  if (sentence === null) throw error
+  fail(sentence)
+}

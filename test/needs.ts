@@ -1,14 +1,15 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import which from 'which'
 import { outsideFolder } from './shared/consistency/parse/outside.ts'
 import { browsers, findBrowser } from './tools/browsers.ts'
-import { findBun } from './tools/bun.ts'
 import { findPgBouncer, findPostgres } from './tools/postgres.ts'
 
 /** Programs, and data from elsewhere, that some tests need and that a machine may lack. */
 export type Program =
   | keyof typeof browsers
+  | 'apt-get'
   | 'bun'
+  | 'ffmpeg'
   | 'Xvfb'
   | 'postgres'
   | 'pgbouncer'
@@ -20,19 +21,18 @@ export type Program =
   | 'histories'
 
 /**
- * Returns true when this machine lacks the program, for `test.skipIf(isMissing('firefox'))`. Only the integration tier
- * and the soak may skip tests: see vitest.config.ts.
+ * Returns true when this machine lacks the program, for `test.skipIf(isMissing('firefox'))`. The full browser stands
+ * in for the headless shell. In CI a skipped test fails the run: see vitest.config.ts.
  */
 export function isMissing(program: Program): boolean {
   switch (program) {
     case 'chromium':
-    case 'headless':
     case 'firefox':
       return findBrowser(browsers[program]) === null
+    case 'headless':
+      return findBrowser(browsers.headless) === null && isMissing('chromium')
     case 'webkit':
       return findBrowser(browsers.webkit) === null || isMissing('Xvfb')
-    case 'bun':
-      return findBun() === null
     case 'postgres':
       return findPostgres() === null
     case 'pgbouncer':
@@ -40,7 +40,7 @@ export function isMissing(program: Program): boolean {
     case 'histories':
       return !existsSync(outsideFolder())
     default:
-      return spawnSync(program, ['--version'], { stdio: 'ignore' }).error !== undefined
+      return which.sync(program, { nothrow: true }) === null
   }
 }
 
@@ -49,13 +49,6 @@ export function browserPath(browser: keyof typeof browsers): string {
   const { title, variable } = browsers[browser]
   const path = findBrowser(browsers[browser])
   if (path === null) throw new Error(`no ${title}: set ${variable} or install it`)
-  return path
-}
-
-/** Returns the path of Bun. Throws if there is none, so skip with `isMissing('bun')` first. */
-export function bunPath(): string {
-  const path = findBun()
-  if (path === null) throw new Error('no Bun for this platform')
   return path
 }
 

@@ -21,7 +21,7 @@ export const english = {
     offers:
       'Only there do students play in one cluster, while you inject faults, lead the debrief and collect grades. Your laptop can be the server.',
     get: 'Get the source code of Netsplit.',
-    start: 'With Node.js 20 or newer, run “npm start” in its folder.',
+    start: 'With Node.js 20.19 or newer, run “npm start” in its folder.',
     open: 'Open the address that it prints, and press “Open a class”.',
     student: 'Joining a class? Open the address on the projector.',
     back: 'Back to the start page',

@@ -2,10 +2,14 @@ import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
+import { isClone } from '../infra/invocation.ts'
 import { UsageError } from './usage.ts'
 
-/** Resolves a path against the directory in which the user ran the command. npm changes to the package root first. */
-export const resolveUserPath = (file: string): string => resolve(process.env['INIT_CWD'] ?? process.cwd(), file)
+/**
+ * Resolves a path against the directory in which the user ran the command. In a clone, npm has changed to the package
+ * root first. The installed command ignores INIT_CWD, which would come from another project's script.
+ */
+export const resolveUserPath = (file: string): string => resolve(isClone ? (process.env['INIT_CWD'] ?? '') : '', file)
 
 /** Describes a file system error for the user. */
 export function describeFileError(error: unknown): string {

@@ -1,6 +1,6 @@
 import { ClientState, getMessageBytes, Protocol, Room, ServerError as JoinError } from '@colyseus/core'
 import type { Client } from '@colyseus/core'
-import type { WebSocket as Socket } from 'ws'
+import { WebSocket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
@@ -187,7 +187,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 }
 
 /** Returns a connection's `ws` socket. Colyseus types `ref` only as an event emitter. */
-const socketOf = ({ ref }: Client): Socket => ref as Socket
+const socketOf = ({ ref }: Client): WebSocket => ref as WebSocket
 
 /** The connections that the server has closed. Their messages that still wait for the class's turn are ignored. */
 const dismissed = new WeakSet<Client>()

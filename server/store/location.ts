@@ -2,6 +2,7 @@
 
 import { readFileSync, realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { chooseDefaultFolder } from './default-folder.ts'
 
 /** A PostgreSQL database if `databaseUrl` is given, and otherwise the SQLite data directory `folder`. */
 export interface DataLocation {
@@ -11,7 +12,7 @@ export interface DataLocation {
 
 /** Reads the location from the environment. An empty DATABASE_URL means unset, because Compose cannot omit one. */
 export const locationFromEnvironment = (): DataLocation => ({
-  folder: resolve(process.env['NETSPLIT_DATA'] ?? './data'),
+  folder: resolve(process.env['NETSPLIT_DATA'] ?? chooseDefaultFolder()),
   databaseUrl: process.env['DATABASE_URL'] || undefined,
 })
 

@@ -78,7 +78,7 @@ export async function buildSite(dist: string, folder: string, projectUrl = ''): 
   }
 }
 
-if (import.meta.main) {
+if (process.argv[1] === import.meta.filename) {
   await buildSite(join(top, 'dist'), join(top, 'dist-site'), process.argv[2])
   console.log('The site is in dist-site. Copy that folder to any static host.')
 }

@@ -1,4 +1,5 @@
 import { TokenBucket } from '#server/infra/token-bucket.ts'
+import { startThreadCpuTimer } from '#server/infra/thread-cpu.ts'
 
 /** Preloaded into the server with `node --import`. Reports resource usage on request, and exits with its parent. */
 
@@ -20,16 +21,12 @@ export interface ProcessStats {
 const BYTES_PER_MB = 1_000_000
 const builtinKeys = new Set(Reflect.ownKeys(Object.prototype))
 
-function threadCpuMs(): number {
-  const { user, system } = process.threadCpuUsage()
-  return (user + system) / 1_000
-}
-let reportedAtCpuMs = threadCpuMs()
-let sampledAtCpuMs = reportedAtCpuMs
+let cpuMsSinceReport = startThreadCpuTimer()
+let cpuMsSinceSample = cpuMsSinceReport
 let stallCpuMs = 0
 setInterval(() => {
-  stallCpuMs = Math.max(stallCpuMs, threadCpuMs() - sampledAtCpuMs)
-  sampledAtCpuMs = threadCpuMs()
+  stallCpuMs = Math.max(stallCpuMs, cpuMsSinceSample())
+  cpuMsSinceSample = startThreadCpuTimer()
 }, 5).unref()
 
 process.on('message', message => {
@@ -37,7 +34,7 @@ process.on('message', message => {
     TokenBucket.prototype.take = () => true
     return
   }
-  const loopCpuMs = threadCpuMs() - reportedAtCpuMs
+  const loopCpuMs = cpuMsSinceReport()
   // Collect twice: the second pass frees what the first one finalised.
   globalThis.gc?.()
   globalThis.gc?.()
@@ -54,7 +51,7 @@ process.on('message', message => {
     loopCpuMs,
     stallCpuMs,
   } satisfies ProcessStats)
-  reportedAtCpuMs = sampledAtCpuMs = threadCpuMs()
+  cpuMsSinceReport = cpuMsSinceSample = startThreadCpuTimer()
   stallCpuMs = 0
 })
 process.on('disconnect', () => process.exit())

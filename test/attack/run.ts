@@ -1,6 +1,4 @@
 import { formatTable } from '#server/cli/print.ts'
-import { ensureBuilt } from '#server/tools/build.mjs'
-import { browsers, ensureBrowser } from '../tools/browsers.ts'
 import { AttackHarness } from './harness.ts'
 import { attacks } from './index.ts'
 
@@ -31,8 +29,6 @@ function parseArgs(args: readonly string[]): { names: string[]; frames: number }
 }
 
 const { names, frames } = parseArgs(process.argv.slice(2))
-process.env[browsers.chromium.variable] = ensureBrowser(browsers.chromium) ?? ''
-await ensureBuilt()
 const harness = await AttackHarness.open()
 const rows: string[][] = []
 let succeeded = 0

@@ -4,7 +4,6 @@
 
 import { parseArgs } from 'node:util'
 import type { Browser } from 'playwright-core'
-import { ensureBuilt } from '#server/tools/build.mjs'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { measureReferenceMs, printReport } from './measure.ts'
@@ -161,7 +160,6 @@ function toRow(result: Result): string[] {
 
 async function measure(): Promise<void> {
   const { json, parts, mission } = parseOptions()
-  await ensureBuilt()
   const referenceMs = measureReferenceMs()
   const server = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()

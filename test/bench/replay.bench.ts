@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os'
-import { ensureBuilt } from '#server/tools/build.mjs'
 import { launchBrowser } from './page/browser.ts'
 import { measureDiagram } from './page/diagram.ts'
 import type { GestureCost } from './page/diagram.ts'
@@ -31,7 +30,6 @@ else await measure()
 
 async function measure(): Promise<void> {
   const { json, missions } = parseMissionArgs()
-  await ensureBuilt()
   const child = forkBenchProcess(import.meta.url)
   const browser = await launchBrowser()
   try {

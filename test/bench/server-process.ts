@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { fileURLToPath } from 'node:url'
 import { startServer } from '#server/start.ts'
-import { serverFlags } from '#server/tools/child.mjs'
+import { serverFlags } from '../tools/built-program.ts'
 import { profileBySubsystem } from './room/profile.ts'
 
 /** Runs the server in its own process, so that benchmarks measure its resource use alone. */

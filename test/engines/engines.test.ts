@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { launch } from '../e2e/browser.ts'
 import { sampleSize } from '../sample-sizes.ts'
-import { bunPath, isMissing } from '../needs.ts'
+import { isMissing } from '../needs.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { engineResultSchema } from './protocol.ts'
 import type { EngineResult, ReplayJob } from './protocol.ts'
@@ -124,7 +124,7 @@ describe(`every engine replays ${selectedRounds.length} recordings identically`,
   test.skipIf(isMissing('bun'))(
     'Bun (JavaScriptCore)',
     async () => {
-      check('Bun', /^Bun\//, await runInShell(bunPath(), [], bundled.shell, work))
+      check('Bun', /^Bun\//, await runInShell('bun', [], bundled.shell, work))
     },
     ENGINE_MS_MAX,
   )

@@ -44,5 +44,7 @@ function play({ seed, text }: ReplayJob): ReplayResult {
 
 /** Replays all recordings and computes all tables. A failed replay is reported in the result, not thrown. */
 export function runJobs(work: readonly ReplayJob[]): EngineResult {
-  return { agent: navigator.userAgent, tables: tables(), rounds: work.map(play) }
+  // Node 20 has no `navigator`.
+  const agent = globalThis.navigator?.userAgent ?? `Node.js/${process.versions.node}`
+  return { agent, tables: tables(), rounds: work.map(play) }
 }

@@ -1,16 +1,14 @@
 // Films pages with Chromium's screencast, and joins the clips into a looping GIF with ffmpeg.
 import { execFileSync, spawnSync } from 'node:child_process'
 import type { Page } from 'playwright-core'
-import { canInstallDebianPackages, installDebianPackage } from '../tools/programs.ts'
+import { isMissing } from '../needs.ts'
 
 const FRAMES_PER_SECOND = 10
 const WIDTH_PX = 1_024
 
-/** Installs ffmpeg if it is missing and that is possible. Throws if it is still missing. */
-export function ensureFfmpeg(): void {
-  const isInstalled = (): boolean => spawnSync('ffmpeg', ['-version']).status === 0
-  if (!isInstalled() && canInstallDebianPackages()) installDebianPackage('ffmpeg', 'ffmpeg')
-  if (!isInstalled()) throw new Error('The animation needs the program ffmpeg on the PATH.')
+/** Throws if ffmpeg is missing. */
+export function requireFfmpeg(): void {
+  if (isMissing('ffmpeg')) throw new Error('The animation needs the program ffmpeg on the PATH.')
 }
 
 /** Films a page in real time, and returns its frames as PNG files at a constant rate. */

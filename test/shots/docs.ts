@@ -9,7 +9,6 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { PNG } from 'pngjs'
-import { ensureBuilt } from '#server/tools/build.mjs'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -22,7 +21,7 @@ import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '
 import type { TestPage } from '../server/harness/classroom.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
 import { pressSpaceFor } from '../e2e/instructor/steps.ts'
-import { encodeGif, ensureFfmpeg, film } from './animation.ts'
+import { encodeGif, requireFfmpeg, film } from './animation.ts'
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'docs', 'images')
 const PICTURE_BYTES_MAX = 300_000
@@ -199,8 +198,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
   await capture('grading', instructor)
 }
 
-ensureFfmpeg()
-await ensureBuilt()
+requireFfmpeg()
 mkdirSync(FOLDER, { recursive: true })
 drawing.everyFrame = true
 const server = await startTestServer()

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
-import { ensureBuilt } from '#server/tools/build.mjs'
 import { launch } from '../e2e/browser.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
 import { findAxeViolations } from './axe.ts'
@@ -78,7 +77,6 @@ function parseArgs(args: readonly string[]): Options {
 }
 
 const { walk, only, part, outputDir, mock } = parseArgs(process.argv.slice(2))
-await ensureBuilt()
 mkdirSync(outputDir, { recursive: true })
 const server = await startTestServer()
 const browser = await launch()

@@ -1,4 +1,5 @@
-import { globSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
+import { globSync } from 'tinyglobby'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
 import { REPO_ROOT } from '../tools/repo-root.ts'

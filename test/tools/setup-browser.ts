@@ -1,13 +1,21 @@
-import { ensureBuilt } from '#server/tools/build.mjs'
-import { browsers, ensureBrowser, findBrowser } from './browsers.ts'
+import { spawnSync } from 'node:child_process'
+import { isMissing } from '../needs.ts'
 
-/** Vitest global setup of the browser journeys: builds the pages and finds or installs Chromium. Throws without it. */
-export default async function setUpBrowser(): Promise<void> {
-  await ensureBuilt()
-  if ((findBrowser(browsers.headless) ?? findBrowser(browsers.chromium)) !== null) return
-  if ((ensureBrowser(browsers.headless) ?? ensureBrowser(browsers.chromium)) === null)
-    throw new Error(
-      `The browser tests need Chrome or Chromium. Install one, or set ${browsers.chromium.variable} to its path. ` +
-        '`npm run test:unit` needs no browser.',
+const INSTALL = 'apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium-headless-shell'
+
+/** Vitest global setup of the journeys. As root on Debian, it installs a browser if this machine has none. */
+export function setup(): void {
+  if (!isMissing('headless') || process.getuid?.() !== 0 || isMissing('apt-get')) return
+  console.log(`The journeys need a browser. Installing one: ${INSTALL}`)
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+  spawnSync(INSTALL, { shell: true, stdio: ['ignore', 'ignore', 'inherit'], env })
+}
+
+/** Says how to get a browser, below the list of skipped journeys. */
+export function teardown(): void {
+  if (isMissing('headless'))
+    console.log(
+      'The journeys were skipped because no browser was found. Install Chrome, Edge or Chromium, set CHROMIUM_PATH, ' +
+        'or run: npx playwright-core install chromium',
     )
 }

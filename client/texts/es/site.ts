@@ -25,7 +25,7 @@ export const texts: Translation<typeof english> = {
     offers:
       'Solo ahí tus estudiantes juegan en un mismo clúster, mientras provocas fallos, diriges el análisis y recoges las notas. Tu portátil puede ser el servidor.',
     get: 'Consigue el código fuente de Netsplit.',
-    start: 'Con Node.js 20 o posterior, ejecuta «npm start» en su carpeta.',
+    start: 'Con Node.js 20.19 o posterior, ejecuta «npm start» en su carpeta.',
     open: 'Abre la dirección que muestra y pulsa «Abrir una clase».',
     student: '¿Entras en una clase? Abre la dirección del proyector.',
     back: 'Volver al inicio',

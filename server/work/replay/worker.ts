@@ -5,6 +5,7 @@ import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { missionOf } from '#shared/recording/replay.ts'
+import { startThreadCpuTimer } from '../../infra/thread-cpu.ts'
 
 export interface ReplayJob {
   readonly exercise: Exercise
@@ -16,19 +17,14 @@ export interface ReplayJob {
 
 export type ReplayVerdict = { ok: true; result: VerifiedResult } | { ok: false; refusal: CodeRejection['code'] }
 
-function threadCpuMs(): number {
-  const { user, system } = process.threadCpuUsage()
-  return (user + system) / 1_000
-}
-
 /**
  * Verifies a homework code. Stops with the refusal `runaway` if it is cancelled or exceeds its CPU time. Time that the
  * thread spends waiting for a core does not count, so a busy machine refuses no more codes than an idle one.
  */
 export default function replay({ exercise, homeworkCode, cpuMsMax, cancelled }: ReplayJob): ReplayVerdict {
   const steps = verifyCodeInSteps(homeworkCode, [{ exercise, mission: missionOf({ missionId: exercise.mission }) }])
-  const endMs = threadCpuMs() + cpuMsMax
-  while (Atomics.load(cancelled, 0) === 0 && threadCpuMs() < endMs) {
+  const cpuMs = startThreadCpuTimer()
+  while (Atomics.load(cancelled, 0) === 0 && cpuMs() < cpuMsMax) {
     const { done, value } = steps.next()
     if (done === true)
       return value.ok ? { ok: true, result: verifiedResultOf(value) } : { ok: false, refusal: value.refusal.code }

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { fetchClassSummary, createClass } from '#client/link/api/classes.ts'
 import {
   seatUrl,
@@ -14,7 +14,6 @@ import {
   parseSeatHash,
   playUrl,
 } from '#client/link/storage/seats.ts'
-import { ensureBuilt } from '#server/tools/build.mjs'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 
@@ -162,7 +161,6 @@ describe('HTTP API', () => {
 describe('built join page', () => {
   const dist = join(REPO_ROOT, 'dist')
   const bytesMax = 100 * 1024
-  beforeAll(() => ensureBuilt())
 
   /** Returns the transfer size of every file that the page loads, directly or transitively, excluding lazy imports. */
   function initialDownloadSizes(): Map<string, number> {

@@ -20,6 +20,7 @@ import {
 } from '../student/steps.ts'
 import { chooseSingleRound, hideAdvanced, showAdvanced } from './steps.ts'
 import { endRound, invariantRow } from './round-steps.ts'
+import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 /** End to end through the pages: a class is opened, plays a round, sees a violation and replays it. */
 
@@ -125,7 +126,7 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
 
     const file = join(app.folder, 'round.jsonl')
     writeFileSync(file, await (await fetch(`${app.served.url}/api/recordings/${path.replace('/replay/', '')}`)).text())
-    const program = spawnSync(process.execPath, ['server/cli.ts', 'replay', file, '--json'], { encoding: 'utf8' })
+    const program = spawnSync(process.execPath, [BUILT_PROGRAM, 'replay', file, '--json'], { encoding: 'utf8' })
     const cliReport = replayReportSchema.parse(JSON.parse(program.stdout))
     expect(cliReport.digestOk).toBe(true)
     expect(cliReport.violations.map(violation => violation.sentence)).toContain(sentence)

@@ -4,6 +4,7 @@ import { playWithStudents } from '../../shared/debrief/students.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp, TABLET_VIEWPORT } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
 import { chooseMenuItem, waitForCanvas, waitForDebrief } from '../student/steps.ts'
+import { isMissing } from '../../needs.ts'
 
 // Each round is simulated beforehand and loaded paused, so the page never waits for the clock. Rounds played in real
 // time are in test/e2e/missions/stories.
@@ -14,7 +15,7 @@ const RESUME_AT_MS = 50_000
 const UNFORMATTED_VALUE = /undefined|NaN|\[object/
 const VIEWPORTS = [SHORT_VIEWPORT, TABLET_VIEWPORT, PHONE_VIEWPORT]
 
-describe('the mission', () => {
+describe.skipIf(isMissing('headless'))('the mission', () => {
   const app = setUpApp('every-mission')
 
   test.each(Object.values(missions))('$id fits small screens, in its round and its debrief', async mission => {

@@ -7,8 +7,9 @@ import { playedClass } from '../../server/harness/played-class.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('the term table', () => {
+describe.skipIf(isMissing('headless'))('the term table', () => {
   const app = setUpApp('term')
 
   test('exports grades for a learning platform and uploads only the people who were confirmed', async () => {

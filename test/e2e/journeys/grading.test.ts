@@ -3,8 +3,9 @@ import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('the grading page', () => {
+describe.skipIf(isMissing('headless'))('the grading page', () => {
   const app = setUpApp('marks')
 
   test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {

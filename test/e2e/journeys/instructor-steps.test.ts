@@ -6,13 +6,14 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { nextButton, pressSpaceFor, showAdvanced, showClassActions, visibleControls } from '../instructor/steps.ts'
 import { openClass, startIdleRound } from './steps.ts'
+import { isMissing } from '../../needs.ts'
 
 const LOBBY_CONTROLS_MAX = 12
 const DEBRIEF_CONTROLS_MAX = 14
 const CLUSTERS = 8
 const NODES = 3
 
-describe('the instructor view outside a round', () => {
+describe.skipIf(isMissing('headless'))('the instructor view outside a round', () => {
   const app = setUpApp('instructor-steps')
 
   async function openLobby(studentCount: number) {

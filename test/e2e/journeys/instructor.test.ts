@@ -4,8 +4,9 @@ import { setUpApp } from '../browser.ts'
 import { openClass, setUpIdleRound, startIdleRound } from './steps.ts'
 import { chooseSingleRound, showAdvanced, showClassActions, showDrawerSection } from '../instructor/steps.ts'
 import { endRound, invariantRow, openFault, showSection } from '../instructor/round-steps.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('an instructor', () => {
+describe.skipIf(isMissing('headless'))('an instructor', () => {
   const app = setUpApp('instructor')
 
   /** Starts an idle round from the instructor view. */

@@ -3,8 +3,9 @@ import { expectOk, joinAt, startRound, until } from '../../server/harness/classr
 import { setUpApp } from '../browser.ts'
 import { waitForDebrief } from '../student/steps.ts'
 import { openClass } from './steps.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('the projector view after a round', () => {
+describe.skipIf(isMissing('headless'))('the projector view after a round', () => {
   const app = setUpApp('projector')
 
   test('keeps the answer back until the vote is over, while a student can return to their debrief', async () => {

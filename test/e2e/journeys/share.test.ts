@@ -13,8 +13,9 @@ import {
 import { memoryStore } from '../../server/store/memory.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('a shared round', () => {
+describe.skipIf(isMissing('headless'))('a shared round', () => {
   const store = memoryStore()
   let aheadMs = 0
   const app = setUpApp('share', () => ({ store, wallMs: () => Date.now() + aheadMs }))

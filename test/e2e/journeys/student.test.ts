@@ -15,11 +15,12 @@ import {
   waitForCanvas,
   waitForDebrief,
 } from '../student/steps.ts'
+import { isMissing } from '../../needs.ts'
 
 /** How long a disconnected student keeps the seat before a bot takes it: longer than any test. */
 const DROP_MS = 600_000
 
-describe('a student', () => {
+describe.skipIf(isMissing('headless'))('a student', () => {
   const app = setUpApp('student', () => ({ gracePeriodMs: DROP_MS }))
 
   test("wins an election with a classmate's vote, and opens the replay from the debrief", async () => {

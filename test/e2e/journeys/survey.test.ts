@@ -4,8 +4,9 @@ import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { surveyText } from '#shared/lesson/survey/text/en.ts'
 import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('the survey before the course', () => {
+describe.skipIf(isMissing('headless'))('the survey before the course', () => {
   const app = setUpApp('survey')
 
   test('counts the answers of a student who is interrupted by a question and a reload', async () => {

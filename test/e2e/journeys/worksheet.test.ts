@@ -3,8 +3,9 @@ import type { ClassWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { setUpApp } from '../browser.ts'
 import { playPartitionedRound, storeSeat } from '../lesson/partitioned-class.ts'
+import { isMissing } from '../../needs.ts'
 
-describe('a worksheet in a class', () => {
+describe.skipIf(isMissing('headless'))('a worksheet in a class', () => {
   const app = setUpApp('sheet')
 
   test('is started on one laptop, handed in on another, and then shows its grade', async () => {

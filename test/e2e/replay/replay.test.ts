@@ -19,6 +19,7 @@ import { createTestClass, expectOk, startRound, until } from '../../server/harne
 import { memoryStore } from '../../server/store/memory.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { fileStem } from '#client/link/storage/document-name.ts'
+import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 /** Tests the replay page in a real browser, with recordings from a real server and from local files. */
 
@@ -116,7 +117,7 @@ describe.skipIf(isMissing('chromium'))('the replay page', () => {
 
   /** Returns the output of `netsplit replay --json` for a file. */
   async function netsplitReplay(path: string): Promise<z.infer<typeof replayReportSchema>> {
-    const child = spawn(process.execPath, [join('server', 'cli.ts'), 'replay', path, '--json'], {
+    const child = spawn(process.execPath, [BUILT_PROGRAM, 'replay', path, '--json'], {
       stdio: ['ignore', 'pipe', 'inherit'],
     })
     let out = ''

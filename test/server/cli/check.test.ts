@@ -14,6 +14,7 @@ import { models } from '#shared/consistency/models/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { shop, randomRound } from '../../shared/export/shop.ts'
 import { netsplit } from './run.ts'
+import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 let folder = ''
 const write = (name: string, text: string | Uint8Array): void => writeFileSync(join(folder, name), text)
@@ -337,7 +338,7 @@ describe('unusual files', () => {
   })
 
   test('reads stdin in a separate process', () => {
-    const result = spawnSync(process.execPath, [join('server', 'cli.ts'), 'check', '-', '--json'], {
+    const result = spawnSync(process.execPath, [BUILT_PROGRAM, 'check', '-', '--json'], {
       input: stale,
       encoding: 'utf8',
     })

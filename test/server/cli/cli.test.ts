@@ -9,6 +9,7 @@ import { z } from 'zod'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { netsplit, runCliProcess } from './run.ts'
+import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
 const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
@@ -371,7 +372,7 @@ describe('netsplit', () => {
   test.skipIf(!existsSync('/dev/full'))('exits 2 with one line if stdout is a full disk', () => {
     const { status, stderr } = spawnSync(
       '/bin/sh',
-      ['-c', `"${process.execPath}" server/cli.ts plan --random 1 > /dev/full`],
+      ['-c', `"${process.execPath}" "${BUILT_PROGRAM}" plan --random 1 > /dev/full`],
       { encoding: 'utf8' },
     )
     expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])

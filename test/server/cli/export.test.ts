@@ -11,6 +11,7 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { historyErrors } from '../../shared/export/jepsen-validators.ts'
 import { logErrors, readLog } from '../../shared/export/shiviz-reader.ts'
 import { netsplit, runCliProcess } from './run.ts'
+import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 let folder = ''
 let recording = ''
@@ -85,7 +86,10 @@ describe('netsplit export', () => {
   test.skipIf(!existsSync('/dev/full'))('exits 2 with a single error line if stdout is a full disk', () => {
     const { status, stderr } = spawnSync(
       '/bin/sh',
-      ['-c', `"${process.execPath}" server/cli.ts export "${join(folder, 'round.jsonl')}" --format facts > /dev/full`],
+      [
+        '-c',
+        `"${process.execPath}" "${BUILT_PROGRAM}" export "${join(folder, 'round.jsonl')}" --format facts > /dev/full`,
+      ],
       { encoding: 'utf8' },
     )
     expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcessByStdio } from 'node:child_process'
-import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { runCommandLine } from '#server/cli/command.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
 
 /** The exit status, stdout and stderr of a command. */
 export interface CliResult {
@@ -20,9 +20,9 @@ export interface RunningCli {
 
 /** Spawns `netsplit` as `npm run -s netsplit --` would in `folder`. An empty `folder` means the project root. */
 function spawnCli(args: readonly string[], folder: string): ChildProcessByStdio<null, Readable, Readable> {
-  return spawn(process.execPath, [join('server', 'cli.ts'), ...args], {
+  return spawn(process.execPath, [BUILT_PROGRAM, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, INIT_CWD: folder },
+    env: programEnvironment({ INIT_CWD: folder }),
   })
 }
 

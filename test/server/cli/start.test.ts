@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { stripTypeScriptTypes } from 'node:module'
 import { join, relative, resolve } from 'node:path'
-import { parseSync } from 'vite'
+import { parseSync, transformSync } from 'rolldown/utils'
 import { describe, expect, test } from 'vitest'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 
@@ -12,7 +11,7 @@ function staticImportsOf(entry: string): string[] {
   for (let path = open.pop(); path !== undefined; path = open.pop()) {
     if (read.has(path)) continue
     read.add(path)
-    for (const statement of parseSync(path, stripTypeScriptTypes(readFileSync(path, 'utf8'))).program.body) {
+    for (const statement of parseSync(path, transformSync(path, readFileSync(path, 'utf8')).code).program.body) {
       const imported = 'source' in statement ? statement.source?.value : undefined
       if (imported?.startsWith('.') === true) open.push(resolve(path, '..', imported))
       if (imported?.startsWith('#') === true) open.push(join(REPO_ROOT, imported.slice(1)))

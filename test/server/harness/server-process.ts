@@ -1,11 +1,8 @@
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { join } from 'node:path'
 import { until } from './classroom.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
-
-const MAIN = join(REPO_ROOT, 'server/main.ts')
+import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
 
 export interface ServerProcess {
   child: ChildProcess
@@ -24,8 +21,8 @@ export class ServerProcesses {
   }
 
   run(env: NodeJS.ProcessEnv = {}): ServerProcess {
-    const child = spawn(process.execPath, [MAIN], {
-      env: { ...process.env, HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: this.#folder, DATABASE_URL: '', ...env },
+    const child = spawn(process.execPath, [BUILT_PROGRAM, 'serve'], {
+      env: programEnvironment({ HOST: '127.0.0.1', PORT: '0', NETSPLIT_DATA: this.#folder, DATABASE_URL: '', ...env }),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     this.#children.push(child)

@@ -1,0 +1,49 @@
+// `npm run setup`: installs the packages and builds, each only if its inputs have changed since the last time. It runs
+// before anything is installed, so it uses no packages. It writes only to stderr, because stdout belongs to the command
+// that follows.
+import '../infra/node-version.js'
+import { spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import fs from 'node:fs'
+import { join } from 'node:path'
+
+const MANIFESTS = ['package.json', 'package-lock.json']
+const SOURCES = [...MANIFESTS, 'client', 'server', 'shared', 'tsconfig.json', 'vite.config.ts', 'rolldown.config.ts']
+
+/** Lists the files at or below a path, without hidden ones such as those of editors. */
+function listFiles(path) {
+  if (!fs.existsSync(path)) return []
+  if (!fs.statSync(path).isDirectory()) return [path]
+  const names = fs.readdirSync(path).filter(name => !name.startsWith('.'))
+  return names.sort().flatMap(name => listFiles(join(path, name)))
+}
+
+function hashFiles(paths) {
+  const hash = createHash('sha256').update(`${process.platform} ${process.arch}`)
+  for (const file of paths.flatMap(listFiles)) hash.update(`\0${file}\0`).update(fs.readFileSync(file))
+  return hash.digest('hex')
+}
+
+/** Runs `command`, unless each folder of `outputs` is stamped with the hash of `inputs`. Exits if the command fails. */
+function runIfChanged({ title, command, inputs, outputs }) {
+  const hash = hashFiles(inputs)
+  const stamps = outputs.map(folder => join(folder, '.stamp'))
+  if (stamps.every(stamp => fs.existsSync(stamp) && fs.readFileSync(stamp, 'utf8') === hash)) return
+  console.error(`${title} ...`)
+  for (const stamp of stamps) fs.rmSync(stamp, { force: true })
+  if (spawnSync(command, { shell: true, stdio: ['ignore', 2, 2] }).status !== 0) {
+    console.error(`${title} failed. The command was: ${command}`)
+    process.exit(1)
+  }
+  for (const stamp of stamps) fs.writeFileSync(stamp, hash)
+}
+
+// pnpm and Yarn lay out node_modules in their own way, so their users install with them.
+if (!['node_modules/.pnpm', 'yarn.lock'].some(path => fs.existsSync(path)))
+  runIfChanged({
+    title: 'Installing the packages',
+    command: 'npm install --no-save --include=dev --include=optional --ignore-scripts --loglevel=error',
+    inputs: MANIFESTS,
+    outputs: ['node_modules'],
+  })
+runIfChanged({ title: 'Building', command: 'npm run --silent build', inputs: SOURCES, outputs: ['dist', 'lib'] })
