@@ -14,11 +14,34 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  fast-tier:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest]
+        node: ['20.19', '22', '24']
+        include:
+          - { os: macos-latest, node: '24' }
+          - { os: windows-latest, node: '24' }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm test
+      # Node 20 has another SQLite driver than the job below.
+      - run: npm run test:integration -- cli/backup ownership/kill e2e/install
+        if: matrix.node == '20.19'
+
+  all-tiers:
     runs-on: ubuntu-latest
-    # As root on Debian, the tests install the browsers and PostgreSQL themselves. Node 20 is the oldest that we support.
+    # As root on Debian, .ci/run installs the browsers and PostgreSQL.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       # Reaps the processes that the crash tests kill.
       options: --init
     timeout-minutes: 90
@@ -28,6 +51,7 @@ jobs:
           # The number of commits selects the slice of the soak.
           fetch-depth: 0
           persist-credentials: false
+      - uses: oven-sh/setup-bun@v2
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
         env:
