@@ -1,5 +1,5 @@
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
-import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
+import { createWorkerPool } from '#server/cli/swarm/jobs.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
 import { checkRatio, measureReferenceMs, printReport, formatCompact } from './measure.ts'
@@ -30,7 +30,7 @@ for (const mission of missions) {
     durationMs: ROUND_MS,
     chaos: 'random',
   }
-  const workerPool = new WorkerPool(THREADS)
+  const workerPool = createWorkerPool(THREADS)
   // Starting and warming up the threads must not count, or a short run could not be scaled.
   await playSeeds(workerPool, mission, plan, WARM_UP_ROUNDS)
   const startMs = performance.now()
@@ -39,7 +39,7 @@ for (const mission of missions) {
   const elapsedMs = performance.now() - startMs
   const { user, system } = process.cpuUsage(startCpu)
   const cpuMs = (user + system) / 1_000
-  await workerPool.close()
+  await workerPool.destroy()
   const limit = checkRatio(id, (elapsedMs * 10_000) / SEEDS, referenceMs, RATIO_MAX_BY_MISSION[id] ?? RATIO_MAX)
   results.push({ id, facts, elapsedMs, cpuMs, limit })
 }

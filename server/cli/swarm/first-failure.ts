@@ -1,8 +1,9 @@
+import type { Piscina } from 'piscina'
 import { describeViolation } from '#shared/describe/facts.ts'
 import type { RunSize } from '#shared/shrink/shrink.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { JobFailed } from './worker-pool.ts'
-import type { WorkerPool } from './worker-pool.ts'
+import { shrinkOnWorker } from './jobs.ts'
+import type { ShrinkLimits } from './worker.ts'
 import { writeText } from '../files.ts'
 import { describeMissedObjective } from '../replay-output.ts'
 import { formatMetric, formatInteger } from '../print.ts'
@@ -24,13 +25,13 @@ export interface FailureReport extends FirstFailure {
 
 /**
  * Shrinks the first failure in `totals` and writes its recording, unless the request disables either. Returns null if
- * nothing failed. `runsMax` limits the number of runs for shrinking.
+ * nothing failed.
  */
 export async function shrinkAndSaveFirstFailure(
-  pool: WorkerPool,
+  pool: Piscina,
   request: SimRequest,
   totals: SwarmTotals,
-  runsMax: number,
+  limits: ShrinkLimits,
 ): Promise<FailureReport | null> {
   const { first, rules } = totals
   if (first === null) return null
@@ -38,13 +39,12 @@ export async function shrinkAndSaveFirstFailure(
   const plan = { ...headlessOptionsForRules(request, rules), seed: first.seed }
   const problems: string[] = []
   const shrunk = shouldShrink
-    ? await pool
-        .run({ kind: 'shrink', missionId: mission.id, plan, failure: first.failure, runsMax })
-        .catch((error: unknown) => {
-          if (!(error instanceof JobFailed)) throw error
-          problems.push(`It could not be shrunk: ${error.message}.`)
+    ? await shrinkOnWorker(pool, { missionId: mission.id, plan, failure: first.failure, ...limits }).catch(
+        (error: unknown) => {
+          problems.push(`It could not be shrunk: ${error instanceof Error ? error.message : String(error)}.`)
           return null
-        })
+        },
+      )
     : null
   let file: string | null = null
   if (out !== 'nowhere') {

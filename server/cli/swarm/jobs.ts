@@ -1,23 +1,20 @@
-import type { Failure } from '#shared/shrink/failure.ts'
-import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+// Runs the functions of `worker.ts` on a pool of threads. A job rejects if it throws or if its thread dies, and the
+// pool stays usable.
+
+import { Piscina } from 'piscina'
 import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import type { RunSummary } from './tally.ts'
+import type { PlayJob, ShrinkJob } from './worker.ts'
 
-/**
- * A job for a worker thread: run `seeds` consecutive seeds starting at `plan.seed`, or shrink the failing round that
- * `plan` describes to a minimal one. `plan` holds the options of a run; it is not a fault plan.
- */
-export type WorkerJob =
-  | { kind: 'play'; missionId: string; plan: HeadlessOptions; seeds: number }
-  | { kind: 'shrink'; missionId: string; plan: HeadlessOptions; failure: Failure; runsMax: number }
-export interface JobResults {
-  play: RunSummary[]
-  shrink: ShrinkResult | null
-}
-/** A worker's reply. `error` is the message of an error that the job threw; the worker remains usable. */
-export type WorkerReply = { ok: true; result: JobResults[WorkerJob['kind']] } | { ok: false; error: string }
+// Each job names the file. If the pool did, a failure to load it would be an error of the pool and reject no job.
+const filename = new URL('./worker.ts', import.meta.url).href
 
-/** The `workerData` of a worker. `interrupts` is a counter in shared memory that each stop request increments. */
-export interface PoolWorkerData {
-  interrupts: Int32Array
-}
+/** Creates a pool that starts threads on demand. It keeps them, because a new thread has to load all missions. */
+export const createWorkerPool = (maxThreads: number): Piscina =>
+  new Piscina({ minThreads: 0, maxThreads, idleTimeout: Infinity, recordTiming: false })
+
+export const playOnWorker = (pool: Piscina, job: PlayJob): Promise<RunSummary[]> =>
+  pool.run(job, { filename, name: 'playRounds' })
+
+export const shrinkOnWorker = (pool: Piscina, job: ShrinkJob): Promise<ShrinkResult | null> =>
+  pool.run(job, { filename, name: 'shrinkRound' })

@@ -1,5 +1,6 @@
+import type { Piscina } from 'piscina'
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
-import { JobFailed, WorkerPool } from './worker-pool.ts'
+import { createWorkerPool, playOnWorker } from './jobs.ts'
 import { shrinkAndSaveFirstFailure } from './first-failure.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -86,6 +87,8 @@ const SAME_PRESS_MS = 500
 
 /** Handles Ctrl-C. The first press requests a graceful stop, and the second exits immediately. */
 class CtrlCHandler {
+  /** Becomes 1 at the first press. Worker threads can read it. */
+  readonly stopFlag = new Uint8Array(new SharedArrayBuffer(1))
   #firstMs: number | null = null
   readonly #onSignal: () => void
 
@@ -94,6 +97,7 @@ class CtrlCHandler {
       const nowMs = performance.now()
       if (this.#firstMs === null) {
         this.#firstMs = nowMs
+        Atomics.store(this.stopFlag, 0, 1)
         onFirst()
       } else if (nowMs - this.#firstMs > SAME_PRESS_MS) process.exit(INTERRUPTED_STATUS)
     }
@@ -129,14 +133,14 @@ export interface PlaySeedsOptions {
  * the number of workers. After a stop, they cover a contiguous prefix of the seeds.
  */
 export async function playSeeds(
-  pool: WorkerPool,
+  pool: Piscina,
   mission: Mission,
   options: HeadlessOptions,
   seeds: number,
   { stopped = () => false, progress = () => {} }: PlaySeedsOptions = {},
 ): Promise<SwarmTotals> {
   const totals = new SwarmTotals(mission, options.rules)
-  const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / pool.size)))
+  const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / pool.maxThreads)))
   const done = new Map<number, readonly RunSummary[]>()
   let dispatched = 0
 
@@ -157,28 +161,27 @@ export async function playSeeds(
       mergeFinished()
     }
   }
-  await Promise.all(Array.from({ length: pool.size }, runBatches))
+  await Promise.all(Array.from({ length: pool.maxThreads }, runBatches))
   return totals
 }
 
 /** Runs one batch. If the job fails, every seed in it is reported as an error. */
 async function playBatch(
-  pool: WorkerPool,
+  pool: Piscina,
   missionId: string,
   options: HeadlessOptions,
   seeds: number,
 ): Promise<readonly RunSummary[]> {
   try {
-    return await pool.run({ kind: 'play', missionId, plan: options, seeds })
+    return await playOnWorker(pool, { missionId, plan: options, seeds })
   } catch (error) {
-    if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({
       facts: 0,
       result: null,
       violated: [],
       values: [],
       exposed: false,
-      error: error.message,
+      error: error instanceof Error ? error.message : String(error),
     }))
   }
 }
@@ -193,9 +196,8 @@ export type SwarmStatus = 0 | 1 | typeof INTERRUPTED_STATUS
  * distributed. The first failure is shrunk and written as a recording.
  */
 export async function runSwarm(request: SimRequest): Promise<{ lines: string[]; status: SwarmStatus }> {
-  const pool = new WorkerPool(request.jobs)
+  const pool = createWorkerPool(request.jobs)
   const interrupt = new CtrlCHandler(() => {
-    pool.interrupt()
     if (!request.quiet)
       process.stderr.write(
         `${process.stderr.isTTY ? '\n' : ''}Stopping: the running seeds will finish first. Press Ctrl-C again to exit at once.\n`,
@@ -223,12 +225,12 @@ export async function runSwarm(request: SimRequest): Promise<{ lines: string[]; 
     }
   } finally {
     interrupt.close()
-    await pool.close()
+    await pool.destroy()
   }
 }
 
 async function runRuleSet(
-  pool: WorkerPool,
+  pool: Piscina,
   request: SimRequest,
   rules: string,
   interrupt: CtrlCHandler,
@@ -250,7 +252,9 @@ async function runRuleSet(
     pool,
     request,
     totals,
-    interrupt.happened ? SHRINK_RUNS_AFTER_STOP : SHRINK_RUNS_MAX,
+    interrupt.happened
+      ? { runsMax: SHRINK_RUNS_AFTER_STOP }
+      : { runsMax: SHRINK_RUNS_MAX, stopFlag: interrupt.stopFlag },
   )
   return { totals, failureReport, elapsedMs }
 }

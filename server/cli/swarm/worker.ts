@@ -1,33 +1,44 @@
-// The entry point of a worker thread, which runs or shrinks rounds for the pool.
+// The functions that run on worker threads. A job's `plan` holds the options of a run; it is not a fault plan.
 
-import { parentPort, workerData } from 'node:worker_threads'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missionOf } from '#shared/recording/replay.ts'
+import type { Failure } from '#shared/shrink/failure.ts'
 import { shrink } from '#shared/shrink/shrink.ts'
-import type { JobResults, PoolWorkerData, WorkerReply, WorkerJob } from './jobs.ts'
+import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { runAndSummarize } from './tally.ts'
+import type { RunSummary } from './tally.ts'
 
-const { interrupts } = workerData as PoolWorkerData // set by worker-pool.ts, which alone starts this file
-
-function runJob(job: WorkerJob): JobResults[WorkerJob['kind']] {
-  const { plan } = job
-  const mission = missionOf(job)
-  if (job.kind === 'play')
-    return Array.from({ length: job.seeds }, (_, n) => runAndSummarize(mission, { ...plan, seed: plan.seed + n }))
-  const { settings, inputs } = playHeadlessRound(mission, plan, () => {})
-  const before = Atomics.load(interrupts, 0)
-  return shrink(mission, { seed: plan.seed, settings, inputs }, job.failure, {
-    runsMax: job.runsMax,
-    shouldStop: () => Atomics.load(interrupts, 0) > before,
-  })
+export interface PlayJob {
+  missionId: string
+  plan: HeadlessOptions
+  seeds: number
 }
 
-parentPort?.on('message', (job: WorkerJob) => {
-  let reply: WorkerReply
-  try {
-    reply = { ok: true, result: runJob(job) }
-  } catch (error) {
-    reply = { ok: false, error: error instanceof Error ? error.message : String(error) }
-  }
-  parentPort?.postMessage(reply)
-})
+/** Runs `seeds` consecutive seeds, starting at `plan.seed`. */
+export function playRounds({ missionId, plan, seeds }: PlayJob): RunSummary[] {
+  const mission = missionOf({ missionId })
+  return Array.from({ length: seeds }, (_, n) => runAndSummarize(mission, { ...plan, seed: plan.seed + n }))
+}
+
+export interface ShrinkLimits {
+  runsMax: number
+  /** A byte of shared memory. Once it is 1, the job returns its best result so far, which aborting it would lose. */
+  stopFlag?: Uint8Array
+}
+
+export interface ShrinkJob extends ShrinkLimits {
+  missionId: string
+  plan: HeadlessOptions
+  failure: Failure
+}
+
+/** Shrinks the failing round that `plan` describes to a minimal one. */
+export function shrinkRound({ missionId, plan, failure, runsMax, stopFlag }: ShrinkJob): ShrinkResult | null {
+  const mission = missionOf({ missionId })
+  const { settings, inputs } = playHeadlessRound(mission, plan, () => {})
+  return shrink(mission, { seed: plan.seed, settings, inputs }, failure, {
+    runsMax,
+    shouldStop: () => stopFlag !== undefined && Atomics.load(stopFlag, 0) === 1,
+  })
+}

@@ -1,10 +1,11 @@
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
-import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
+import { createWorkerPool, shrinkOnWorker } from '#server/cli/swarm/jobs.ts'
 import { playSeeds, progressLine, ProgressReporter, TERMINAL_REDRAW_INTERVAL_MS } from '#server/cli/swarm/swarm.ts'
 import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { formatSwarmReport, swarmJson } from '#server/cli/swarm/swarm-report.ts'
@@ -341,7 +342,7 @@ describe('a seed whose simulation throws', () => {
   })
 
   test('does not break the worker pool for later jobs', async () => {
-    const pool = new WorkerPool(2)
+    const pool = createWorkerPool(2)
     try {
       const lost = await playSeeds(pool, { ...election, id: 'nowhere' }, planOf('good', 1), 20)
       expect(lost.errors.map(({ seed }) => seed)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
@@ -349,8 +350,31 @@ describe('a seed whose simulation throws', () => {
       const whole = await playSeeds(pool, election, planOf('good', 1), 10)
       expect(whole).toMatchObject({ seeds: 10, errors: [] })
     } finally {
-      await pool.close()
+      await pool.destroy()
     }
+  })
+})
+
+describe('the worker pool', () => {
+  test('loses only the current batch of a thread that dies', async () => {
+    const pool = createWorkerPool(1)
+    onTestFinished(() => pool.destroy())
+    const playing = playSeeds(pool, election, planOf('good', 1), 10)
+    await once(pool, 'workerCreate')
+    await pool.threads[0]?.terminate()
+    const { seeds, errors } = await playing
+    expect([seeds, errors.map(({ seed }) => seed)]).toEqual([10, [1, 2, 3, 4, 5, 6, 7, 8]])
+  })
+
+  test('returns the best result so far from a shrink job that is told to stop', async () => {
+    const pool = createWorkerPool(1)
+    onTestFinished(() => pool.destroy())
+    const { seed, failure } = (await playSeeds(pool, election, planOf('double-voter', 1), 4)).first!
+    const stopFlag = new Uint8Array(new SharedArrayBuffer(1))
+    const job = { missionId: election.id, plan: planOf('double-voter', seed), failure, runsMax: 10_000, stopFlag }
+    const shrinking = shrinkOnWorker(pool, job)
+    Atomics.store(stopFlag, 0, 1)
+    expect(await shrinking).toMatchObject({ isMinimal: false })
   })
 })
 

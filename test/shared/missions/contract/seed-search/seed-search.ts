@@ -1,8 +1,9 @@
 // Searches a mission's seeds under random faults, which must never break correct rules and must expose every
 // misconception. Rounds last five minutes and use the default cluster size, as in `netsplit sim`.
 
+import type { Piscina } from 'piscina'
 import { afterAll, expect } from 'vitest'
-import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
+import { createWorkerPool, shrinkOnWorker } from '#server/cli/swarm/jobs.ts'
 import { playSeeds } from '#server/cli/swarm/swarm.ts'
 import { formatTable } from '#server/cli/print.ts'
 import type { SwarmTotals } from '#server/cli/swarm/tally.ts'
@@ -33,14 +34,14 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
  * Creates a worker pool that the calling file's tests share, because a new thread loads all missions and is slow for
  * its first seconds.
  */
-export function createFileWorkerPool(threads: number): WorkerPool {
-  const workerPool = new WorkerPool(threads)
-  afterAll(() => workerPool.close())
+export function createFileWorkerPool(threads: number): Piscina {
+  const workerPool = createWorkerPool(threads)
+  afterAll(() => workerPool.destroy())
   return workerPool
 }
 
 /** Plays correct rules from seed 1 onwards. Fails if a round violates an invariant or throws. */
-export async function expectNoViolations(workerPool: WorkerPool, id: string, seeds: number): Promise<void> {
+export async function expectNoViolations(workerPool: Piscina, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
   const totals = await playSeeds(workerPool, missionOf(id), plan, seeds)
   const first = [...totals.invariants.values()]
@@ -75,7 +76,7 @@ const SHRUNK_INPUTS_FLOOR = 7
  * shrinking one takes as long as hundreds of rounds.
  */
 export async function searchMisconceptions(
-  workerPool: WorkerPool,
+  workerPool: Piscina,
   id: string,
   misconceptionsMax = Infinity,
 ): Promise<SearchResult[]> {
@@ -94,7 +95,7 @@ export async function searchMisconceptions(
       const seed = firstSeed(totals, failure)
       if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
       const plan = { ...planOf(id, rules), seed }
-      const shrunk = await workerPool.run({ kind: 'shrink', missionId: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
+      const shrunk = await shrinkOnWorker(workerPool, { missionId: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
       if (shrunk === null)
         return expect.fail(`${failure.id} does not show when it is shrunk: ${reproCommand(id, plan)}`)
       results.push({ rules, failure, seed, shrunk })
