@@ -1,70 +1,116 @@
+import { CommanderError } from '@commander-js/extra-typings'
 import { VERSION } from '#shared/version.ts'
-import type { SwarmStatus } from './swarm/swarm.ts'
+import type { CommandDefinition, CommandResult, ExitStatus } from './definition.ts'
+import { refuseUnknownCommand, StrictCommand } from './options.ts'
 import { UsageError } from './usage.ts'
 
-const help = `netsplit [command] [options]
+const HELP_NOTES = `
+Run netsplit COMMAND --help for details.
 
-  serve    starts the server (the default)
-  backup   writes all classes, work and recordings to a file, also while the server runs
-  restore  restores a backup
-  classes  lists the classes, deletes one, or issues a new instructor key
-  sim      plays a mission with bots, for one seed or many, and lists the violations
-  plan     validates a fault plan and prints it as a timeline, or generates a random one
-  replay   runs a recording again, verifies its digests and lists its violations
-  report   reports on a recorded round and on each of its nodes: text, JSON or a table
-  check    checks histories against a consistency model and prints a minimal violation
-  lab      runs the heartbeat experiment: false suspicions against detection time
-  export   converts a recording for other tools: Jepsen, ShiViz, JSON, CSV
-  strip    removes typed text, which may name a person, from a recording
-
-Run netsplit COMMAND --help for details, and netsplit --version for the version.
 Exit status: 0 success, 1 a violation, a digest mismatch or a damaged recording,
-2 bad arguments or a file that cannot be read or written, 3 a verdict is unknown, 130 stopped by Ctrl-C.`
+2 bad arguments or a file that cannot be read or written, 3 a verdict is
+unknown, 130 stopped by Ctrl-C.`
 
-type Status = SwarmStatus | 2 | 3
-
-/**
- * A command's result. `lines` are sanitised before printing. `parts` are chunks of a file and are printed as they are,
- * so they must contain no control characters other than line breaks. `notes` go to stderr.
- */
-type CommandResult = ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: Status }
 /**
  * Commands are imported on demand. Loading all 240 modules takes half a second, and checking a history needs no
  * missions.
  */
-const commands: { readonly [name: string]: (args: readonly string[]) => Promise<CommandResult | null> } = {
-  serve: async args => (await import('./commands/serve.ts')).runServe(args),
-  backup: async args => (await import('./commands/backup.ts')).runBackup(args),
-  restore: async args => (await import('./commands/backup.ts')).runRestore(args),
-  classes: async args => (await import('./commands/classes.ts')).runClasses(args),
-  sim: async args => (await import('./commands/sim.ts')).runSim(args),
-  plan: async args => (await import('./commands/plan.ts')).runPlan(args),
-  replay: async args => (await import('./commands/replay.ts')).runReplay(args),
-  report: async args => (await import('./commands/report.ts')).runReport(args),
-  check: async args => (await import('./commands/check.ts')).runCheck(args),
-  lab: async args => (await import('./commands/lab.ts')).runLab(args),
-  export: async args => (await import('./commands/export.ts')).runExport(args),
-  strip: async args => (await import('./commands/strip.ts')).runStrip(args),
+const commands: { readonly [name: string]: { summary: string; load: () => Promise<CommandDefinition> } } = {
+  serve: {
+    summary: 'starts the server (the default)',
+    load: async () => (await import('./commands/serve.ts')).defineServe,
+  },
+  backup: {
+    summary: 'writes all classes, work and recordings to a file, also while the server runs',
+    load: async () => (await import('./commands/backup.ts')).defineBackup,
+  },
+  restore: {
+    summary: 'restores a backup',
+    load: async () => (await import('./commands/backup.ts')).defineRestore,
+  },
+  classes: {
+    summary: 'lists the classes, deletes one, or issues a new instructor key',
+    load: async () => (await import('./commands/classes.ts')).defineClasses,
+  },
+  sim: {
+    summary: 'plays a mission with bots, for one seed or many, and lists the violations',
+    load: async () => (await import('./commands/sim.ts')).defineSim,
+  },
+  plan: {
+    summary: 'validates a fault plan and prints it as a timeline, or generates a random one',
+    load: async () => (await import('./commands/plan.ts')).definePlan,
+  },
+  replay: {
+    summary: 'runs a recording again, verifies its digests and lists its violations',
+    load: async () => (await import('./commands/replay.ts')).defineReplay,
+  },
+  report: {
+    summary: 'reports on a recorded round and on each of its nodes: text, JSON or a table',
+    load: async () => (await import('./commands/report.ts')).defineReport,
+  },
+  check: {
+    summary: 'checks histories against a consistency model and prints a minimal violation',
+    load: async () => (await import('./commands/check.ts')).defineCheck,
+  },
+  lab: {
+    summary: 'runs the heartbeat experiment: false suspicions against detection time',
+    load: async () => (await import('./commands/lab.ts')).defineLab,
+  },
+  export: {
+    summary: 'converts a recording for other tools: Jepsen, ShiViz, JSON, CSV',
+    load: async () => (await import('./commands/export.ts')).defineExport,
+  },
+  strip: {
+    summary: 'removes typed text, which may name a person, from a recording',
+    load: async () => (await import('./commands/strip.ts')).defineStrip,
+  },
 }
 
 /** A command's stdout (chunks that may be generated lazily), stderr and exit status. */
 export interface CommandLineOutput {
   out: Iterable<string>
   err: string
-  status: Status
+  status: ExitStatus
 }
 
 async function run(args: readonly string[]): Promise<CommandResult | null> {
-  const [name = 'serve', ...rest] = args
-  if (name === 'help' || name === '--help' || name === '-h') return { lines: [help], status: 0 }
-  if (name === '--version' || name === '-v') return { lines: [VERSION], status: 0 }
-  if (name.startsWith('--')) return run(['serve', ...args])
-  const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (command === undefined)
-    throw new UsageError(
-      `There is no command ${JSON.stringify(name)}; the commands are ${Object.keys(commands).join(', ')}.`,
-    )
-  return command(rest)
+  // Commander's own help command skips the hook that loads a command.
+  if (args[0] === 'help') return run([...args.slice(1), '--help'])
+  let result: CommandResult | null = null
+  let helpOrVersion = ''
+  const program = new StrictCommand('netsplit')
+    .usage('[command] [options]')
+    .version(VERSION, '-v, --version', 'prints the version')
+    .helpOption('-h, --help', 'prints this help')
+    .helpCommand(false)
+    .addHelpText('after', HELP_NOTES)
+    .showSuggestionAfterError(false)
+    .enablePositionalOptions()
+    .configureOutput({
+      writeOut: text => {
+        helpOrVersion += text
+      },
+    })
+    .exitOverride()
+  const finish = (finished: CommandResult): void => {
+    result = finished
+  }
+  for (const [name, { summary, load }] of Object.entries(commands)) {
+    const command = program.command(name, { isDefault: name === 'serve' }).summary(summary)
+    program.hook('preSubcommand', async (_, chosen) => {
+      if (chosen !== command) return
+      const define = await load()
+      define(command, finish)
+    })
+  }
+  refuseUnknownCommand(program, args[0])
+  try {
+    await program.parseAsync(args, { from: 'user' })
+    return result
+  } catch (error) {
+    if (!(error instanceof CommanderError) || error.exitCode !== 0) throw error
+    return { lines: [helpOrVersion.trimEnd()], status: 0 }
+  }
 }
 
 /**
@@ -89,6 +135,6 @@ export async function runCommandLine(args: readonly string[]): Promise<CommandLi
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    return { out: [], err: `netsplit: ${error.message}\n`, status: 2 }
+    return { out: [], err: `netsplit: ${sanitize(error.message)}\n`, status: 2 }
   }
 }

@@ -5,10 +5,6 @@ import type { DataLocation } from '../store/location.ts'
 import { describeFileError, resolveUserPath } from './files.ts'
 import { UsageError } from './usage.ts'
 
-export const DATA_OPTIONS = { data: { type: 'string' }, help: { type: 'boolean', short: 'h' } } as const
-
-export const DATA_HELP = `  --data FOLDER   the data folder. Without it, DATABASE_URL or NETSPLIT_DATA decides, as for the server.`
-
 /** Returns the location that `netsplit serve` would use with the same `--data` option. */
 export const chooseLocation = (data: string | undefined): DataLocation =>
   data === undefined ? locationFromEnvironment() : { folder: resolveUserPath(data) }

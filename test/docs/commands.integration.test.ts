@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { netsplit } from '../server/cli/run.ts'
 import { codeBlocks, documentAt, documents } from './documents.ts'
+import { parseSimRequest } from '../server/cli/parse-sim-request.ts'
 
 const firstBlock = (path: string, language: string): string =>
   codeBlocks(documentAt(path)).find(block => block.language === language)?.code ?? ''
@@ -39,7 +39,7 @@ test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(
   async ({ text }) => {
     // A search of many seeds takes too long, so only its arguments are checked.
     for (const command of commandsIn(text).filter(isSearch))
-      expect(parseSimRequest(command.split(/ +/).slice(1))?.seeds, command).toBeGreaterThan(1)
+      expect(parseSimRequest(command.split(/ +/).slice(1)).seeds, command).toBeGreaterThan(1)
     for (const command of commandsIn(text).filter(command => !isSearch(command))) {
       const [line = '', outputFile] = command.split(' > ')
       const { status, out, err } = await netsplit(line.replaceAll('~/', '').split(/ +/), folder)

@@ -1,4 +1,6 @@
 import { basename } from 'node:path'
+import { Option } from '@commander-js/extra-typings'
+import type { Command } from '@commander-js/extra-typings'
 import { drawWitness } from '#shared/consistency/diagram/index.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
@@ -9,8 +11,11 @@ import { BUDGET_MS_MAX, checkFile, DEFAULT_BUDGET_MS, formatFileReport } from '.
 import type { FileReport, CheckedFile } from './check/report.ts'
 import { readHistorySource } from './check/source.ts'
 import { resolveUserPath, writeText } from '../files.ts'
-import { formatTable } from '../print.ts'
-import { parseChoice, parseOptions, UsageError, parseInteger } from '../usage.ts'
+import { formatTable, indented } from '../print.ts'
+import type { CommandDefinition, CommandResult } from '../definition.ts'
+import { integerOption } from '../options.ts'
+import type { OptionsOf } from '../options.ts'
+import { UsageError } from '../usage.ts'
 
 const DEFAULT_CHECK = 'linearizable'
 
@@ -31,44 +36,87 @@ const OPERATIONS: { readonly [model: string]: string } = {
   set: 'add: arg is the element; read: result is an array of all elements',
 }
 
-export const checkHelp = `netsplit check FILE... [options]
+const DESCRIPTION = `Checks histories of client operations against a consistency model. Prints a
+verdict for each file. For a violation, it also prints the smallest violating
+set of operations that it found, as a sentence and as a table.`
 
-Checks histories of client operations against a consistency model. Prints a verdict for each file. For a violation, it also
-prints the smallest violating set of operations that it found, as a sentence and as a table.
+const HELP_NOTES = `
+Consistency models:
+${indented(formatTable(Object.entries(checks).map(([name, { statement }]) => [name, statement]))).join('\n')}
 
-  FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one per line or in one list; history.txt;
-                   jepsen.log); a recording, whose client operations are checked; or - for stdin
-  --check NAME     the consistency model (${DEFAULT_CHECK}):
-${formatTable(Object.entries(checks).map(([name, { statement }]) => [name, statement]))
-  .map(line => `                   ${line}`)
-  .join('\n')}
-  --model NAME     the object: ${Object.keys(models).join(', ')}
-                   (from the file; for Jepsen, the first of these that fits all its operations)
-  --init VALUE     the initial state of each object, in JSON or EDN (from the file, or else the model's default)
-  --nil MEANING    a read of nil in a Jepsen history: unknown matches any value, as in Knossos; absent means no value (unknown)
-  --keyed          the values of a Jepsen history are [key value], as jepsen.independent writes them, or the names of locks
-  --budget-ms N    time limit per file, 1 to ${BUDGET_MS_MAX}; if it runs out, the verdict is unknown (${DEFAULT_BUDGET_MS})
-  --svg FILE       draws the first violation into FILE: clients as rows, operations as bars, the witness numbered
-  --json           one JSON object instead of text; a value with no JSON equivalent is {"#edn": its text}
+history/1 is {"format": "history/1", "model": {"type": ..., "init": ...}, "ops":
+[...]}. An operation has id and client, whole numbers; f; key, a string, if
+there are several objects; arg; status: ok, fail (it had no effect) or info
+(indeterminate: it may take effect at any time after its call, or never); call
+and ret, whole numbers, its times in any unit (ret null for info; as in
+Porcupine, [10, 20] and [20, 30] overlap); result, omitted to match any result;
+callTime and retTime in ns, if known. The values of f:
+${indented(formatTable(Object.entries(OPERATIONS))).join('\n')}
 
-history/1 is {"format": "history/1", "model": {"type": ..., "init": ...}, "ops": [...]}. An operation has id and client, whole numbers; f;
-key, a string, if there are several objects; arg; status: ok, fail (it had no effect) or info (indeterminate: it may take effect at any
-time after its call, or never); call and ret, whole numbers, its times in any unit (ret null for info; as in Porcupine, [10, 20] and
-[20, 30] overlap); result, omitted to match any result; callTime and retTime in ns, if known. The values of f:
-${formatTable(Object.entries(OPERATIONS))
-  .map(line => `  ${line}`)
-  .join('\n')}
-
-Jepsen: an :info, or no completion, may take effect at any later time, or never; its process may not invoke again. The value
-of an :ok overrides that of its invocation. A :delete is a write of nil. Keys are in :key, or in [key value]: without --keyed that is
-assumed when every invocation's value is a vector of two, [key nil] for a read and [key [from to]] for a cas. An answer such as "OK"
-means done, and false from a cas or an acquire means refused. A counter changes by the invoked amount. Writes of [nil value] are returned
-and read as [version value]. A :drain dequeues until the queue is empty. Notes list what was assumed and what was not checked.
+Jepsen: an :info, or no completion, may take effect at any later time, or never;
+its process may not invoke again. The value of an :ok overrides that of its
+invocation. A :delete is a write of nil. Keys are in :key, or in [key value]:
+without --keyed that is assumed when every invocation's value is a vector of
+two, [key nil] for a read and [key [from to]] for a cas. An answer such as "OK"
+means done, and false from a cas or an acquire means refused. A counter changes
+by the invoked amount. Writes of [nil value] are returned and read as [version
+value]. A :drain dequeues until the queue is empty. Notes list what was assumed
+and what was not checked.
 
 Transactions are not supported yet: use Elle or elle-cli.
 
-Exit status: 2 bad arguments, an unwritable diagram, or an unreadable or invalid history (the error goes to stderr, and the
-other files are still checked); otherwise 1 for a violation, 3 for an unknown verdict, or 0 if all histories pass.`
+Exit status: 2 bad arguments, an unwritable diagram, or an unreadable or invalid
+history (the error goes to stderr, and the other files are still checked);
+otherwise 1 for a violation, 3 for an unknown verdict, or 0 if all histories
+pass.`
+
+const declareCheck = (command: Command) =>
+  command
+    .description(DESCRIPTION)
+    .argument(
+      '<file...>',
+      "a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one per line or in one list; " +
+        'history.txt; jepsen.log); a recording, whose client operations are checked; or - for stdin',
+    )
+    .addOption(
+      new Option('--check <name>', 'the consistency model').choices(Object.keys(checks)).default(DEFAULT_CHECK),
+    )
+    .addOption(
+      new Option(
+        '--model <name>',
+        'the object; by default from the file, or for Jepsen the first choice that fits all its operations',
+      ).choices(Object.keys(models)),
+    )
+    .option(
+      '--init <value>',
+      "the initial state of each object, in JSON or EDN (default: from the file, or else the model's)",
+    )
+    .addOption(
+      new Option(
+        '--nil <meaning>',
+        'a read of nil in a Jepsen history: unknown matches any value, as in Knossos; absent means no value',
+      )
+        .choices(['unknown', 'absent'] as const)
+        .default('unknown' as const),
+    )
+    .option(
+      '--keyed',
+      'the values of a Jepsen history are [key value], as jepsen.independent writes them, or the names of locks',
+    )
+    .addOption(
+      integerOption(
+        '--budget-ms <n>',
+        `time limit per file, 1 to ${BUDGET_MS_MAX}; if it runs out, the verdict is unknown`,
+        1,
+        BUDGET_MS_MAX,
+      ).default(DEFAULT_BUDGET_MS),
+    )
+    .option('--svg <file>', 'draws the first violation: clients as rows, operations as bars, the witness numbered')
+    .option('--json', 'one JSON object instead of text; a value with no JSON equivalent is {"#edn": its text}')
+    .addHelpText('after', HELP_NOTES)
+
+export const defineCheck: CommandDefinition = (command, finish) =>
+  declareCheck(command).action(async (files, options) => finish(await runCheck(files, options)))
 
 /**
  * The output of `check --json`. `svg` names the drawing and the history file that it shows, or is null if none was
@@ -80,68 +128,41 @@ export interface CheckReport {
   svg: { file: string; of: string } | null
 }
 
-/** Runs `check` and returns the lines for stdout, the notes for stderr and the exit status. */
-export async function runCheck(
-  args: readonly string[],
-): Promise<{ lines: string[]; notes: string[]; status: 0 | 1 | 2 | 3 }> {
-  const { values, positionals: files } = parseOptions(
-    args,
-    {
-      check: { type: 'string' },
-      model: { type: 'string' },
-      init: { type: 'string' },
-      nil: { type: 'string' },
-      keyed: { type: 'boolean' },
-      'budget-ms': { type: 'string' },
-      svg: { type: 'string' },
-      json: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    Infinity,
-  )
-  if (values.help === true) return { lines: [checkHelp], notes: [], status: 0 }
-  if (files.length === 0) throw new UsageError('No history given. Usage: netsplit check FILE...')
+async function runCheck(files: readonly string[], options: OptionsOf<typeof declareCheck>): Promise<CommandResult> {
   if (files.filter(file => file === '-').length > 1)
     throw new UsageError('- is given twice, but stdin can be read only once.')
-  const name = parseChoice('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
+  const { check: name, model = null, init, nil, keyed = false, budgetMs } = options
   const check = checks[name] as ConsistencyCheck
-  const model = values.model === undefined ? null : parseChoice('model', values.model, Object.keys(models))
-  const initError = values.init === undefined ? null : validateInitText(values.init)
+  const initError = init === undefined ? null : validateInitText(init)
   if (initError !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${initError}`)
-  const options: HistoryParseOptions = {
-    model,
-    init: values.init,
-    nil: parseChoice('nil', values.nil ?? 'unknown', ['unknown', 'absent'] as const),
-    keyed: values.keyed === true,
-  }
+  const historyOptions: HistoryParseOptions = { model, init, nil, keyed }
   const overwrittenFile =
-    values.svg === undefined
+    options.svg === undefined
       ? undefined
-      : files.find(file => file !== '-' && resolveUserPath(file) === resolveUserPath(values.svg as string))
+      : files.find(file => file !== '-' && resolveUserPath(file) === resolveUserPath(options.svg as string))
   if (overwrittenFile !== undefined)
     throw new UsageError(`--svg names ${overwrittenFile}, an input file, which would be overwritten.`)
-  const budgetMs = parseInteger('budget-ms', values['budget-ms'] ?? String(DEFAULT_BUDGET_MS), 1, BUDGET_MS_MAX)
 
   const results: CheckedFile[] = []
   for (const file of files)
     results.push(
-      checkFile(file, await readHistorySource(file, options), name, check, budgetMs, () => performance.now()),
+      checkFile(file, await readHistorySource(file, historyOptions), name, check, budgetMs, () => performance.now()),
     )
 
   const reports = results.map(({ report }) => report)
   const first = results.find(({ violation }) => violation !== null)
   let svg: CheckReport['svg'] = null
   const notes = reports.flatMap(errorLines)
-  if (values.svg !== undefined && first !== undefined && first.violation !== null) {
+  if (options.svg !== undefined && first !== undefined && first.violation !== null) {
     try {
       writeText(
-        values.svg,
+        options.svg,
         drawWitness(first.violation.witness, first.violation.history, {
           title: `${check.title}: violated`,
           source: basename(first.report.file),
         }),
       )
-      svg = { file: values.svg, of: first.report.file }
+      svg = { file: options.svg, of: first.report.file }
     } catch (error) {
       // The checks may have taken a long time, so print the verdicts even if the drawing cannot be written.
       if (!(error instanceof UsageError)) throw error
@@ -149,20 +170,20 @@ export async function runCheck(
     }
   }
   const lines =
-    values.json === true
+    options.json === true
       ? [JSON.stringify({ check: name, files: reports, svg } satisfies CheckReport)]
       : [
           ...reports.flatMap(report => formatFileReport(report, check.title)),
           ...(svg !== null
             ? [`The diagram in ${svg.file} shows ${svg.of}.`]
-            : values.svg !== undefined && first === undefined
+            : options.svg !== undefined && first === undefined
               ? ['No violation was found, so no diagram was written.']
               : []),
         ]
   return {
     lines,
     notes,
-    status: values.svg !== undefined && first !== undefined && svg === null ? 2 : statusOf(reports),
+    status: options.svg !== undefined && first !== undefined && svg === null ? 2 : statusOf(reports),
   }
 }
 

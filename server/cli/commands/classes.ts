@@ -2,6 +2,7 @@
 
 import { createInterface } from 'node:readline/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Argument } from '@commander-js/extra-typings'
 import { z } from 'zod'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { hashDerivedKeys, hashSecret, newSecret } from '../../infra/secrets.ts'
@@ -13,26 +14,64 @@ import { SCHEMA_VERSION } from '../../store/migrations.ts'
 import { openPostgresStore } from '../../store/postgres.ts'
 import { openSqliteStore } from '../../store/sqlite.ts'
 import type { ClassListing, Store } from '../../store/types.ts'
-import { attempt, chooseLocation, DATA_HELP, DATA_OPTIONS } from '../data.ts'
+import { attempt, chooseLocation } from '../data.ts'
 import { formatCount, formatTable } from '../print.ts'
-import { parseOptions, UsageError } from '../usage.ts'
+import type { CommandDefinition, CommandResult } from '../definition.ts'
+import { dataOption, refuseUnknownCommand } from '../options.ts'
+import { UsageError } from '../usage.ts'
 
-const classesHelp = `netsplit classes [list | delete CODE | new-key CODE | renew-links CODE] [options]
+const HELP_NOTES = `
+The server may be running. A round in progress is paused by new-key and
+renew-links, and ended by delete.
 
-  list            lists all classes (the default)
-  delete CODE     permanently deletes a class with its work, grades and recordings
-  new-key CODE    prints a new instructor link. The old instructor, co-instructor and projector links stop working.
-  renew-links CODE
-                  replaces all personal links, and signs out the students who use them. Their work stays.
+Exit status: 0 done, 2 bad arguments, an unknown class, a deletion that was not
+confirmed, or unusable data.`
 
-The server may be running. A round in progress is paused by new-key and renew-links, and ended by delete.
+export const defineClasses: CommandDefinition = (command, finish) => {
+  const classes = command
+    .description('Lists or changes the classes of a server.')
+    .addOption(dataOption())
+    // Accepts --data on either side of the subcommand.
+    .enablePositionalOptions(false)
+    // The help of a subcommand lists --data, but not the program's --version.
+    .configureHelp({
+      visibleGlobalOptions: ({ parent }) => (parent === command ? [...command.options] : []),
+      showGlobalOptions: true,
+    })
+    .helpCommand(false)
+    .addHelpText('afterAll', HELP_NOTES)
+    .hook('preSubcommand', () => refuseUnknownCommand(command, command.args[0]))
+  const location = (): DataLocation => chooseLocation(classes.opts().data)
+  const codeArgument = new Argument('<code>', 'the code of the class').argParser(parseCodeArgument)
 
-${DATA_HELP}
-  --yes           deletes without asking
-  --leaked        with new-key: also renews all personal links and ends all share links to rounds
-  --url URL       the address of the server, for the link (http://localhost with PORT and BASE_PATH)
-
-Exit status: 0 done, 2 bad arguments, an unknown class, a deletion that was not confirmed, or unusable data.`
+  classes
+    .command('list', { isDefault: true })
+    .description('Lists all classes (the default).')
+    .action(async () => finish(await listClasses(location())))
+  classes
+    .command('delete')
+    .description('Permanently deletes a class with its work, grades and recordings.')
+    .addArgument(codeArgument)
+    .option('--yes', 'deletes without asking')
+    .action(async (code, { yes }) =>
+      finish(await changeClass(location(), code, (store, listing) => deleteClass(store, listing, yes === true))),
+    )
+  classes
+    .command('new-key')
+    .description('Prints a new instructor link. The old instructor, co-instructor and projector links stop working.')
+    .addArgument(codeArgument)
+    .option('--leaked', 'also renews all personal links and ends all share links to rounds')
+    .option('--url <url>', "the server's address, for the link (default: http://localhost with PORT and BASE_PATH)")
+    .action(async (code, { leaked, url }) => {
+      const serverUrl = parseServerUrl(url)
+      finish(await changeClass(location(), code, store => replaceKey(store, code, serverUrl, leaked === true)))
+    })
+  classes
+    .command('renew-links')
+    .description('Replaces all personal links, and signs out the students who use them. Their work stays.')
+    .addArgument(codeArgument)
+    .action(async code => finish(await changeClass(location(), code, store => renewLinks(store, code))))
+}
 
 /** A server checks the epochs of its classes every second. The rest is margin. */
 const SERVER_NOTICES_MS = 2_000
@@ -108,44 +147,31 @@ function parseServerUrl(text: string | undefined): string {
   return url.origin + url.pathname.replace(/\/$/, '')
 }
 
-/** Runs `netsplit classes`. Throws `UsageError` for bad arguments, an unknown class or unusable data. */
-export async function runClasses(args: readonly string[]): Promise<{ lines: string[]; status: 0 }> {
-  const options = {
-    ...DATA_OPTIONS,
-    yes: { type: 'boolean' },
-    leaked: { type: 'boolean' },
-    url: { type: 'string' },
-  } as const
-  const { values, positionals } = parseOptions(args, options, Infinity)
-  if (values.help === true) return { lines: [classesHelp], status: 0 }
-  const [action = 'list', codeText = ''] = positionals
-  const code = parseClassCode(codeText)
-  const isValid =
-    action === 'list'
-      ? positionals.length <= 1
-      : ['delete', 'new-key', 'renew-links'].includes(action) && code !== null && positionals.length === 2
-  if (!isValid)
-    throw new UsageError(
-      'Expected list, delete CODE, new-key CODE or renew-links CODE, where CODE is six letters and digits.',
-    )
-  if (values.leaked === true && action !== 'new-key') throw new UsageError('--leaked is an option of new-key.')
-  const serverUrl = parseServerUrl(values.url)
-  const location = chooseLocation(values.data)
-  const place = describeLocation(location)
+function parseCodeArgument(text: string): string {
+  const code = parseClassCode(text)
+  if (code === null)
+    throw new UsageError(`Expected a class code of six letters and digits, not ${JSON.stringify(text)}.`)
+  return code
+}
 
+async function listClasses(location: DataLocation): Promise<CommandResult> {
+  const place = describeLocation(location)
+  const listings = await attempt(`use ${place}`, () => withStore(location, store => store.listClasses()))
+  const total = `${formatCount(listings.length, 'class', 'classes')} in ${place}.`
+  return { lines: listings.length === 0 ? [total] : [...formatClasses(listings), '', total], status: 0 }
+}
+
+/** Applies `change`, which returns the lines to print. Throws `UsageError` for an unknown class or unusable data. */
+async function changeClass(
+  location: DataLocation,
+  code: string,
+  change: (store: Store, listing: ClassListing) => Promise<string[]>,
+): Promise<CommandResult> {
+  const place = describeLocation(location)
   const run = async (store: Store, isInUse: boolean): Promise<string[]> => {
-    const listings = await store.listClasses()
-    if (action === 'list') {
-      const total = `${formatCount(listings.length, 'class', 'classes')} in ${place}.`
-      return listings.length === 0 ? [total] : [...formatClasses(listings), '', total]
-    }
-    const listing = listings.find(({ classId }) => classId === code)
+    const listing = (await store.listClasses()).find(({ classId }) => classId === code)
     if (listing === undefined) throw new UsageError(`There is no class ${code} in ${place}.`)
-    const lines = await (action === 'delete'
-      ? deleteClass(store, listing, values.yes === true)
-      : action === 'new-key'
-        ? replaceKey(store, listing, serverUrl, values.leaked === true)
-        : renewLinks(store, listing.classId))
+    const lines = await change(store, listing)
     // The old keys must have stopped working by the time the command reports success.
     if (isInUse) await sleep(SERVER_NOTICES_MS)
     return lines
@@ -167,12 +193,7 @@ async function renewLinks(store: Store, classId: string): Promise<string[]> {
   ]
 }
 
-async function replaceKey(
-  store: Store,
-  { classId }: ClassListing,
-  serverUrl: string,
-  isLeaked: boolean,
-): Promise<string[]> {
+async function replaceKey(store: Store, classId: string, serverUrl: string, isLeaked: boolean): Promise<string[]> {
   const secret = newSecret()
   // The key goes first, or its holder could fetch the renewed links.
   await store.replaceKeys(classId, hashSecret(secret), hashDerivedKeys(secret))

@@ -1,3 +1,5 @@
+import { Argument, Option } from '@commander-js/extra-typings'
+import type { Command } from '@commander-js/extra-typings'
 import {
   expectedSuspicionRate,
   LAB_LIMITS,
@@ -7,93 +9,104 @@ import {
 } from '#shared/lab/heartbeat.ts'
 import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
 import { formatTable } from '../print.ts'
-import { parseOptions, UsageError, parseInteger } from '../usage.ts'
+import type { CommandDefinition, CommandResult } from '../definition.ts'
+import { integerOption } from '../options.ts'
+import type { OptionsOf } from '../options.ts'
+import { UsageError } from '../usage.ts'
 import { formatPercent } from '#shared/i18n/format.ts'
 
 const SECONDS_MAX = 100_000_000
 /** Maximum simulated seconds for each point of the timeout curve. The requested timeout also gets a full-length run. */
 const CURVE_SECONDS = 20_000
 
-const labHelp = `netsplit lab heartbeat [options]
+const DESCRIPTION = `Simulates a failure detector. Nodes send heartbeats, some of them late. An
+observer polls the nodes and suspects any that has been silent for longer than
+the timeout. Prints how often a live node is suspected, the analytical value for
+comparison, the time to detect a crash, and a table for other timeouts. All
+times are in seconds.`
 
-Simulates a failure detector. Nodes send heartbeats, some of them late. An observer polls the nodes and suspects any that has
-been silent for longer than the timeout. Prints how often a live node is suspected, the analytical value for comparison, the
-time to detect a crash, and a table for other timeouts. All times are in seconds.
-
-  --interval S     the heartbeat interval, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON_LAB_SETTINGS.intervalS})
-  --slow P         the probability that a heartbeat is late, 0 to 1 (${LESSON_LAB_SETTINGS.slowShare})
-  --extra A..B     the extra delay of a late heartbeat, uniformly distributed (${LESSON_LAB_SETTINGS.extraS.join('..')})
-  --timeout S      the silence after which a node is suspected (${LESSON_LAB_SETTINGS.timeoutS})
-  --poll S         the polling interval (${LESSON_LAB_SETTINGS.pollS})
-  --nodes N        the number of nodes, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON_LAB_SETTINGS.nodes})
-  --seconds N      simulated seconds, 1 to ${SECONDS_MAX.toLocaleString('en')} (10,000,000)
-  --seed N         the seed of the run (1)
-  --json           one JSON object instead of tables; suspectedShare is the share of polls that suspect a live node
-
+const HELP_NOTES = `
 Exit status: 0 done, 2 bad arguments.`
 
-function parseSeconds(option: string, text: string | undefined, defaultValue: number): number {
-  if (text === undefined) return defaultValue
+const declareLab = (command: Command) =>
+  command
+    .description(DESCRIPTION)
+    .usage('heartbeat [options]')
+    .addArgument(new Argument('<experiment>', 'the experiment').choices(['heartbeat']))
+    .addOption(
+      decimalOption(
+        '--interval <s>',
+        `the heartbeat interval, ${LAB_LIMITS.intervalS.join(' to ')}`,
+        LESSON_LAB_SETTINGS.intervalS,
+      ),
+    )
+    .addOption(
+      decimalOption('--slow <p>', 'the probability that a heartbeat is late, 0 to 1', LESSON_LAB_SETTINGS.slowShare),
+    )
+    .addOption(
+      new Option('--extra <a..b>', 'the extra delay of a late heartbeat, uniformly distributed')
+        .argParser(parseExtraDelay)
+        .default(LESSON_LAB_SETTINGS.extraS, LESSON_LAB_SETTINGS.extraS.join('..')),
+    )
+    .addOption(
+      decimalOption('--timeout <s>', 'the silence after which a node is suspected', LESSON_LAB_SETTINGS.timeoutS),
+    )
+    .addOption(decimalOption('--poll <s>', 'the polling interval', LESSON_LAB_SETTINGS.pollS))
+    .addOption(
+      integerOption(
+        '--nodes <n>',
+        `the number of nodes, ${LAB_LIMITS.nodes.join(' to ')}`,
+        ...LAB_LIMITS.nodes,
+      ).default(LESSON_LAB_SETTINGS.nodes),
+    )
+    .addOption(
+      integerOption('--seconds <n>', `simulated seconds, 1 to ${SECONDS_MAX}`, 1, SECONDS_MAX).default(10_000_000),
+    )
+    .addOption(integerOption('--seed <n>', 'the seed of the run', 0, Number.MAX_SAFE_INTEGER - 1).default(1))
+    .option(
+      '--json',
+      'one JSON object instead of tables; suspectedShare is the share of polls that suspect a live node',
+    )
+    .addHelpText('after', HELP_NOTES)
+
+export const defineLab: CommandDefinition = (command, finish) =>
+  declareLab(command).action((_experiment, options) => finish(runLab(options)))
+
+function decimalOption<Flags extends string>(flags: Flags, description: string, defaultValue: number) {
+  const option = new Option(flags, description)
+  return option.argParser(text => parseDecimal(option.name(), text, defaultValue)).default(defaultValue)
+}
+
+function parseDecimal(option: string, text: string, example: number): number {
   const value = /^\d*\.?\d+$/.test(text) ? Number(text) : NaN
   if (Number.isFinite(value)) return value
-  throw new UsageError(`--${option} must be a number such as ${defaultValue}, not ${JSON.stringify(text)}.`)
+  throw new UsageError(`--${option} must be a number such as ${example}, not ${JSON.stringify(text)}.`)
 }
 
-function parseExtraDelay(text: string | undefined): LabSettings['extraS'] {
-  if (text === undefined) return LESSON_LAB_SETTINGS.extraS
-  const parts = text.split('..')
-  if (parts.length !== 2)
-    throw new UsageError(
-      `--extra must be two times such as ${LESSON_LAB_SETTINGS.extraS.join('..')}, not ${JSON.stringify(text)}.`,
-    )
-  return [
-    parseSeconds('extra', parts[0], LESSON_LAB_SETTINGS.extraS[0]),
-    parseSeconds('extra', parts[1], LESSON_LAB_SETTINGS.extraS[1]),
-  ]
+function parseExtraDelay(text: string): LabSettings['extraS'] {
+  const example = LESSON_LAB_SETTINGS.extraS
+  const [min, max, ...rest] = text.split('..')
+  if (min === undefined || max === undefined || rest.length > 0)
+    throw new UsageError(`--extra must be two times such as ${example.join('..')}, not ${JSON.stringify(text)}.`)
+  return [parseDecimal('extra', min, example[0]), parseDecimal('extra', max, example[1])]
 }
 
-/** Runs `lab` and returns the lines for stdout. */
-export function runLab(args: readonly string[]): { lines: string[]; status: 0 } {
-  const { values, positionals } = parseOptions(
-    args,
-    {
-      interval: { type: 'string' },
-      slow: { type: 'string' },
-      extra: { type: 'string' },
-      timeout: { type: 'string' },
-      poll: { type: 'string' },
-      nodes: { type: 'string' },
-      seconds: { type: 'string' },
-      seed: { type: 'string' },
-      json: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    1,
-  )
-  if (values.help === true) return { lines: [labHelp], status: 0 }
-  if (positionals[0] !== 'heartbeat')
-    throw new UsageError(
-      positionals[0] === undefined
-        ? 'No experiment given. Usage: netsplit lab heartbeat'
-        : `There is no experiment ${JSON.stringify(positionals[0])}; the only one is heartbeat.`,
-    )
+function runLab(options: OptionsOf<typeof declareLab>): CommandResult {
   const settings: LabSettings = {
-    intervalS: parseSeconds('interval', values.interval, LESSON_LAB_SETTINGS.intervalS),
-    slowShare: parseSeconds('slow', values.slow, LESSON_LAB_SETTINGS.slowShare),
-    extraS: parseExtraDelay(values.extra),
-    timeoutS: parseSeconds('timeout', values.timeout, LESSON_LAB_SETTINGS.timeoutS),
-    pollS: parseSeconds('poll', values.poll, LESSON_LAB_SETTINGS.pollS),
-    nodes:
-      values.nodes === undefined ? LESSON_LAB_SETTINGS.nodes : parseInteger('nodes', values.nodes, ...LAB_LIMITS.nodes),
+    intervalS: options.interval,
+    slowShare: options.slow,
+    extraS: options.extra,
+    timeoutS: options.timeout,
+    pollS: options.poll,
+    nodes: options.nodes,
   }
   const settingsError = validateLabSettings(settings)
   if (settingsError !== null) throw new UsageError(settingsError)
-  const durationS = parseInteger('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX)
-  const seed = parseInteger('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
+  const { seconds: durationS, seed } = options
   const [point] = measureTimeouts(settings, [settings.timeoutS], 1, durationS, seed) as [TimeoutMeasurement]
   const curve = measureTimeouts(settings, timeoutsAround(settings), 1, Math.min(durationS, CURVE_SECONDS), seed)
   const expected = expectedSuspicionRate(settings)
-  if (values.json === true)
+  if (options.json === true)
     return {
       lines: [JSON.stringify({ ...settings, seconds: durationS, seed, ...point, expectedShare: expected, curve })],
       status: 0,

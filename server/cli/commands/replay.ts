@@ -1,3 +1,4 @@
+import type { Command } from '@commander-js/extra-typings'
 import { toSingleLine } from '#shared/export/format.ts'
 import { missionOf, parseRecording, replay, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
@@ -7,20 +8,30 @@ import { readText } from '../files.ts'
 import { computeOutcome, formatCauses, formatObjective, formatResult, versionLines } from '../replay-output.ts'
 import type { RoundOutcome } from '../replay-output.ts'
 import { formatCount, formatMetric, formatInteger } from '../print.ts'
-import { parseOptions, UsageError } from '../usage.ts'
+import type { CommandDefinition, CommandResult } from '../definition.ts'
+import { RECORDING_DESCRIPTION } from '../options.ts'
+import type { OptionsOf } from '../options.ts'
+import { UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const replayHelp = `netsplit replay FILE [--json]
+const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its stars,
+the causes of its violations with their witnesses, and the metrics that missed
+their objectives. A damaged recording is replayed up to the damage, and the
+damage is reported.`
 
-Runs a recording again, compares its digests on the way, and prints its stars, the causes of its violations with their
-witnesses, and the metrics that missed their objectives.
-A damaged recording is replayed up to the damage, and the damage is reported.
+const HELP_NOTES = `
+Exit status: 0 no violation and all digests match, 1 a violation, a digest
+mismatch or a damaged recording, 2 bad arguments or no recording.`
 
-  FILE     a recording, as \`sim --out\` or the replay page saves it
-  --json   one JSON object instead of text
+const declareReplay = (command: Command) =>
+  command
+    .description(DESCRIPTION)
+    .argument('<file>', RECORDING_DESCRIPTION)
+    .option('--json', 'one JSON object instead of text')
+    .addHelpText('after', HELP_NOTES)
 
-Exit status: 0 no violation and all digests match, 1 a violation, a digest mismatch or a damaged recording,
-2 bad arguments or no recording.`
+export const defineReplay: CommandDefinition = (command, finish) =>
+  declareReplay(command).action((file, options) => finish(runReplay(file, options)))
 
 /** The output of `replay --json`. */
 interface ReplayReport extends RoundOutcome {
@@ -43,16 +54,7 @@ interface ReplayReport extends RoundOutcome {
   missed: { [metric: string]: number }
 }
 
-/** Runs `replay` and returns the lines for stdout and the exit status. */
-export function runReplay(args: readonly string[]): { lines: string[]; status: 0 | 1 } {
-  const { values, positionals } = parseOptions(
-    args,
-    { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
-    1,
-  )
-  if (values.help === true) return { lines: [replayHelp], status: 0 }
-  const [file] = positionals
-  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit replay FILE')
+function runReplay(file: string, options: OptionsOf<typeof declareReplay>): CommandResult {
   const parsed = parseRecording(readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
   const replayed = replay(parsed.recording, parsed.damage)
@@ -62,7 +64,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   const { result, causes, violations } = outcome
   const missed = findMissedObjectives(replayed, mission)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
-  if (values.json === true) {
+  if (options.json === true) {
     const report: ReplayReport = {
       mission: mission.id,
       cluster: header.cluster,

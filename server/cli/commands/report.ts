@@ -1,3 +1,5 @@
+import { Option } from '@commander-js/extra-typings'
+import type { Command } from '@commander-js/extra-typings'
 import { missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
@@ -11,59 +13,58 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { formatCauses, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
-import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
+import type { CommandDefinition, CommandResult } from '../definition.ts'
+import { localeOption, RECORDING_DESCRIPTION } from '../options.ts'
+import type { OptionsOf } from '../options.ts'
+import { UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const outputFormats = ['text', 'json', 'csv'] as const
+const DEFAULT_TABLE = 'seats'
 
-const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
+const DESCRIPTION = `Runs a recording again and reports on the round and on each node: stars, the
+causes of violations, the students' moves, client results and latency, errors,
+queues, replication lag, missed heartbeats, clocks, time without a leader, and
+the mission's metrics. The report contains no student names.`
 
-Runs a recording again and reports on the round and on each node: stars, the causes of violations, the students' moves, client
-results and latency, errors, queues, replication lag, missed heartbeats, clocks, time without a leader, and the mission's metrics.
-The report contains no student names.
+const HELP_NOTES = `
+text has readable tables. json is one object, exact, with durations in ms and
+shares from 0 to 1. csv is one table for a spreadsheet: seats has a row for each
+node, and clusters one row of metrics. Text that looks like a formula is
+prefixed with an apostrophe.
 
-  FILE            a recording, as \`sim --out\` or the replay page saves it
-  --format        text: readable tables (the default)
-                  json: one object, exact; durations in ms, shares from 0 to 1
-                  csv: one table for a spreadsheet. Text that looks like a formula is prefixed with an apostrophe.
-  --table NAME    the table for csv: seats, a row for each node (the default); clusters, one row of metrics; violations
-  --output FILE   the output file (stdout). --out is the same.
-  --locale TAG    for csv: en uses commas, es uses semicolons and decimal commas (the system's locale)
+Percentiles are by nearest rank over all responses in the round. A node's queue
+counts unhandled messages and requests. A live leader is a node that believes it
+is the leader and is neither crashed nor paused; holding a lease is a mission
+metric. A damaged recording is analysed up to the damage, and the damage is
+reported.
 
-Percentiles are by nearest rank over all responses in the round. A node's queue counts unhandled messages and requests.
-A live leader is a node that believes it is the leader and is neither crashed nor paused; holding a lease is a mission metric.
-A damaged recording is analysed up to the damage, and the damage is reported.
-Exit status: 0 written, 1 written, but the recording is damaged or a digest differs,
-2 bad arguments or no recording.`
+Exit status: 0 written, 1 written, but the recording is damaged or a digest
+differs, 2 bad arguments or no recording.`
 
-/** Runs `report` and returns the output for stdout, the notes for stderr and the exit status. */
-export function runReport(
-  args: readonly string[],
-): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {
-  const { values, positionals } = parseOptions(
-    args,
-    {
-      format: { type: 'string' },
-      output: { type: 'string' },
-      table: { type: 'string' },
-      locale: { type: 'string' },
-      out: { type: 'string' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    1,
-  )
-  if (values.help === true) return { lines: [reportHelp], status: 0 }
-  const [file] = positionals
-  const outputFile = values.output ?? values.out
-  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit report FILE')
-  if (values.output !== undefined && values.out !== undefined)
-    throw new UsageError('--output and --out are the same: give one.')
-  const outputFormat = parseChoice('format', values.format ?? 'text', outputFormats)
-  const tableName = parseChoice('table', values.table ?? 'seats', REPORT_TABLES)
-  if (values.table !== undefined && outputFormat !== 'csv') throw new UsageError('--table requires --format csv.')
+const declareReport = (command: Command) =>
+  command
+    .description(DESCRIPTION)
+    .argument('<file>', RECORDING_DESCRIPTION)
+    .addOption(
+      new Option('--format <name>', 'the output format')
+        .choices(['text', 'json', 'csv'] as const)
+        .default('text' as const),
+    )
+    .addOption(new Option('--table <name>', `the table for csv, ${DEFAULT_TABLE} by default`).choices(REPORT_TABLES))
+    .option('--output <file>', 'the output file (default: stdout)')
+    .addOption(new Option('--out <file>', 'the same as --output').conflicts('output'))
+    .addOption(localeOption())
+    .addHelpText('after', HELP_NOTES)
+
+export const defineReport: CommandDefinition = (command, finish) =>
+  declareReport(command).action((file, options) => finish(runReport(file, options)))
+
+function runReport(file: string, options: OptionsOf<typeof declareReport>): CommandResult {
+  const { format: outputFormat, table: tableName = DEFAULT_TABLE, locale } = options
+  const outputFile = options.output ?? options.out
+  if (options.table !== undefined && outputFormat !== 'csv') throw new UsageError('--table requires --format csv.')
   if (outputFile !== undefined && resolveUserPath(outputFile) === resolveUserPath(file))
     throw new UsageError('--output names the recording itself, which would be overwritten.')
-  const locale = parseLocale(values.locale)
   const parsed = parseRecording(readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
   const replayed = replay(parsed.recording, parsed.damage)

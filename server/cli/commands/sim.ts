@@ -4,6 +4,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { watchRequests } from '#shared/report/requests.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import type { CommandDefinition } from '../definition.ts'
 import { writeText } from '../files.ts'
 import {
   computeOutcome,
@@ -13,19 +14,18 @@ import {
   formatObjective,
 } from '../replay-output.ts'
 import { formatCount, formatMetric, formatTable } from '../print.ts'
-import { parseSimRequest, simHelp, summarizeSimRequest } from '../sim-request.ts'
+import { declareSim, toSimRequest } from '../sim-options.ts'
+import { summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import { runSwarm } from '../swarm/swarm.ts'
-import type { SwarmStatus } from '../swarm/swarm.ts'
 import { findExposingMetric } from '../swarm/tally.ts'
 
-/** Runs `sim` and returns the lines for stdout and the exit status. */
-export async function runSim(args: readonly string[]): Promise<{ lines: string[]; status: SwarmStatus }> {
-  const request = parseSimRequest(args)
-  if (request === null) return { lines: [simHelp], status: 0 }
-  return request.seeds === 1 && request.rules.length === 1 ? runSingleSeed(request) : runSwarm(request)
-}
+export const defineSim: CommandDefinition = (command, finish) =>
+  declareSim(command).action(async options => {
+    const request = toSimRequest(options)
+    finish(request.seeds === 1 && request.rules.length === 1 ? runSingleSeed(request) : await runSwarm(request))
+  })
 
 /** Runs a single round and reports it in detail. */
 function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } {

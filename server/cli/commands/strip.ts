@@ -1,38 +1,39 @@
+import type { Command } from '@commander-js/extra-typings'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import { resolveUserPath, readText, writeText } from '../files.ts'
 import { formatCount } from '../print.ts'
-import { parseOptions, UsageError } from '../usage.ts'
+import type { CommandDefinition, CommandResult } from '../definition.ts'
+import { RECORDING_DESCRIPTION } from '../options.ts'
+import type { OptionsOf } from '../options.ts'
+import { UsageError } from '../usage.ts'
 
-const stripHelp = `netsplit strip FILE [--out FILE]
+const DESCRIPTION = `Removes the text that people typed from a recording. A recording stores no
+student names, but an instructor's question, its answers or a bookmark note may
+name a person. Questions and answers are replaced by their numbers, and notes
+are removed. The result replays to the same digest.`
 
-Removes the text that people typed from a recording. A recording stores no student names, but an instructor's question, its
-answers or a bookmark note may name a person. Questions and answers are replaced by their numbers, and notes are removed.
-The result replays to the same digest.
+const HELP_NOTES = `
+The file name is not anonymised. A damaged recording is written up to the
+damage, and the damage is reported.
 
-  FILE            a recording, as the replay page saves it
-  --out FILE      the output file (stdout)
+Exit status: 0 written, 1 written as far as the damage, 2 bad arguments or no
+recording.`
 
-The file name is not anonymised. A damaged recording is written up to the damage, and the damage is reported.
-Exit status: 0 written, 1 written as far as the damage, 2 bad arguments or no recording.`
+const declareStrip = (command: Command) =>
+  command
+    .description(DESCRIPTION)
+    .argument('<file>', RECORDING_DESCRIPTION)
+    .option('--out <file>', 'the output file (default: stdout)')
+    .addHelpText('after', HELP_NOTES)
 
-/**
- * Runs `strip`. Returns the recording for stdout or, with `--out`, a summary line, along with notes and the exit
- * status.
- */
-export function runStrip(
-  args: readonly string[],
-): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {
-  const { values, positionals } = parseOptions(
-    args,
-    { out: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
-    1,
-  )
-  if (values.help === true) return { lines: [stripHelp], status: 0 }
-  const [file] = positionals
-  if (file === undefined) throw new UsageError('No recording given. Usage: netsplit strip FILE')
-  if (values.out !== undefined && resolveUserPath(values.out) === resolveUserPath(file))
+export const defineStrip: CommandDefinition = (command, finish) =>
+  declareStrip(command).action((file, options) => finish(runStrip(file, options)))
+
+/** Returns the recording for stdout or, with `--out`, a summary line. */
+function runStrip(file: string, options: OptionsOf<typeof declareStrip>): CommandResult {
+  if (options.out !== undefined && resolveUserPath(options.out) === resolveUserPath(file))
     throw new UsageError(
       '--out names the recording itself. Choose another name, and delete the old file once you have checked the new one.',
     )
@@ -44,11 +45,11 @@ export function runStrip(
   const text = encodeRecording({ header, entries: stripped })
   const status = parsed.damage === null ? 0 : 1
   const notes = parsed.damage === null ? [] : [parsed.damage]
-  if (values.out === undefined) return { parts: [text], notes, status }
-  writeText(values.out, text)
+  if (options.out === undefined) return { parts: [text], notes, status }
+  writeText(options.out, text)
   return {
     lines: [
-      `${formatCount(stripped.filter((entry, index) => entry !== entries[index]).length, 'entry', 'entries')} changed, to ${values.out}`,
+      `${formatCount(stripped.filter((entry, index) => entry !== entries[index]).length, 'entry', 'entries')} changed, to ${options.out}`,
     ],
     notes,
     status,

@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { checkHelp } from '#server/cli/commands/check.ts'
 import { checkFile, formatFileReport } from '#server/cli/commands/check/report.ts'
 import { buildClientHistory, validateMissionHistory } from '#server/cli/commands/check/source.ts'
 import { escapeXml } from '#shared/consistency/diagram/text.ts'
@@ -256,9 +255,9 @@ describe('options', () => {
   })
 
   test.each([
-    [[], 'No history given'],
-    [['a', '--check', 'fast'], '--check must be one of linearizable'],
-    [['a', '--model', 'stack'], '--model must be one of register'],
+    [[], "Missing required argument 'file'. Usage: netsplit check [options] <file...>"],
+    [['a', '--check', 'fast'], 'Allowed choices are linearizable'],
+    [['a', '--model', 'stack'], 'Allowed choices are register'],
     [['a', '--budget-ms', '0'], '--budget-ms must be a whole number from 1'],
     [['a', '--budget-ms', '1e3'], '--budget-ms'],
     [['a', '--budget-ms', '-1'], '--budget-ms needs a value; one that begins with a dash is written --budget-ms=-1'],
@@ -274,7 +273,8 @@ describe('options', () => {
   })
 
   test('--help names every check and every model', async () => {
-    expect(await check('--help')).toEqual({ status: 0, out: `${checkHelp}\n`, err: '' })
+    const { status, out: checkHelp, err } = await check('--help')
+    expect([status, err]).toEqual([0, ''])
     for (const { statement } of Object.values(checks)) expect(checkHelp).toContain(statement)
     for (const name of [...Object.keys(checks), ...Object.keys(models)]) expect(checkHelp).toContain(name)
     // The help lists exactly the operations that each model accepts.

@@ -133,9 +133,9 @@ describe('netsplit sim', () => {
   })
 
   test.each([
-    ['an unknown option', ['--sed', '7'], "Unknown option '--sed'"],
-    ['an unknown mission', ['--mission', 'chess'], `--mission must be one of ${Object.keys(missions).join(', ')}`],
-    ['a mission named like a part of every object', ['--mission', 'constructor'], '--mission must be one of'],
+    ['an unknown option', ['--sed', '7'], "Unknown option '--sed'. The options of sim are --mission, --seed,"],
+    ['an unknown mission', ['--mission', 'chess'], `Allowed choices are ${Object.keys(missions).join(', ')}`],
+    ['a mission named like a part of every object', ['--mission', 'constructor'], 'Allowed choices are'],
     ['an unknown belief', ['--rules', 'flat-earth'], '--rules must be one of good, eager'],
     ['an unknown chaos', ['--chaos', 'total'], '--chaos must be one of'],
     ['a seed that is no number', ['--seed', '7x'], '--seed must be a whole number'],
@@ -148,7 +148,7 @@ describe('netsplit sim', () => {
     ['a seed too large', ['--seed', '99999999999999999999'], '--seed must be a whole number'],
     ['too few nodes', ['--nodes', '2'], '--nodes must be a whole number from 3 to 7'],
     ['too long', ['--minutes', '61'], '--minutes must be a whole number from 1 to 60'],
-    ['a file that nobody asked for', ['round.jsonl'], 'No file is expected'],
+    ['a file that nobody asked for', ['round.jsonl'], 'Expected 0 arguments but got 1'],
     [
       'a chaos that is neither a name nor a file',
       ['--chaos', '/tmp'],
@@ -156,6 +156,8 @@ describe('netsplit sim', () => {
     ],
     ['a file without a name', ['--out', ''], '--out must name a file'],
     ['a file and none', ['--out', 'a.jsonl', '--no-out'], 'leave one of them out'],
+    ['none and a file', ['--no-out', '--out', 'a.jsonl'], 'leave one of them out'],
+    ['an option in place of a value', ['--position', '--json'], '--position needs a value'],
     ['progress every no time', ['--progress', '0'], '--progress must be a whole number from 1 to 3600'],
     [
       'a folder that is not there',
@@ -311,8 +313,8 @@ describe('netsplit replay', () => {
   })
 
   test.each([
-    ['no file named', [], 'No recording given'],
-    ['two files', ['a', 'b'], 'One file is expected'],
+    ['no file named', [], "Missing required argument 'file'."],
+    ['two files', ['a', 'b'], 'Expected 1 argument but got 2'],
     [
       'a file that is not there',
       ['/nowhere/round.jsonl'],
@@ -333,13 +335,49 @@ describe('netsplit replay', () => {
 })
 
 describe('netsplit', () => {
-  test('prints --help for the program and each command, and exits 0', async () => {
-    for (const args of [['--help'], ['sim', '--help'], ['plan', '--help'], ['replay', '--help'], ['serve', '--help']]) {
-      const { status, out, err } = await netsplit(args)
-      expect(status).toBe(0)
-      expect(err).toBe('')
-      expect(out).toContain('Exit status')
-    }
+  test.each(['--help', 'help'])('%s lists the commands and exits 0', async arg => {
+    expect(await netsplit([arg])).toEqual({ status: 0, out: expect.stringMatching(/Commands:.*Exit status/s), err: '' })
+  })
+
+  test.each([
+    'serve',
+    'backup',
+    'restore',
+    'classes',
+    'classes delete',
+    'sim',
+    'plan',
+    'replay',
+    'report',
+    'check',
+    'lab',
+    'export',
+    'strip',
+  ])('%s --help prints the usage and the exit statuses', async name => {
+    const out = expect.stringMatching(new RegExp(`^Usage: netsplit ${name} .*Exit status`, 's'))
+    expect(await netsplit([...name.split(' '), '--help'])).toEqual({ status: 0, out, err: '' })
+  })
+
+  test('help COMMAND is the same as COMMAND --help', async () => {
+    expect(await netsplit(['help', 'strip'])).toEqual(await netsplit(['strip', '--help']))
+  })
+
+  test('options without a command go to serve', async () => {
+    expect((await netsplit(['--port', 'x'])).err).toContain('--port must be a whole number')
+  })
+
+  test('an unknown subcommand is refused with the known ones', async () => {
+    expect((await netsplit(['classes', 'remove', 'AAAAAA'])).err).toBe(
+      'netsplit: There is no command "remove"; the commands are list, delete, new-key, renew-links.\n',
+    )
+  })
+
+  test('an error quotes no control or bidirectional characters', async () => {
+    expect((await netsplit(['strip', '--a\n\u001b[2J\u202e'])).err).toContain("Unknown option '--a?[2J?'.")
+  })
+
+  test('an argument after -- is a file, even if it looks like an option', async () => {
+    expect((await netsplit(['strip', '--', '--out'])).err).toContain('Cannot read --out')
   })
 
   test('an unknown command: exit 2 and one clear line', async () => {

@@ -125,13 +125,17 @@ describe('netsplit export', () => {
     ])
   })
 
+  const usage = 'Usage: netsplit export --format jepsen|elle|shiviz|json|facts|csv [options] <file>'
   test.each([
-    [['--format', 'json'], 'No recording given. Usage: netsplit export FILE --format FORMAT'],
-    [['round.jsonl'], 'No format given. --format must be one of jepsen, elle, shiviz, json, facts, csv.'],
-    [['round.jsonl', '--format', 'xml'], '--format must be one of jepsen, elle, shiviz, json, facts, csv; not "xml".'],
+    [['--format', 'json'], `Missing required argument 'file'. ${usage}`],
+    [['round.jsonl'], `Required option '--format <name>' not specified. ${usage}`],
+    [
+      ['round.jsonl', '--format', 'xml'],
+      "Option '--format <name>' argument 'xml' is invalid. Allowed choices are jepsen, elle, shiviz, json, facts, csv.",
+    ],
     [
       ['round.jsonl', '--format', 'toString'],
-      '--format must be one of jepsen, elle, shiviz, json, facts, csv; not "toString".',
+      "Option '--format <name>' argument 'toString' is invalid. Allowed choices are jepsen, elle, shiviz, json, facts, csv.",
     ],
     [['round.jsonl', '--format', 'csv', '--key', 'x'], '--key is for jepsen.'],
     [
@@ -151,7 +155,10 @@ describe('netsplit export', () => {
       'Cannot write no/such/folder: there is no such file or folder.',
     ],
     [['nothing.jsonl', '--format', 'csv'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
-    [['round.jsonl', 'other.jsonl', '--format', 'csv'], 'Unexpected argument "other.jsonl". One file is expected.'],
+    [
+      ['round.jsonl', 'other.jsonl', '--format', 'csv'],
+      `Too many arguments for 'export'. Expected 1 argument but got 2. ${usage}`,
+    ],
   ])('%j: exits 2 with a one-line error', async (args, message) => {
     expect(await runExport(...args)).toEqual({ status: 2, out: '', err: `netsplit: ${message}\n` })
   })

@@ -2,8 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { reproductionCommand, parseSimRequest } from '#server/cli/sim-request.ts'
+import { reproductionCommand } from '#server/cli/sim-request.ts'
 import { netsplit } from './run.ts'
+import { parseSimRequest } from './parse-sim-request.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
 const REPLICATED_LOG_ARGS = ['--mission', 'replicated-log']
@@ -36,7 +37,7 @@ test.each([
 })
 
 test('--rules all runs a misconception from the start position that it needs', () => {
-  const request = parseSimRequest([...REPLICATED_LOG_ARGS, '--rules', 'all', '--nodes', '3'])!
+  const request = parseSimRequest([...REPLICATED_LOG_ARGS, '--rules', 'all', '--nodes', '3'])
   expect(reproductionCommand(request, 1, 'counts-old-terms')).toMatch(/--nodes 5 .*--position figure-8$/)
   expect(reproductionCommand(request, 1, 'any-log')).toMatch(/--nodes 3 --level L2$/)
 })

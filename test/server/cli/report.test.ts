@@ -105,12 +105,12 @@ describe('netsplit report', () => {
     for (const [args, message] of [
       [['none.jsonl'], /Line 1 is damaged/],
       [['nowhere.jsonl'], /there is no such file/],
-      [[], /No recording given/],
-      [['round.jsonl', '--format', 'pdf'], /one of text, json, csv/],
-      [['round.jsonl', '--format', 'csv', '--table', 'all'], /one of clusters, seats, violations/],
+      [[], /Missing required argument 'file'/],
+      [['round.jsonl', '--format', 'pdf'], /choices are text, json, csv/],
+      [['round.jsonl', '--format', 'csv', '--table', 'all'], /choices are clusters, seats, violations/],
       [['round.jsonl', '--table', 'seats'], /requires --format csv/],
       [['round.jsonl', '--locale', 'es_ES'], /such as en, es or es-MX/],
-      [['round.jsonl', '--out', 'a', '--output', 'b'], /give one/],
+      [['round.jsonl', '--out', 'a', '--output', 'b'], /'--out <file>' cannot be used with option '--output <file>'/],
     ] as const) {
       const { status, err } = await runReport(...args)
       expect(status).toBe(2)
@@ -119,7 +119,9 @@ describe('netsplit report', () => {
   })
 
   test('is described in the help', async () => {
-    expect((await netsplit(['--help'])).out).toContain('  report   reports on a recorded round')
-    expect((await runReport('--help')).out).toContain('netsplit report FILE [--format text|json|csv] [--output FILE]')
+    expect((await netsplit(['--help'])).out).toMatch(/^ {2}report +reports on a recorded round/m)
+    expect((await runReport('--help')).out).toMatch(
+      /netsplit report .*<file>.*--format .*"text",\s+"json",\s+"csv".*--output <file>/s,
+    )
   })
 })

@@ -59,13 +59,16 @@ describe('netsplit strip', () => {
   })
 
   test.each([
-    [[], 'No recording given. Usage: netsplit strip FILE'],
+    [[], "Missing required argument 'file'. Usage: netsplit strip [options] <file>"],
     [
       ['round.jsonl', '--out', './round.jsonl'],
       '--out names the recording itself. Choose another name, and delete the old file once you have checked the new one.',
     ],
     [['none.jsonl'], 'Cannot read none.jsonl: there is no such file or folder.'],
-    [['round.jsonl', 'plain.jsonl'], 'Unexpected argument "plain.jsonl". One file is expected.'],
+    [
+      ['round.jsonl', 'plain.jsonl'],
+      "Too many arguments for 'strip'. Expected 1 argument but got 2. Usage: netsplit strip [options] <file>",
+    ],
   ])('%j is refused in one line', async (args, error) => {
     expect(await netsplit(['strip', ...args], folder)).toEqual({ status: 2, out: '', err: `netsplit: ${error}\n` })
   })

@@ -7,7 +7,6 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { z } from 'zod'
 import { createWorkerPool, shrinkOnWorker } from '#server/cli/swarm/jobs.ts'
 import { playSeeds, progressLine, ProgressReporter, TERMINAL_REDRAW_INTERVAL_MS } from '#server/cli/swarm/swarm.ts'
-import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { formatSwarmReport, swarmJson } from '#server/cli/swarm/swarm-report.ts'
 import { runAndSummarize, SwarmTotals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
@@ -17,6 +16,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { netsplit, startCli } from './run.ts'
 import type { RunningCli } from './run.ts'
 import { randomWorkloadOf } from '../../shared/sim/probe.ts'
+import { parseSimRequest } from './parse-sim-request.ts'
 
 const election = missions['election'] as Mission
 const size = z.object({ inputs: z.number(), nodes: z.number(), ms: z.number(), facts: z.number() })
@@ -331,7 +331,7 @@ describe('a seed whose simulation throws', () => {
     expect(totals.errors.length).toBeLessThan(20)
     expect(totals.facts).toBeGreaterThan(0)
     const request = parseSimRequest(['--seeds', '1..20', '--chaos', 'random'])
-    if (request === null || first === undefined) throw new Error('there is a request and an error')
+    if (first === undefined) throw new Error('no seed threw')
     const lines = formatSwarmReport(request, { totals, failureReport: null, elapsedMs: 1 })
     expect(lines).toContain(`  seed ${first.seed}: the stamp is broken`)
     expect(lines.join('\n')).toContain(`sim --mission election --seed ${first.seed} --rules good --chaos random`)

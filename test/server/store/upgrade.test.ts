@@ -7,7 +7,6 @@ import { parseDraft } from '#client/model/sheets/draft.ts'
 import { loadRecordingFile } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
 import { texts as spanish } from '#client/texts/es/common.ts'
-import { runReplay } from '#server/cli/commands/replay.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
@@ -38,6 +37,7 @@ import {
   TABLES,
   worksheets,
 } from './schema-6.ts'
+import { netsplit } from '../cli/run.ts'
 
 const simVersions = { recorded: 6, current: SIM_VERSION }
 
@@ -102,10 +102,11 @@ describe('a recording of simulation version 6', () => {
     expect(spanish.otherSimVersion(simVersions)).toMatch(new RegExp(`versión 6 .* versión ${SIM_VERSION} `))
   })
 
-  test('is refused on the command line', () => {
+  test('is refused on the command line', async () => {
     const file = join(folder, 'old.jsonl')
     writeFileSync(file, text)
-    expect(() => runReplay([file])).toThrow(sentence)
+    const { status, err } = await netsplit(['replay', file])
+    expect([status, err.trimEnd()]).toEqual([2, expect.stringMatching(sentence)])
   })
 
   test('has no metrics for the term table, even with cached facts', () => {

@@ -148,8 +148,11 @@ describe('netsplit lab', () => {
     expect((await run('lab heartbeat --seconds 1000')).out).toMatch(/the analytical value is 2\.22%/))
 
   test.each([
-    ['lab', 'netsplit: No experiment given. Usage: netsplit lab heartbeat\n'],
-    ['lab clocks', 'netsplit: There is no experiment "clocks"; the only one is heartbeat.\n'],
+    ['lab', "netsplit: Missing required argument 'experiment'. Usage: netsplit lab heartbeat [options]\n"],
+    [
+      'lab clocks',
+      "netsplit: Command-argument value 'clocks' is invalid for argument 'experiment'. Allowed choices are heartbeat.\n",
+    ],
     ['lab heartbeat --extra 0.2', 'netsplit: --extra must be two times such as 0.2..0.8, not "0.2".\n'],
     ['lab heartbeat --slow often', 'netsplit: --slow must be a number such as 0.2, not "often".\n'],
     ['lab heartbeat --slow 2', 'netsplit: slowShare must be from 0 to 1, not 2.\n'],

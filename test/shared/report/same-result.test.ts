@@ -2,8 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { runReplay } from '#server/cli/commands/replay.ts'
-import { runSim } from '#server/cli/commands/sim.ts'
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { extractMoves, replayAttemptInSteps, studentSeatOf } from '#shared/lesson/homework/play.ts'
@@ -19,10 +17,11 @@ import { reportJson } from '#shared/report/names.ts'
 import { reportText } from '#shared/report/text.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import { readCsv } from '../export/csv-reader.ts'
+import { netsplit } from '../../server/cli/run.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })
 
-test('a round has the same result live, in its report, on the command line, in the term table and as homework', () => {
+test('a round has the same result live, in its report, on the command line, in the term table and as homework', async () => {
   const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
   const strategyOf = (seat: number) => (seat === studentSeatOf(mission) ? 'agreeing' : null)
   const { watcher, recording } = playPacedClass(mission, { ...exercise, paceMs: 6_000, strategyOf })
@@ -58,7 +57,7 @@ test('a round has the same result live, in its report, on the command line, in t
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = join(folder, 'round.jsonl')
   writeFileSync(file, encodeRecording(recording))
-  expect(JSON.parse(runReplay([file, '--json']).lines.join(''))).toMatchObject({
+  expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({
     result: live,
     causes: named.report.causes,
   })
@@ -73,8 +72,8 @@ test('a round of bots has the same result in `sim`, in a run of many seeds and i
   for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions).slice(0, 3)]) {
     const options: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }
     const { result } = buildReport(replay(recordHeadlessRound(mission, options)), mission)
-    const { lines } = await runSim(['--mission', mission.id, '--rules', rules, '--json'])
-    expect(JSON.parse(lines.join(''))).toHaveProperty('result', result)
+    const { out } = await netsplit(['sim', '--mission', mission.id, '--rules', rules, '--json'])
+    expect(JSON.parse(out)).toHaveProperty('result', result)
     expect(runAndSummarize(mission, options).result).toEqual({
       stars: result?.stars,
       availability: result?.availability,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { pinnedRounds } from './pinned.ts'
 import { correctRulesPlan, formatViolation, playChecked, reproCommand, missionOf, metricsWithBounds } from './rounds.ts'
+import { parseSimRequest } from '../../../server/cli/parse-sim-request.ts'
 
 for (const { mission, plan, reason } of pinnedRounds) {
   test(`${mission}, seed ${plan.seed}: ${reason}`, () => {
@@ -23,6 +23,6 @@ test('the command printed on failure parses to the options of the same round', (
     const plan = correctRulesPlan(missionOf('election'), seed)
     const args = reproCommand('election', plan).split(' ')
     expect(args.slice(0, 6).join(' ')).toBe('npm run -s netsplit -- sim')
-    expect(parseSimRequest(args.slice(6))?.plan).toEqual(plan)
+    expect(parseSimRequest(args.slice(6)).plan).toEqual(plan)
   }
 })
