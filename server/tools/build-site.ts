@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
 import type { Rolldown } from 'vite'
-import { formatLicenses, LICENSE_FILE, packagesIn } from './license-plugin.ts'
+import { formatLicenses, LICENSE_FILE, packagesIn } from './vite/license-plugin.ts'
 
 const top = fileURLToPath(new URL('../..', import.meta.url))
 

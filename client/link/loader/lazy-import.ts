@@ -1,4 +1,4 @@
-// The build routes every `import()` of a page through `lazyImport`: see `server/tools/loader-plugin.ts`. Callers write
+// The build routes every `import()` of a page through `lazyImport`: see the Vite plugin `loadLazyFiles`. Callers write
 // a plain `import()`, which stays pending for as long as the network fails.
 
 import { reloadUnlessRecent } from '../page/auto-reload.ts'
