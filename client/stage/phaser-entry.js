@@ -1,6 +1,6 @@
 // The parts of Phaser that the stage draws with, and no more: the whole of it is more than twice the size. The stage has
 // images and graphics; pointer, time and words are the page's own.
-// `import Phaser from 'phaser'` arrives here by an alias in vite.config.ts; its types stay those of the package.
+// `import Phaser from 'phaser'` arrives here by an alias of `trimPhaser`; its types stay those of the package.
 
 // Phaser's modules require each other in circles, which only come right in the package's own order: animations first.
 import 'phaser/src/animations'

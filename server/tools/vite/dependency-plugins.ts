@@ -1,6 +1,18 @@
 // Vite plugins that adapt Phaser, the Colyseus SDK and uPlot where they have no option for what the pages need.
 
-import type { Plugin } from 'vite'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import type { Alias, Plugin } from 'vite'
+
+const top = join(import.meta.dirname, '../../..')
+
+const PHASER_ALIASES: readonly Alias[] = [
+  { find: /^phaser$/, replacement: join(top, 'client/stage/phaser-entry.js') },
+  // Phaser loads this with `require`, so it needs the CommonJS build rather than an ES module namespace.
+  { find: /^eventemitter3$/, replacement: createRequire(import.meta.url).resolve('eventemitter3') },
+  // The package does not export its source modules, so resolve them by file path.
+  { find: /^phaser\/src\//, replacement: join(top, 'node_modules/phaser/src/') },
+]
 
 /**
  * Phaser tests its build flags with `typeof NAME`. An undefined flag counts as enabled, because the string 'undefined'
@@ -32,12 +44,15 @@ const UNUSED_PHASER_MODULES = new RegExp(
 )
 
 /**
- * Replaces Phaser's build flags with constants, so that the bundler can drop dead branches, and stubs out the unused
- * modules.
+ * Builds Phaser from its source modules. Replaces its build flags with constants, so that the bundler can drop dead
+ * branches, and stubs out the unused modules.
  */
 export function trimPhaser(): Plugin {
   return {
     name: 'trim-phaser',
+    // The source modules are CommonJS, which only a build can bundle. Development uses the package's own bundle.
+    apply: 'build',
+    config: () => ({ resolve: { alias: PHASER_ALIASES } }),
     transform: {
       filter: { id: /[\\/]phaser[\\/]src[\\/]/ },
       handler: (code, id) =>

@@ -3,7 +3,7 @@
 
 import { join, posix } from 'node:path'
 import { build, normalizePath } from 'vite'
-import type { Plugin, ResolvedConfig, Rolldown } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 
 /** The static imports of each chunk, by file name. */
 type ImportGraph = ReadonlyMap<string, readonly string[]>
@@ -79,12 +79,11 @@ export function loadWorkerFiles(): Plugin {
 }
 
 /** Bundles a file of `client` as a classic script. */
-async function bundleScript({ root, resolve }: ResolvedConfig, path: string, target: string): Promise<string> {
+async function bundleScript(root: string, path: string, target: string): Promise<string> {
   const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
     root,
-    resolve: { preserveSymlinks: resolve.preserveSymlinks },
     build: {
       write: false,
       target,
@@ -99,15 +98,15 @@ async function bundleScript({ root, resolve }: ResolvedConfig, path: string, tar
  * in browsers without modules. Development has neither, and shows errors in the console.
  */
 export function injectBootScripts(): Plugin {
-  let config: ResolvedConfig
+  let root = ''
   let scripts = ''
   return {
     name: 'inject-boot-scripts',
     apply: 'build',
-    configResolved: resolved => void (config = resolved),
+    configResolved: config => void (root = config.root),
     async renderStart() {
-      const guard = await bundleScript(config, 'link/loader/page-guard.ts', 'es2021')
-      const source = await bundleScript(config, 'boot/main.ts', 'es2015')
+      const guard = await bundleScript(root, 'link/loader/page-guard.ts', 'es2021')
+      const source = await bundleScript(root, 'boot/main.ts', 'es2015')
       const boot = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
       scripts = `<script>${guard}</script><script defer src="./${boot}"></script>`
     },
