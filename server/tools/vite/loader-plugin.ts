@@ -5,6 +5,8 @@ import { join, posix } from 'node:path'
 import { build, normalizePath } from 'vite'
 import type { Plugin, Rolldown } from 'vite'
 
+const client = join(import.meta.dirname, '../../../client')
+
 /** The static imports of each chunk, by file name. */
 type ImportGraph = ReadonlyMap<string, readonly string[]>
 
@@ -33,7 +35,6 @@ function chunksToLoad(graph: ImportGraph, chunk: string, importer: string): stri
 
 /** Routes every `import()` of the pages through `lazyImport`, which takes the place of Vite's preload helper. */
 export function loadLazyFiles(): Plugin {
-  let root = ''
   let graph: ImportGraph = new Map()
   return {
     name: 'load-lazy-files',
@@ -51,11 +52,10 @@ export function loadLazyFiles(): Plugin {
         },
       },
     }),
-    configResolved: config => void (root = config.root),
     load: {
       filter: { id: /vite\/preload-helper\.js$/ },
       handler: () =>
-        `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(root, 'link/loader/lazy-import.ts')))}`,
+        `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(client, 'link/loader/lazy-import.ts')))}`,
     },
     generateBundle: (_options, bundle) => void (graph = graphOf(Object.values(bundle))),
     // WebKit never repeats a failed `modulepreload`, not even after a reload
@@ -79,15 +79,15 @@ export function loadWorkerFiles(): Plugin {
 }
 
 /** Bundles a file of `client` as a classic script. */
-async function bundleScript(root: string, path: string, target: string): Promise<string> {
+async function bundleScript(path: string, target: string): Promise<string> {
   const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
-    root,
+    root: client,
     build: {
       write: false,
       target,
-      rolldownOptions: { input: join(root, path), output: { format: 'iife' }, checks: { bundlerTimings: false } },
+      rolldownOptions: { input: join(client, path), output: { format: 'iife' }, checks: { bundlerTimings: false } },
     },
   })) as Rolldown.RolldownOutput
   return output[0].code.trim()
@@ -98,15 +98,13 @@ async function bundleScript(root: string, path: string, target: string): Promise
  * in browsers without modules. Development has neither, and shows errors in the console.
  */
 export function injectBootScripts(): Plugin {
-  let root = ''
   let scripts = ''
   return {
     name: 'inject-boot-scripts',
     apply: 'build',
-    configResolved: config => void (root = config.root),
     async renderStart() {
-      const guard = await bundleScript(root, 'link/loader/page-guard.ts', 'es2021')
-      const source = await bundleScript(root, 'boot/main.ts', 'es2015')
+      const guard = await bundleScript('link/loader/page-guard.ts', 'es2021')
+      const source = await bundleScript('boot/main.ts', 'es2015')
       const boot = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
       scripts = `<script>${guard}</script><script defer src="./${boot}"></script>`
     },
