@@ -1,8 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig } from 'vite'
-import type { CSSOptions } from 'vite'
-import { replaceHasSelectors } from './client/boot/has-selector.ts'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
 import { codeSplittingGroups, isBarrelFile } from './server/tools/vite/chunks.ts'
 import { localizeUplot, trimPhaser, withoutSdkStorage } from './server/tools/vite/dependency-plugins.ts'
@@ -16,21 +14,6 @@ const server = `http://127.0.0.1:${process.env['PORT'] ?? '2567'}`
 
 /** Every page is one HTML file directly in client/. */
 const pages = readdirSync(client).filter(file => file.endsWith('.html'))
-
-/** Adds a fallback for each rule that uses `:has()`, for browsers without it: see `client/boot/has-selector.ts`. */
-const postcss: CSSOptions['postcss'] = {
-  plugins: [
-    {
-      postcssPlugin: 'has-selector-fallback',
-      OnceExit(root, { atRule }) {
-        root.walkRules(/:has\(/, rule => {
-          const fallback = rule.clone({ selector: replaceHasSelectors(rule.selector) })
-          rule.after(atRule({ name: 'supports', params: 'not selector(:has(a))' }).append(fallback))
-        })
-      },
-    },
-  ],
-}
 
 export default defineConfig(({ command }) => {
   // Vite would follow an inherited NODE_ENV, such as a test runner's, and put development code into the build.
@@ -51,7 +34,6 @@ export default defineConfig(({ command }) => {
       localizeUplot(),
       listLicenses(),
     ],
-    css: { postcss },
     build: {
       outDir: join(top, 'dist'),
       emptyOutDir: true,

@@ -2,9 +2,7 @@
  * Runs before every page, as a classic script that ten-year-old browsers can parse, so that no page fails silently.
  * Reports missing browser features and uncaught errors. It does not depend on the page's code.
  */
-import './polyfills.ts'
 import { texts } from '../texts/boot.ts'
-import { emulateHas } from './has-selector.ts'
 import { findMissingFeatures } from './missing-features.ts'
 import { restoreQuery } from './query-copy.ts'
 import { BROWSER_VERSIONS_MIN } from './browser-versions.ts'
@@ -50,8 +48,6 @@ addEventListener('unhandledrejection', ({ reason }: { reason?: Partial<Error> })
   const isForeign = reason?.stack?.includes('://') === true && !isSameOrigin(reason.stack)
   if (reason instanceof Error && reason.name !== 'AbortError' && !isForeign) showError(texts.failed, String(reason))
 })
-
-if (missingFeatures.length === 0 && !CSS.supports('selector(:has(a))')) addEventListener('load', emulateHas)
 
 restoreQuery()
 addEventListener('hashchange', () => restoreQuery() && location.reload())

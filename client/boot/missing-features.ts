@@ -5,11 +5,13 @@ const REQUIRED_FEATURES: readonly (readonly [name: string, detect: () => unknown
   ['ResizeObserver', () => ResizeObserver],
   ['structuredClone', () => structuredClone],
   ['Array.findLast', () => 'findLast' in []],
+  ['Array.toSorted', () => 'toSorted' in []],
   ['AbortSignal.timeout', () => 'timeout' in AbortSignal],
   ['CompressionStream', () => CompressionStream],
   ['<dialog>', () => HTMLDialogElement],
   ['Canvas roundRect', () => 'roundRect' in CanvasRenderingContext2D.prototype],
   ['CSS @container', () => CSS.supports('container-type', 'size')],
+  ['CSS :has()', () => CSS.supports('selector(:has(a))')],
 ]
 
 /** Returns the names of the required features that this browser lacks or has disabled. */

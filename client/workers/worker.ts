@@ -1,7 +1,6 @@
 // The entry point of every Web Worker. The worker's name selects its program. Vite bundles each entry point separately,
 // so one entry point keeps the missions from being built and downloaded once per program.
 
-import '../boot/polyfills.ts'
 import { importChunks } from '../link/loader/import-chunks.ts'
 
 const PROGRAMS = {

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
-import { createTestClass, expectOk, factsOf, openClassAt, startRound } from '../../server/harness/classroom.ts'
+import { expectOk, factsOf, openClassAt } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { blockStorage, newIsolatedPage } from './isolated-page.ts'
 import { setUpFlakyStudent } from '../student/flaky-student.ts'
@@ -9,7 +9,6 @@ import { emulateOldestBrowser } from './old-browser.ts'
 import { playwrightDriver } from './browser-driver.ts'
 import { playFullRound } from './whole-round.ts'
 import { startElection, waitForBoard } from '../student/steps.ts'
-import { showSection } from '../instructor/round-steps.ts'
 
 /** Runs in the page. Like a browser's translator, it keeps replacing translatable text nodes with its own elements. */
 function simulateTranslator(): void {
@@ -49,9 +48,18 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
   test('names a missing feature on the join page and fails /preflight', async () => {
     const page = await newIsolatedPage(app.browser, () => void Reflect.deleteProperty(window, 'Worker'))
     await page.goto(`${app.served.url}/?lang=es`)
-    expect(await page.locator('.trouble').innerText()).toMatch(/necesita: Worker\..*Firefox 115/)
+    expect(await page.locator('.trouble').innerText()).toMatch(/necesita: Worker\..*Firefox 121/)
     await page.goto(`${app.served.url}/preflight?lang=en`)
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
+  })
+
+  test.each([
+    ['Array.toSorted', () => void Reflect.deleteProperty(Array.prototype, 'toSorted')],
+    ['CSS :has()', () => void (CSS.supports = (condition: string) => !condition.includes(':has('))],
+  ])('names %s if the browser lacks it', async (feature, removeFeature) => {
+    const page = await newIsolatedPage(app.browser, removeFeature)
+    await page.goto(app.served.url)
+    expect(await page.locator('.trouble').allInnerTexts()).toEqual([expect.stringContaining(`: ${feature}.`)])
   })
 
   test('reports an unexpected browser failure on the page and in /preflight', async () => {
@@ -69,41 +77,6 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await page.route('**/assets/index-*.js', route => route.fulfill({ status: 404 }))
     await page.goto(app.served.url, { waitUntil: 'commit' })
     await page.getByRole('alert').getByText('did not load').waitFor()
-  })
-
-  test('matches the same elements with each :has() fallback as with the native rule', async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 1)
-    const page = await newIsolatedPage(app.browser, () => {
-      CSS.supports = (condition: string) => !condition.includes(':has(')
-    })
-    const compareSelectors = (): Promise<string[]> =>
-      page.evaluate(() => {
-        const selectorsOf = (rule: CSSRule | CSSStyleSheet): string[] =>
-          rule instanceof CSSStyleRule
-            ? rule.selectorText.split(/,(?![^(]*\))/)
-            : 'cssRules' in rule
-              ? [...rule.cssRules].flatMap(selectorsOf)
-              : []
-        const selectors = [...document.styleSheets].flatMap(selectorsOf)
-        const [native, fallbacks] = [':has(', 'data-has'].map(part =>
-          selectors.filter(item => item.includes(part)).join(),
-        )
-        const mismatches = document.querySelectorAll(
-          `:is(${native}):not(${fallbacks}), :is(${fallbacks}):not(${native})`,
-        )
-        const hasDrawer = document.querySelector('.frame')?.matches('[data-has~=".frame-drawer"]')
-        return [...[...mismatches].map(item => item.className), `a drawer: ${hasDrawer}`]
-      })
-    await startRound(instructor)
-    await page.goto(`${app.served.url}/instructor#${opened.code}.${opened.secret}`)
-    await expectOk(
-      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['B'] }, durationMs: null }),
-    )
-    await showSection(page, 'faults')
-    await expect.poll(compareSelectors).toEqual(['a drawer: true'])
-    await page.getByRole('switch', { name: 'Advanced' }).click()
-    await expect.poll(compareSelectors).toEqual(['a drawer: false'])
-    await expectOk(instructor.command({ kind: 'end' }))
   })
 
   test('keeps an auto-translated round up to date and lets its rules be translated', async () => {
