@@ -22,7 +22,8 @@ import { joinRoutes } from './join-routes.ts'
 import { recordingRoutes } from './recordings.ts'
 import { sendError } from './errors.ts'
 import { retentionRoutes } from './retention-routes.ts'
-import { isSameOrigin, refuseOrigin, securityHeaders } from './site/same-origin.ts'
+import { isSameOrigin, refuseOrigin } from './site/same-origin.ts'
+import { securityHeaders } from './site/security-headers.ts'
 import { shareRoutes } from './shares.ts'
 import { workRoutes } from './work/routes.ts'
 import type { ReplayPool } from '../work/replay/pool.ts'
@@ -83,11 +84,10 @@ export function createApp(settings: AppOptions): Express {
   // Separate from the limit on class codes, so that students' typing errors cannot stop an instructor.
   const keyGuesses = new GuessLimit()
   const classCreations = new RateLimiter(CLASS_CREATIONS)
-  router.disable('x-powered-by')
   router.use(closeStalledConnections())
   router.use(proxyWarnings(trust))
+  router.use(securityHeaders())
   router.use((request, response, next) => {
-    for (const [name, value] of Object.entries(securityHeaders(request.headers.host))) response.setHeader(name, value)
     response.setHeader(BUILD_HEADER, build)
     // Reject cross-origin writes. No page needs cross-origin access, so the server never sends CORS headers.
     if (request.method === 'GET' || request.method === 'HEAD' || isSameOrigin(request.headers)) next()

@@ -7,7 +7,7 @@ import type { Express, Request, Response } from 'express'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
 import { sendError } from '../errors.ts'
 import { listAssets, serveAssets } from './assets.ts'
-import { securityHeaders } from './same-origin.ts'
+import { securityHeaders } from './security-headers.ts'
 
 /** Maximum number of `../` segments in a page's URLs, so that a path with many slashes cannot inflate the response. */
 const STEPS_UP_MAX = 20
@@ -37,20 +37,17 @@ export function pageRoutes(
 ): void {
   const sendNotFound = (response: Response): void => sendError(response, 404, { code: 'not-found' })
   const send = async (name: string, request: Request, response: Response): Promise<void> => {
-    const { path, headers } = request
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
     if (html === null) return sendNotFound(response)
     const rootUrl =
       basePath === undefined
-        ? '../'.repeat(Math.min(STEPS_UP_MAX, path.slice(1).split('/').length - 1)) || './'
+        ? '../'.repeat(Math.min(STEPS_UP_MAX, request.path.slice(1).split('/').length - 1)) || './'
         : `${basePath}/`
     // The demo page frames this one, which can reach neither a real class nor the browser's storage.
-    const framing = name === 'demo-view' ? 'same-origin' : 'never'
-    response
-      .set(securityHeaders(headers.host, framing, /<script>(.*?)<\/script>/s.exec(html)?.[1]))
-      .setHeader('Cache-Control', 'no-cache')
-      .vary('Accept-Encoding')
-      .type('html')
+    const mayBeFramed = name === 'demo-view'
+    const inlineScript = /<script>(.*?)<\/script>/s.exec(html)?.[1]
+    await promisify(securityHeaders({ mayBeFramed, inlineScript }))(request, response)
+    response.setHeader('Cache-Control', 'no-cache').vary('Accept-Encoding').type('html')
     const page = html
       .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}"></head>`)
       .replaceAll('="./', `="${rootUrl}`)

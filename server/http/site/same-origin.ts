@@ -1,13 +1,10 @@
-// Same-origin checks and security headers.
-
 import type { Response } from 'express'
-import { hash } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 import { sendError } from '../errors.ts'
 import { RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
 
 /** A host with an optional port. It excludes all characters that could inject a Content Security Policy directive. */
-const HOSTNAME_PATTERN = /^[\w.:[\]-]{1,255}$/
+export const HOSTNAME_PATTERN = /^[\w.:[\]-]{1,255}$/
 
 /**
  * Returns whether a request is same-origin. Requests without `Origin` pass: they come from programs, which cannot mount
@@ -41,32 +38,4 @@ export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, re
     origin: URL.parse(origin)?.origin ?? '?',
     host: receivedHostname,
   })
-}
-
-/** Who may show a page in a frame, in the terms of the Content Security Policy and of `X-Frame-Options`. */
-const FRAMING = {
-  never: { ancestors: "'none'", option: 'DENY' },
-  'same-origin': { ancestors: "'self'", option: 'SAMEORIGIN' },
-}
-
-/**
- * Returns the security headers for every response. None requires HTTPS, because a classroom may reach a laptop over
- * plain HTTP. `host` is the request's `Host` header. `inlineScript` is the only inline script that may run.
- */
-export function securityHeaders(
-  host = '',
-  framing: keyof typeof FRAMING = 'never',
-  inlineScript?: string,
-): { readonly [name: string]: string } {
-  // Older versions of Safari do not treat a WebSocket to the page's own server as 'self'.
-  const socketSources = HOSTNAME_PATTERN.test(host) ? ` ws://${host} wss://${host}` : ''
-  const scriptHash = inlineScript === undefined ? '' : ` 'sha256-${hash('sha256', inlineScript, 'base64')}'`
-  return {
-    'Content-Security-Policy': `default-src 'self'; script-src 'self'${scriptHash}; img-src 'self' data: blob:; connect-src 'self'${socketSources}; object-src 'none'; base-uri 'none'; frame-ancestors ${FRAMING[framing].ancestors}; form-action 'self'`,
-    'X-Content-Type-Options': 'nosniff',
-    'X-Frame-Options': FRAMING[framing].option,
-    'Referrer-Policy': 'no-referrer',
-    'Cross-Origin-Resource-Policy': 'same-origin',
-    'Permissions-Policy': 'camera=(), microphone=(), geolocation=()',
-  }
 }
