@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig } from 'vite'
+import { compression } from 'vite-plugin-compression2'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
 import { codeSplittingGroups, isBarrelFile } from './server/tools/vite/chunks.ts'
 import { localizeUplot, trimPhaser, withoutSdkStorage } from './server/tools/vite/dependency-plugins.ts'
@@ -33,6 +34,8 @@ export default defineConfig(({ command }) => {
       loadLazyFiles(),
       localizeUplot(),
       listLicenses(),
+      // Browsers accept nothing better than gzip over plain HTTP.
+      compression({ algorithms: ['gzip'], include: /\.(js|css|svg)$/ }),
     ],
     build: {
       outDir: join(top, 'dist'),

@@ -2,11 +2,12 @@
 // sends. See docs/decisions/27-static-site-reuses-the-built-pages.md.
 
 import { createHash } from 'node:crypto'
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
 import type { Rolldown } from 'vite'
+import { listAssets } from '../http/site/assets.ts'
 import { formatLicenses, LICENSE_FILE, packagesIn } from './vite/license-plugin.ts'
 
 const top = fileURLToPath(new URL('../..', import.meta.url))
@@ -44,7 +45,7 @@ export async function buildSite(dist: string, folder: string, projectUrl = ''): 
   if (projectUrl !== '' && !/^https?:\/\/[^\s"<>]+$/.test(projectUrl))
     throw new Error(`Expected the project's URL, such as https://example.org/netsplit, but got "${projectUrl}".`)
   const files = new Map<string, string | Buffer>()
-  for (const name of readdirSync(join(dist, 'assets')).toSorted())
+  for (const name of listAssets(join(dist, 'assets')).toSorted())
     files.set(`assets/${name}`, readFileSync(join(dist, 'assets', name)))
 
   const head = `<link rel="home" href="./"><meta name="static-site" content="${projectUrl}">`

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { cpSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import express from 'express'
@@ -105,6 +105,13 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     await instructor.getByText('1 worksheet. Imported.').waitFor()
     expect(unwanted).toEqual([])
   }, 240_000)
+
+  test("omits the server's gzipped copies", async () => {
+    const site = join(app.folder, 'plain')
+    await buildSite(DIST, site)
+    expect(readdirSync(join(site, 'assets')).filter(name => name.endsWith('.gz'))).toEqual([])
+    expect(readFileSync(join(site, 'service-worker.js'), 'utf8')).not.toContain('.gz')
+  })
 
   test('signs out of homework, after a warning', async () => {
     const root = join(app.folder, 'sign-out')

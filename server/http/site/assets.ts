@@ -1,53 +1,49 @@
 import { existsSync, readdirSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
-import { extname, join } from 'node:path'
-import { promisify } from 'node:util'
-import { constants, gzip } from 'node:zlib'
+import { finished } from 'node:stream'
+import type { Readable } from 'node:stream'
 import express from 'express'
-import type { RequestHandler } from 'express'
+import type { Request, RequestHandler } from 'express'
+import sirv from 'sirv'
 
 /** Cache lifetime of assets: one year, since their file names contain a content hash. */
 const MAX_AGE_S = 31_536_000
-const COMPRESSIBLE = /\.(?:js|css|svg)$/
-
-/** Returns the file names in a folder of assets. The folder is missing if the pages were not built. */
-export const listAssets = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : [])
-
-const readCompressed = async (path: string): Promise<Buffer> =>
-  promisify(gzip)(await readFile(path), { level: constants.Z_BEST_COMPRESSION })
 
 /**
- * Serves the files in `folder` as immutable. A text file is gzipped on its first request, off the event loop, and kept
- * in memory; all of them together take about 4 MB. Browsers accept nothing better than gzip over plain HTTP.
+ * Returns the file names in a folder of assets, without the gzipped copies. The folder is missing if the pages were not
+ * built.
  */
+export const listAssets = (folder: string): string[] =>
+  existsSync(folder) ? readdirSync(folder).filter(name => !name.endsWith('.gz')) : []
+
+/**
+ * Returns whether a request is for one whole file and accepts gzip. Only those suit sirv: it answers every method,
+ * follows `..` out of the folder and back in, misreads ranges, and takes `gzip;q=0` as acceptance.
+ */
+const isOrdinaryDownload = (request: Request): boolean =>
+  ['GET', 'HEAD'].includes(request.method) &&
+  /^\/[\w-][\w.-]*$/.test(request.path) &&
+  request.headers.range === undefined &&
+  request.acceptsEncodings('gzip') !== false
+
+/** Serves the files in `folder` as immutable, and prefers the gzipped copies that the build made. */
 export function serveAssets(folder: string): RequestHandler {
   const servePlain = express.static(folder, { index: false, redirect: false, immutable: true, maxAge: `${MAX_AGE_S}s` })
-  const compressible = new Set(listAssets(folder).filter(name => COMPRESSIBLE.test(name)))
-  const compressed = new Map<string, Promise<Buffer | null>>()
-
-  function compress(name: string): Promise<Buffer | null> {
-    const body = readCompressed(join(folder, name)).catch(() => {
-      compressed.delete(name)
-      return null
+  const serveGzipped = sirv(folder, {
+    gzip: true,
+    extensions: [],
+    // A build may replace the folder while the server runs. This mode looks up each file anew, but ignores `maxAge`.
+    dev: true,
+    setHeaders: response => response.setHeader('Cache-Control', `public, max-age=${MAX_AGE_S}, immutable`),
+  })
+  return (request, response, next) => {
+    // sirv only pipes the file: a read error would end the process, and an aborted download would leave the file open.
+    response.once('pipe', (file: Readable) => {
+      file.once('error', () => response.destroy())
+      // The response to a pipelined request may never close, but the request does.
+      finished(request, () => file.destroy())
     })
-    compressed.set(name, body)
-    return body
-  }
-
-  return async (request, response, next) => {
-    const name = request.path.slice(1)
-    const isWholeFile = ['GET', 'HEAD'].includes(request.method) && request.headers.range === undefined
-    const shouldCompress = isWholeFile && compressible.has(name) && request.acceptsEncodings('gzip') !== false
-    const body = shouldCompress ? await (compressed.get(name) ?? compress(name)) : null
     response.vary('Accept-Encoding')
-    if (body === null) return servePlain(request, response, next)
-    response
-      .type(extname(name))
-      .set({
-        'Content-Encoding': 'gzip',
-        'Content-Length': String(body.length),
-        'Cache-Control': `public, max-age=${MAX_AGE_S}, immutable`,
-      })
-      .end(body)
+    if (isOrdinaryDownload(request)) serveGzipped(request, response, next)
+    else servePlain(request, response, next)
   }
 }

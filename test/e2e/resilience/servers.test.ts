@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
@@ -12,7 +12,7 @@ import {
 } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { newIsolatedPage } from './isolated-page.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { copyEditableDist } from './editable-dist.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import { showSection } from '../instructor/round-steps.ts'
 import { skipCoach } from '../student/steps.ts'
@@ -20,7 +20,7 @@ import { skipCoach } from '../student/steps.ts'
 /** Copies the build to `dist` with every script renamed, as after an update. */
 function copyDistWithRenamedScripts(dist: string): string {
   const renamed = (text: string): string => text.replace(/(-[\w-]{8})\.js\b/g, '$1-new.js')
-  cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true })
+  copyEditableDist(dist)
   for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name =>
     /\.(js|html)$/.test(name),
   )) {

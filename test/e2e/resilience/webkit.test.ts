@@ -1,4 +1,4 @@
-import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -6,6 +6,7 @@ import type { ClassWork } from '#shared/wire/work.ts'
 import { isMissing } from '../../needs.ts'
 import { createTestClass, expectOk, factsOf, openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
+import { copyEditableDist } from './editable-dist.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { setUpApp } from '../browser.ts'
 import { leaveDuringLoad } from './spoiled-visit.ts'
@@ -40,7 +41,7 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
   let dist = ''
   const app = setUpApp('webkit', () => {
     dist = mkdtempSync(join(tmpdir(), 'netsplit-webkit-dist-'))
-    cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true })
+    copyEditableDist(dist)
     for (const boot of globSync(join(dist, 'assets/boot-*.js')))
       writeFileSync(boot, `(${String(recordErrors)})();${readFileSync(boot, 'utf8')}`)
     return { dist }

@@ -1,13 +1,18 @@
 import { createServer, get } from 'node:http'
-import type { IncomingMessage, Server } from 'node:http'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import type { IncomingMessage, Server, ServerResponse } from 'node:http'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { Readable } from 'node:stream'
+import { gunzipSync, gzipSync } from 'node:zlib'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { createApp } from '#server/http/app.ts'
+import { listAssets } from '#server/http/site/assets.ts'
+import { computeBuildId } from '#server/http/site/pages.ts'
 import { ReplayPool } from '#server/work/replay/pool.ts'
 import { ClassRegistry } from '#server/ownership/class-registry.ts'
+import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)
@@ -36,14 +41,16 @@ describe('assets', () => {
     return typeof address === 'object' && address !== null ? address.port : 0
   }
 
-  /** Sends a GET without automatic decompression. */
-  async function rawGet(
+  /** Sends a request, by default a GET, without automatic decompression. */
+  async function rawRequest(
     port: number,
     path: string,
     accepts: string,
+    { method, range }: { method?: string; range?: string } = {},
   ): Promise<{ response: IncomingMessage; body: Buffer }> {
+    const headers = { 'Accept-Encoding': accepts, ...(range !== undefined && { range }) }
     return new Promise((resolve, reject) => {
-      get({ host: '127.0.0.1', port, path, headers: { 'Accept-Encoding': accepts } }, response => {
+      get({ host: '127.0.0.1', port, path, method, headers }, response => {
         const parts: Buffer[] = []
         response.on('data', (part: Buffer) => {
           parts.push(part)
@@ -55,10 +62,21 @@ describe('assets', () => {
     })
   }
 
+  /** Calls `listener` with each file that the first server starts to send during this test. */
+  function watchFiles(listener: (file: Readable) => void): void {
+    const watch = (_request: IncomingMessage, response: ServerResponse): void => void response.once('pipe', listener)
+    servers[0]!.prependListener('request', watch)
+    onTestFinished(() => void servers[0]!.off('request', watch))
+  }
+
   let port = 0
   beforeAll(async () => {
     mkdirSync(join(folder, 'assets'))
     writeFileSync(join(folder, 'assets', 'page-abc.js'), script)
+    writeFileSync(join(folder, 'assets', 'page-abc.js.gz'), gzipSync(script))
+    writeFileSync(join(folder, 'assets', 'old.js'), script)
+    // This is more than a socket buffers.
+    writeFileSync(join(folder, 'assets', 'large.js'), Buffer.alloc(20_000_000))
     port = await serve(folder)
   })
   afterAll(() => {
@@ -67,7 +85,7 @@ describe('assets', () => {
   })
 
   test('serves gzip with the right type, immutable caching and security headers', async () => {
-    const { response, body } = await rawGet(port, '/assets/page-abc.js', 'gzip, deflate')
+    const { response, body } = await rawRequest(port, '/assets/page-abc.js', 'gzip, deflate')
     expect(response.headers['content-encoding']).toBe('gzip')
     expect(response.headers['content-type']).toContain('javascript')
     expect(response.headers['cache-control']).toContain('immutable')
@@ -77,24 +95,69 @@ describe('assets', () => {
     expect(body.length).toBeLessThan(script.length / 10)
   })
 
-  test('serves plain text if gzip is not accepted', async () => {
-    const { response, body } = await rawGet(port, '/assets/page-abc.js', 'identity')
+  test.each(['identity', 'gzip;q=0'])('serves plain text for Accept-Encoding: %s', async accepts => {
+    const { response, body } = await rawRequest(port, '/assets/page-abc.js', accepts)
     expect(response.headers['content-encoding']).toBeUndefined()
     expect(body.toString()).toBe(script)
   })
 
-  test.each(['/assets/none.js', '/assets/..%2f..%2fpackage.json', '/assets/%2e%2e/index.html'])(
-    'returns 404 for %s',
-    async path => {
-      expect((await rawGet(port, path, 'gzip')).response.statusCode).toBe(404)
-    },
-  )
+  test.each([
+    '/assets/none.js',
+    '/assets/..%2f..%2fpackage.json',
+    '/assets/%2e%2e/index.html',
+    '/assets/../assets/page-abc.js',
+    '/assets/%',
+    '/assets/%00',
+  ])('returns 404 for %s', async path => {
+    expect((await rawRequest(port, path, 'gzip')).response.statusCode).toBe(404)
+  })
+
+  test('answers HEAD with the length of the gzipped file', async () => {
+    const { response } = await rawRequest(port, '/assets/page-abc.js', 'gzip', { method: 'HEAD' })
+    expect(response.headers['content-length']).toBe(String(gzipSync(script).length))
+  })
+
+  test('returns 404 for a POST', async () => {
+    expect((await rawRequest(port, '/assets/page-abc.js', 'gzip', { method: 'POST' })).response.statusCode).toBe(404)
+  })
+
+  test('returns 416 for a reversed range', async () => {
+    expect((await rawRequest(port, '/assets/page-abc.js', 'gzip', { range: 'bytes=9-3' })).response.statusCode).toBe(
+      416,
+    )
+  })
+
+  test('returns 404 for a file that was deleted after the start', async () => {
+    rmSync(join(folder, 'assets', 'old.js'))
+    expect((await rawRequest(port, '/assets/old.js', 'gzip')).response.statusCode).toBe(404)
+  })
+
+  test('closes the connection if a file cannot be read', async () => {
+    watchFiles(file => queueMicrotask(() => file.destroy(new Error('too many open files'))))
+    await expect(rawRequest(port, '/assets/page-abc.js', 'gzip')).rejects.toThrow('socket hang up')
+  })
+
+  test.each(['gzip', 'identity'])('closes the files of aborted, pipelined %s downloads', async accepts => {
+    const files: Readable[] = []
+    watchFiles(file => files.push(file))
+    const socket = connect(port, '127.0.0.1')
+    socket.write(`GET /assets/large.js HTTP/1.1\r\nHost: here\r\nAccept-Encoding: ${accepts}\r\n\r\n`.repeat(2))
+    await expect.poll(() => files.length).toBe(2)
+    socket.destroy()
+    await expect.poll(() => files.map(file => file.closed)).toEqual([true, true])
+  })
+
+  test('leaves gzipped copies out of the build id', () => {
+    const before = computeBuildId(folder)
+    writeFileSync(join(folder, 'assets', 'other.js.gz'), gzipSync(script))
+    expect(computeBuildId(folder)).toBe(before)
+  })
 
   test('serves the join page for a class code, a 404 page for unknown paths, and JSON for API paths', async () => {
     for (const name of ['index', 'styleguide', 'missing'])
       writeFileSync(join(folder, `${name}.html`), `the page ${name}`)
     const fetchPath = async (path: string): Promise<(string | number | undefined)[]> => {
-      const { response, body } = await rawGet(port, path, 'identity')
+      const { response, body } = await rawRequest(port, path, 'identity')
       return [response.statusCode, response.headers['content-type']?.split(';')[0], body.toString()]
     }
     const page = (name: string, status = 200) => [status, 'text/html', `the page ${name}`]
@@ -113,8 +176,24 @@ describe('assets', () => {
   })
 
   test('starts without built pages', async () => {
-    expect((await rawGet(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).response.statusCode).toBe(
-      404,
-    )
+    expect(
+      (await rawRequest(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).response.statusCode,
+    ).toBe(404)
+  })
+})
+
+describe('built assets', () => {
+  test('have a gzipped copy of their final text, unless that would be no smaller', () => {
+    const folder = join(REPO_ROOT, 'dist/assets')
+    const names = listAssets(folder).filter(name => /\.(js|css|svg)$/.test(name))
+    const wrong = names.filter(name => {
+      const text = readFileSync(join(folder, name))
+      const copy = join(folder, `${name}.gz`)
+      return existsSync(copy)
+        ? !gunzipSync(readFileSync(copy)).equals(text)
+        : gzipSync(text, { level: 9 }).length < text.length
+    })
+    expect(names).not.toEqual([])
+    expect(wrong).toEqual([])
   })
 })
