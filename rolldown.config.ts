@@ -1,8 +1,10 @@
 // Bundles the server, the command line and the library into lib/. All files are directly in lib/, so `../dist` finds
-// the pages from there as it does from server/.
+// the pages from there as it does from server/. With DECLARATIONS set, it writes only the library's types.
 import { dirname, join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import type { Plugin, RolldownOptions } from 'rolldown'
+import manifest from './package.json' with { type: 'json' }
+import { formatLicenses, LICENSE_FILE, packagesIn } from './server/tools/vite/license-plugin.ts'
 
 /** Compiles each worker thread's module as an entry point, and points its `new URL(...)` at the result. */
 const workerThreads: Plugin = {
@@ -18,16 +20,35 @@ const workerThreads: Plugin = {
   },
 }
 
+const licenses: Plugin = {
+  name: 'licenses',
+  generateBundle(_options, bundle) {
+    const source = `# Third-party licences\n${formatLicenses(packagesIn(Object.values(bundle), import.meta.dirname))}`
+    this.emitFile({ type: 'asset', fileName: LICENSE_FILE, source })
+  },
+}
+
+/** Packages that Colyseus and its dependencies use only if they are installed. */
+const OPTIONAL = ['@colyseus/redis-driver', '@colyseus/redis-presence', '@pm2/io', 'msgpackr-extract', 'supports-color']
+
 const common = {
   platform: 'node',
-  external: /^(?![.#/]|\w:[\\/]|server\/)/,
+  // Any other package is compiled in, as Colyseus is: see docs/contributors/releasing.md.
+  external: [...Object.keys(manifest.dependencies), ...OPTIONAL].map(name => new RegExp(`^${name}($|/)`)),
   checks: { bundlerTimings: false },
 } satisfies RolldownOptions
 
-export default defineConfig({
-  ...common,
-  input: { netsplit: 'server/bin.js', index: 'server/library.ts' },
-  plugins: [workerThreads],
-  transform: { target: 'node20' },
-  output: { dir: 'lib', cleanDir: true, comments: false },
+export default defineConfig(async (): Promise<RolldownOptions> => {
+  const library = { index: 'server/library.ts' }
+  if (process.env['DECLARATIONS'] !== undefined) {
+    const { dts } = await import('rolldown-plugin-dts')
+    return { ...common, input: library, plugins: [dts({ dtsOnly: true })], output: { dir: 'lib' } }
+  }
+  return {
+    ...common,
+    input: { ...library, netsplit: 'server/bin.js' },
+    plugins: [workerThreads, licenses],
+    transform: { target: 'node20' },
+    output: { dir: 'lib', cleanDir: true, comments: false },
+  }
 })

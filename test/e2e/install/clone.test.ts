@@ -1,22 +1,59 @@
-import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs'
+// Runs `npm start` in a copy of the sources. The first start needs the npm registry.
+
+import { appendFileSync, cpSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { temporaryFolder } from '../../server/store/folder.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
-import { serve } from './shell.ts'
+import { run, serve } from './shell.ts'
 
-const SOURCES = ['client', 'server', 'shared', 'package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts']
+const SOURCES = /^(client|server|shared|package.*\.json|tsconfig\.json|.*\.config\.ts)$/
+/** Settings with which a plain `npm install` would leave out the build tools, or npm would skip a `prestart` script. */
+const RESTRICTIVE = { NODE_ENV: 'production', npm_config_ignore_scripts: 'true' }
 
-// If the build cannot find a package here, add it to BUILD_PACKAGES in server/tools/install.mjs.
-test('`npm start` in a fresh clone builds and serves the pages without the test tools', async () => {
-  const clone = temporaryFolder()
-  onTestFinished(() => rmSync(clone, { recursive: true, force: true }))
-  for (const path of SOURCES) cpSync(join(REPO_ROOT, path), join(clone, path), { recursive: true })
-  const server = await serve(clone, ['npm', 'start'], { npm_config_prefer_offline: 'true' })
-  onTestFinished(() => server.stop())
+describe('`npm start` in a fresh clone', () => {
+  let clone: string
+  let firstOutput: string
 
-  expect((await fetch(server.url)).status).toBe(200)
-  expect(readdirSync(join(clone, 'dist/assets'))).toEqual(readdirSync(join(REPO_ROOT, 'dist/assets')))
-  const tools = ['vitest', 'typescript', 'playwright-core', 'oxlint', 'bun']
-  expect(tools.filter(name => existsSync(join(clone, 'node_modules', name)))).toEqual([])
+  /** Starts the server, checks that it serves the start page, stops it and returns what it printed. */
+  async function start(settings: NodeJS.ProcessEnv = {}): Promise<string> {
+    const server = await serve(clone, ['npm', 'start'], { npm_config_prefer_offline: 'true', ...settings })
+    try {
+      expect((await fetch(server.url)).status).toBe(200)
+      return server.output
+    } finally {
+      await server.stop()
+    }
+  }
+
+  beforeAll(async () => {
+    const root = realpathSync(temporaryFolder())
+    clone = join(root, 'Año 1 (copy)')
+    for (const name of readdirSync(REPO_ROOT).filter(name => SOURCES.test(name)))
+      cpSync(join(REPO_ROOT, name), join(clone, name), { recursive: true })
+    firstOutput = await start(RESTRICTIVE)
+    return () => rmSync(root, { recursive: true, force: true })
+  }, 600_000)
+
+  test('builds the same pages as any other clone', () =>
+    expect(readdirSync(join(clone, 'dist/assets'))).toEqual(readdirSync(join(REPO_ROOT, 'dist/assets'))))
+
+  test('keeps its data in the clone', () =>
+    expect(firstOutput).toContain(`The data is in the folder ${join(clone, 'data')}.`))
+
+  test('neither installs nor builds the second time, and needs no registry', async () => {
+    expect(firstOutput).toMatch(/Installing.*Building/s)
+    expect(await start({ npm_config_registry: 'http://127.0.0.1:9' })).not.toMatch(/Installing|Building/)
+  })
+
+  test('builds without installing after a source has changed', async () => {
+    appendFileSync(join(clone, 'server/main.ts'), '\n')
+    expect((await start()).match(/Installing|Building/g)).toEqual(['Building'])
+  })
+
+  test('does not serve the previous build after a failed one', async () => {
+    writeFileSync(join(clone, 'shared/version.ts'), 'export const')
+    expect(await run(clone, ['npm', 'run', 'setup'])).toMatchObject({ status: 1 })
+    await expect(start()).rejects.toThrow('Building failed')
+  })
 })

@@ -1,25 +1,36 @@
 // Packs the project, and uses the file in an empty directory with an empty npm cache. It needs the npm registry.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { isBuiltin } from 'node:module'
+import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { openSqliteStore } from '#server/store/sqlite.ts'
 import { VERSION } from '#shared/version.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { temporaryFolder } from '../../server/store/folder.ts'
+import { aClass } from '../../server/store/samples.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { launch, visit } from '../browser.ts'
 import { openCoach, openReplay, startElection, waitForBoard, waitForDebrief } from '../student/steps.ts'
 import { run, serve } from './shell.ts'
 import type { Output, StartedServer } from './shell.ts'
 
-const PACKED_BYTES_MAX = 5_000_000
+/** The SQLite driver's binaries are 13 MB of this, and the gzipped copies of the pages 3 MB. */
+const PACKED_BYTES_MAX = 21_000_000
+const PNPM = ['npx', '--yes', 'pnpm@12.31.0']
 
 describe('the npm package', () => {
   let root: string
   let folder: string
   let archive: string
   let server: StartedServer
-  const settings = (): NodeJS.ProcessEnv => ({ npm_config_cache: join(root, 'cache') })
+  const settings = (): NodeJS.ProcessEnv => ({
+    npm_config_cache: join(root, 'cache'),
+    npm_config_userconfig: process.env['npm_config_userconfig'] ?? join(homedir(), '.npmrc'),
+    // Keeps the package away from the real user's classes.
+    ...Object.fromEntries(['HOME', 'XDG_DATA_HOME', 'LOCALAPPDATA'].map(name => [name, join(root, 'home')])),
+  })
   const npx = (): string[] => ['npx', '--yes', `file:${archive}`]
   const netsplit = (...args: string[]): Promise<Output> => run(folder, [...npx(), ...args], settings())
   /** The node_modules into which npx installed the package. */
@@ -47,19 +58,49 @@ describe('the npm package', () => {
     }
   }, 300_000)
 
-  test('is at most 5 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
+  test('is at most 21 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
 
-  test('depends on exactly the packages that it imports, and on Node', () => {
+  test('depends on exactly the packages that it imports', () => {
     const home = join(installed(), 'netsplit')
     const scripts = readdirSync(join(home, 'lib')).filter(name => name.endsWith('.js'))
     const code = scripts.map(name => readFileSync(join(home, 'lib', name), 'utf8')).join('\n')
-    const imported = [...code.matchAll(/^import (?:.* from )?"(?!\.|node:)((?:@[^/]+\/)?[^/"]+)/gm)]
+    const imported = [...code.matchAll(/^import (?:.* from )?"(?!\.|node:)((?:@[^/]+\/)?[^/"]+)/gm)].filter(
+      ([, name = '']) => !isBuiltin(name),
+    )
     const { dependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')) as { dependencies: object }
-    expect(new Set(Object.keys(dependencies))).toEqual(new Set(['node', ...imported.map(([, name]) => name)]))
+    expect(new Set(Object.keys(dependencies))).toEqual(
+      new Set(['@photostructure/sqlite', ...imported.map(([, name]) => name)]),
+    )
   })
 
-  test('keeps its data in the current directory', () => {
-    expect(server.output).toContain(`The data is in the folder ${join(folder, 'data')}.`)
+  test('keeps its data in a per-user folder, and says where', () => {
+    expect(server.output).toContain(`The data is in the folder ${join(root, 'home')}`)
+    expect(readdirSync(folder)).not.toContain('data')
+  })
+
+  test('still finds a `data` folder in the current directory', async () => {
+    const data = join(root, 'old', 'data')
+    const store = await openSqliteStore({ folder: data })
+    await store.createClass(aClass('C'))
+    await store.close()
+    const { stdout } = await run(join(root, 'old'), [...npx(), 'backup', 'old.backup'], settings())
+    expect(stdout).toContain(data)
+    expect(stdout).toContain('The backup holds 1 class,')
+  })
+
+  test.each([
+    ['pnpm', [...PNPM, 'add']],
+    ['npm without scripts', ['npm', 'install', '--ignore-scripts']],
+  ])('installs with %s, adds no runtime, and serves', async (name, install) => {
+    const project = join(root, name)
+    mkdirSync(project)
+    writeFileSync(join(project, 'package.json'), '{}')
+    const { status, stdout, stderr } = await run(project, [...install, archive])
+    expect(status, stdout + stderr).toBe(0)
+    expect(readdirSync(join(project, 'node_modules/.bin'))).not.toContain('node')
+    const started = await serve(project, [join(project, 'node_modules/.bin/netsplit'), '--data', 'classes'])
+    onTestFinished(() => started.stop())
+    expect((await fetch(started.url)).status).toBe(200)
   })
 
   test('serves a class in which a student plays in a browser, and opens the replay', async () => {

@@ -4,7 +4,8 @@ import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { delimiter } from 'node:path'
 
-const PROJECT_VARIABLES = /^(?:npm_(?!config_)|npm_config_local_prefix$|INIT_CWD$|NODE_(?:ENV|COMPILE_CACHE|PATH)$)/
+const PROJECT_VARIABLES =
+  /^(?:npm_(?!config_)|npm_config_local_prefix$|INIT_CWD$|NETSPLIT_DATA$|NODE_(?:ENV|OPTIONS|PATH)$)/
 
 function environment(extra: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const inherited = Object.entries(process.env).filter(([name]) => !PROJECT_VARIABLES.test(name))
