@@ -21,8 +21,8 @@ const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test
 const server = without(find('test/server/**/*.test.ts'), integration)
 const unit = without(tests, journeys, integration, server)
 
-/** Files that test three missions in the fast tier. The integration tier runs them again with every mission. */
-const perMission = containing([...unit, ...server], /\bengineMissions\b/)
+/** Files that test a sample of their missions or cases in the fast tier. The integration tier runs them whole. */
+const sampled = containing([...unit, ...server, ...journeys], /\b(sampled|searched)Missions\b|sampleSize\(\{ fast:/)
 /** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
 const isolated = containing(server, /\bresetModules\b/)
 /** Files that assert how long something takes. They run before the others, two at a time. */
@@ -49,8 +49,8 @@ const common: TestUserConfig = {
     `--import=${new URL('server/tools/register-ts.js', import.meta.url).href}`,
   ],
   // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
-  // function, which slows simulations by a third.
-  server: { deps: { external: [new RegExp(`^${root}/(shared|server)/`)] } },
+  // function, which slows simulations by a third. Coverage needs that loader, though.
+  server: { deps: { external: process.argv.includes('--coverage') ? [] : [new RegExp(`^${root}/(shared|server)/`)] } },
   env: { NODE_ENV: 'test', LOG_LEVEL: 'warn' },
   setupFiles: 'test/tools/capture-logs.ts',
   // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
@@ -58,6 +58,7 @@ const common: TestUserConfig = {
   hookTimeout: 120_000,
   expect: { poll: { timeout: 45_000 } },
   maxWorkers: WORKERS,
+  coverage: { include: ['{client,server,shared}/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
 }
 
 /** The files of a worker share its loaded modules and its browser. */
@@ -89,7 +90,7 @@ function configFor(mode: string): TestUserConfig {
       projects: [
         project('timed', timed, { maxWorkers: 2, sequence: { groupOrder: 1 } }),
         project('integration', without(integration, timed), { sequence: { groupOrder: 2 } }),
-        project('missions', perMission, { sequence: { groupOrder: 2 } }),
+        project('whole', sampled, { sequence: { groupOrder: 2 } }),
       ],
     }
   return {

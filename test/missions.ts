@@ -8,17 +8,23 @@ type Missions = { readonly [id: string]: Mission }
 const only = (ids: readonly string[]): Missions =>
   Object.fromEntries(Object.entries(missions).filter(([id]) => ids.includes(id)))
 
-/**
- * The missions for tests of code that all missions share, such as forks, reports or exports. The fast tier uses three,
- * which between them have leaders, roles and start positions. vitest.config.ts finds the files that use this name, and
- * runs them again in the integration tier with every mission.
- */
-export const engineMissions: Missions =
-  import.meta.env.MODE === 'test' ? only(['election', 'lease', 'replicated-log']) : missions
+/** Reads `MISSIONS`. The default three between them have leaders, roles and start positions. */
+function fastTierIds(): string[] {
+  const ids = (process.env['MISSIONS'] || 'election,lease,replicated-log').split(',')
+  const unknown = ids.find(id => !Object.hasOwn(missions, id))
+  if (unknown === undefined) return ids
+  throw new Error(`MISSIONS must list some of ${Object.keys(missions).join()}, not "${unknown}".`)
+}
 
-/** The missions for the long searches of the soak: all of them, or only one when `SOAK_SLICE` is set. */
+/**
+ * The missions for tests that play rounds of each: a sample in the fast tier. vitest.config.ts finds the files that use
+ * this name, and runs them again in the integration tier with every mission.
+ */
+export const sampledMissions: Missions = import.meta.env.MODE === 'test' ? only(fastTierIds()) : missions
+
+/** Like `sampledMissions`, for the long searches of the soak. They play only one mission when `SOAK_SLICE` is set. */
 export const searchedMissions: Missions =
-  import.meta.env.MODE === 'soak' ? only(missionsOfSlice(Object.keys(missions))) : missions
+  import.meta.env.MODE === 'soak' ? only(missionsOfSlice(Object.keys(missions))) : sampledMissions
 
 /** A value that a check uses for every mission, and the missions that need another one. */
 interface Threshold<T> {

@@ -1,9 +1,12 @@
 /**
- * Returns the number of random samples for a test. The `npm test` count is enough to catch every bug planted for the
- * test, with a margin. `npm run soak` runs the same tests with the larger count.
+ * Returns the number of random samples for a test. The `test` count is enough to catch every bug planted for the test,
+ * with a margin. `npm run soak` runs the same tests with the larger count. If there is a `fast` count, `npm test` uses
+ * that, and the integration tier runs the file again with the `test` count.
  */
-export const sampleSize = (count: { test: number; soak: number }): number =>
-  import.meta.env.MODE === 'soak' ? count.soak : count.test
+export function sampleSize(count: { fast?: number; test: number; soak: number }): number {
+  if (import.meta.env.MODE === 'soak') return count.soak
+  return import.meta.env.MODE === 'test' ? (count.fast ?? count.test) : count.test
+}
 
 /** Returns the first `count` cases in `npm test` and all of them in `npm run soak`. List the hardest cases first. */
 export const sampleCases = <T>(cases: readonly T[], count: number): T[] =>

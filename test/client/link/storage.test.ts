@@ -259,8 +259,9 @@ describe('gzipped recording', () => {
     const packed = gzipSync(Buffer.alloc(200_000_000))
     let pulled = 0
     let cancelled = false
-    const parts = Array.from({ length: Math.ceil(packed.length / 1_000) }, (_, index) =>
-      packed.subarray(index * 1_000, (index + 1) * 1_000),
+    // Node 20's DecompressionStream queues 16,384 chunks of any size, so there must be more than that.
+    const parts = Array.from({ length: Math.ceil(packed.length / 8) }, (_, index) =>
+      packed.subarray(index * 8, (index + 1) * 8),
     )
     const bomb = {
       stream: () =>

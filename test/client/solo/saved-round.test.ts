@@ -9,7 +9,7 @@ import { buildDebriefInSteps, openDebriefInSteps } from '#shared/debrief/debrief
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 let stored: string
 beforeEach(() => {
@@ -63,7 +63,7 @@ function changeTimeouts({ game: { student, cards } }: SoloGame): void {
   cards.act(SET_TIMEOUTS)
 }
 
-test.each(Object.keys(engineMissions))('%s: a reloaded round has the same debrief as its recording', async id => {
+test.each(Object.keys(sampledMissions))('%s: a reloaded round has the same debrief as its recording', async id => {
   let solo = startSolo({ ...choiceOf(id, 3), hidden: false })
   for (let turn = 0; turn < 8; turn++) {
     await vi.advanceTimersByTimeAsync(15_000)
@@ -78,7 +78,7 @@ test.each(Object.keys(engineMissions))('%s: a reloaded round has the same debrie
   solo.game.close()
 })
 
-test.each(Object.keys(engineMissions))('%s: reloads do not change a round', async id => {
+test.each(Object.keys(sampledMissions))('%s: reloads do not change a round', async id => {
   const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
     let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDDEN_MISCONCEPTION_MISSIONS.includes(id) })
     for (let turn = 0; turn < 10; turn++) {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { missions } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp, TABLET_VIEWPORT } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
 import { chooseMenuItem, waitForCanvas, waitForDebrief } from '../student/steps.ts'
 import { isMissing } from '../../needs.ts'
+import { sampledMissions } from '../../missions.ts'
 
 // Each round is simulated beforehand and loaded paused, so the page never waits for the clock. Rounds played in real
 // time are in test/e2e/missions/stories.
@@ -18,7 +18,7 @@ const VIEWPORTS = [SHORT_VIEWPORT, TABLET_VIEWPORT, PHONE_VIEWPORT]
 describe.skipIf(isMissing('headless'))('the mission', () => {
   const app = setUpApp('every-mission')
 
-  test.each(Object.values(missions))('$id fits small screens, in its round and its debrief', async mission => {
+  test.each(Object.values(sampledMissions))('$id fits small screens, in its round and its debrief', async mission => {
     const page = await app.visit('/healthz')
     const { recording } = playWithStudents(mission, { seed: 1, seats: [0], durationMs: ROUND_MS })
     await page.setViewportSize(SHORT_VIEWPORT)

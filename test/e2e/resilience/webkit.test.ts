@@ -1,6 +1,7 @@
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { globSync } from 'tinyglobby'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { ClassWork } from '#shared/wire/work.ts'
 import { isMissing } from '../../needs.ts'
@@ -42,7 +43,7 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
   const app = setUpApp('webkit', () => {
     dist = mkdtempSync(join(tmpdir(), 'netsplit-webkit-dist-'))
     copyEditableDist(dist)
-    for (const boot of globSync(join(dist, 'assets/boot-*.js')))
+    for (const boot of globSync('assets/boot-*.js', { cwd: dist, absolute: true }))
       writeFileSync(boot, `(${String(recordErrors)})();${readFileSync(boot, 'utf8')}`)
     return { dist }
   })

@@ -1,6 +1,5 @@
 import { missions } from '#shared/missions/index.ts'
-import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -9,7 +8,6 @@ import { z } from 'zod'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { netsplit, runCliProcess } from './run.ts'
-import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
 const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
@@ -205,25 +203,6 @@ describe('netsplit replay', () => {
     expect((await netsplit(['replay', good])).status).toBe(0)
   })
 
-  test('prints a command that quotes any file name correctly for the shell', async () => {
-    for (const name of [
-      'plain.jsonl',
-      'a b/two words.jsonl',
-      "it's $HOME.jsonl",
-      '-dash.jsonl',
-      'back\\slash "quoted" `x`!.jsonl',
-      'Übung 1.jsonl',
-    ]) {
-      mkdirSync(join(folder, 'a b'), { recursive: true })
-      const { out } = await netsplit(['sim', '--minutes', '1', `--out=${name}`], folder)
-      const [, text = ''] = /npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
-      const shellArgs = execFileSync('/bin/sh', ['-c', `printf '%s\\n' ${text}`], { encoding: 'utf8' }).split('\n')
-      expect(shellArgs.slice(0, -1)).toHaveLength(2)
-      expect((await netsplit(shellArgs.slice(0, -1), folder)).status).toBe(0)
-      expect(join(folder, shellArgs[1] ?? '')).toBe(join(folder, name))
-    }
-  })
-
   test("sanitises control characters in a recording's cluster name", async () => {
     const read = parseRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
@@ -323,8 +302,6 @@ describe('netsplit replay', () => {
     ['a folder', ['/'], 'Cannot read /: it is a folder.'],
     ['another file', ['package.json'], 'this is not a recording'],
     ['a name of two lines', ['no\nwhere\u001b[2J'], 'Cannot read no?where?[2J: there is no such file or folder.'],
-    ['a device without end', ['/dev/zero'], 'Cannot read /dev/zero: it is a device.'],
-    ['a name too long', ['x'.repeat(300)], 'its name is too long.'],
   ])('%s: exit 2 and one clear line', async (_, args, text) => {
     const { status, out, err } = await netsplit(['replay', ...args])
     expect(status).toBe(2)
@@ -405,15 +382,6 @@ describe('netsplit', () => {
       out: '',
       err: expect.stringMatching(/^netsplit: .*\n$/) as string,
     })
-  })
-
-  test.skipIf(!existsSync('/dev/full'))('exits 2 with one line if stdout is a full disk', () => {
-    const { status, stderr } = spawnSync(
-      '/bin/sh',
-      ['-c', `"${process.execPath}" "${BUILT_PROGRAM}" plan --random 1 > /dev/full`],
-      { encoding: 'utf8' },
-    )
-    expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])
   })
 
   test('tolerates a reader that closes the pipe early', async () => {

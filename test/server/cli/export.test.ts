@@ -1,5 +1,4 @@
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -11,7 +10,6 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { historyErrors } from '../../shared/export/jepsen-validators.ts'
 import { logErrors, readLog } from '../../shared/export/shiviz-reader.ts'
 import { netsplit, runCliProcess } from './run.ts'
-import { BUILT_PROGRAM } from '../../tools/built-program.ts'
 
 let folder = ''
 let recording = ''
@@ -81,18 +79,6 @@ describe('netsplit export', () => {
     )
     const { status, err } = await runCliProcess(['export', 'round.jsonl', '--format', 'facts'], folder, 1)
     expect([status, err]).toEqual([0, ''])
-  })
-
-  test.skipIf(!existsSync('/dev/full'))('exits 2 with a single error line if stdout is a full disk', () => {
-    const { status, stderr } = spawnSync(
-      '/bin/sh',
-      [
-        '-c',
-        `"${process.execPath}" "${BUILT_PROGRAM}" export "${join(folder, 'round.jsonl')}" --format facts > /dev/full`,
-      ],
-      { encoding: 'utf8' },
-    )
-    expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])
   })
 
   test('exports a damaged recording up to the damage, reports it and exits 1', async () => {

@@ -1,10 +1,13 @@
+import { WebSocket as PackagedWebSocket } from 'ws'
+
 /**
  * Records the raw WebSocket frames that pages in this process receive. `classroom.ts` imports this module before the
  * Colyseus SDK, which reads the global `WebSocket` when it is loaded.
  */
 let frames: Map<string, Uint8Array[]> | null = null
 
-class RecordingSocket extends WebSocket {
+// Node 20 has no global `WebSocket`.
+class RecordingSocket extends (globalThis.WebSocket ?? PackagedWebSocket) {
   constructor(url: string | URL, protocols?: string | string[]) {
     super(url, protocols)
     if (frames === null) return

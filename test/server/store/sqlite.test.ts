@@ -58,7 +58,8 @@ describe('the SQLite store', () => {
     mkdirSync(join(folder, 'netsplit.sqlite'))
     await expectRefusal(openSqliteStore({ folder }), 'storage-failed')
     // Linux returns ENOENT here although the parent exists, which would make a recursive mkdir loop forever.
-    await expectRefusal(openSqliteStore({ folder: join('/proc', 'nowhere', 'data') }), 'storage-failed')
+    if (process.platform === 'linux')
+      await expectRefusal(openSqliteStore({ folder: join('/proc', 'nowhere', 'data') }), 'storage-failed')
   })
 
   test('refuses to open a directory twice in one process until it is closed', async () => {
@@ -139,12 +140,12 @@ describe('the SQLite store', () => {
       const store = await openSqliteStore({ folder })
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [anInput(1)])
+      // The worker throws on this message. With Node 20's driver, `terminate()` during a query aborts the process.
+      workers[0]?.postMessage(null)
       const pending = Promise.allSettled(
         Array.from({ length: 50 }, (_, index) => store.append('C', 1, index + 2, [anInput(index + 2)])),
       )
-      const terminated = workers[0]?.terminate()
       const results = await pending
-      await terminated
       expect(results.at(-1)).toMatchObject({ status: 'rejected', reason: { code: 'storage-failed' } })
       const acknowledged = results.filter(({ status }) => status === 'fulfilled').length
       const last = await store.lastSeq('C')

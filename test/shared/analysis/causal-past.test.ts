@@ -8,7 +8,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { causalPast } from '../sim/causal-past.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const NODES = 5
 const TRIPLES = sampleSize({ test: 250, soak: 1_000 })
@@ -39,7 +39,7 @@ function futureOf(facts: readonly Fact[], from: FactNo): Set<FactNo> {
 const causalPastOf = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<FactNo> =>
   causalPast(facts, ...facts.filter(fact => fact.node === node && fact.atMs <= untilMs).map(({ n }) => n))
 
-describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id => {
+describe.each(Object.keys(sampledMissions))('CausalHistory in a round of %s', id => {
   const facts = factsOf(id, 11)
   const knowledge = new CausalHistory(facts, ids)
   const draw = (purpose: string, n: number, max: number): number => drawBetween(11, purpose, n, 0, 0, max)

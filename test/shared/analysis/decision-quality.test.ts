@@ -10,11 +10,11 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './scripted-students.ts'
 import type { PlayOptions } from './scripted-students.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 import { computeDecisionQuality } from './decisions.ts'
 
 const SEEDS = sampleCases([1, 3, 2, 4, 5, 6], 2)
-const testedMissions = Object.entries(engineMissions)
+const testedMissions = Object.entries(sampledMissions)
 const levels: readonly Level[] = ['L0', 'L1', 'L2']
 
 /** Collects a student's decisions over several rounds. */

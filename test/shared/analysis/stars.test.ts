@@ -13,6 +13,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { playPacedClass } from './paced-class.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const quorumStore = missions['quorum-store']!
 
@@ -97,7 +98,7 @@ describe('the grace period', () => {
   })
 })
 
-describe.each(Object.values(missions))('a class that plays $id', mission => {
+describe.each(Object.values(sampledMissions))('a class that plays $id', mission => {
   const starsOf = (strategy: string): number =>
     playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf: () => strategy }).watcher.result().stars
 

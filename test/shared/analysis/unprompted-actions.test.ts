@@ -7,7 +7,6 @@ import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { finishAttemptInSteps, startAttempt, studentSeatOf } from '#shared/lesson/homework/play.ts'
 import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
-import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
@@ -15,6 +14,7 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, Level, Self } from '#shared/sim/model/types.ts'
 import { sampleCases } from '../../sample-sizes.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const ROUNDS = sampleCases<[Level, seed: number]>(
   [
@@ -104,7 +104,7 @@ function playRound(
   return qualityPercentOf(runToCompletion(finishAttemptInSteps(mission, exercise, attempt)).result.moves)
 }
 
-describe.each(Object.entries(missions))('%s', (_id, mission) => {
+describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
   const everyPress = Object.entries(mission.protocol.actions).flatMap(([kind, { fields }]) => {
     const hasSlider = Object.values(fields).some(({ type }) => type === 'integer')
     return (hasSlider ? (['min', 'max', 'toggle'] as const) : (['min'] as const)).map(value => ({ kind, value }))

@@ -19,6 +19,7 @@ import { isWait, WAIT_KIND } from '#shared/sim/model/wait.ts'
 import { answerCorrectly, playCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
 import { computeDecisionQuality } from './decisions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 type Act = Extract<Input, { kind: 'act' }>
 
@@ -102,7 +103,7 @@ describe('a wait', () => {
   })
 })
 
-const missionsWithCards = Object.values(missions).filter(({ setup }) => setup.defaultLevel !== 'L3')
+const missionsWithCards = Object.values(sampledMissions).filter(({ setup }) => setup.defaultLevel !== 'L3')
 
 describe.each(missionsWithCards)('waiting in $id', mission => {
   test('is not also an action of the mission', () => {

@@ -11,7 +11,7 @@ import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#
 import type { RandomFaultLimits, Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const FROM_MS = 5_000
 const UNTIL_MS = 180_000
@@ -61,7 +61,7 @@ function limitViolations(
   return problems
 }
 
-const testedMissions = Object.values(engineMissions)
+const testedMissions = Object.values(sampledMissions)
 const sizes = testedMissions.flatMap(mission =>
   Array.from(
     { length: mission.setup.nodes.max - mission.setup.nodes.min + 1 },

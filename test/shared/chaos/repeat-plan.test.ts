@@ -7,7 +7,7 @@ import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
 const stepsInLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
@@ -16,7 +16,7 @@ const stepsInLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
 /** Longest time that a step of a mission's plan may wait for its condition when bots play. */
 const WAIT_MS_MAX = 60_000
 
-describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission: Mission) => {
+describe.each(Object.entries(sampledMissions))('fault plan of %s', (_id, mission: Mission) => {
   test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
       expect(repeatPerLap(durationMs, () => mission.faults.plan)).toEqual(mission.faults.plan)

@@ -6,7 +6,7 @@ import { causeVoteCommand, isVoteOn } from '#shared/debrief/cause/vote.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import { STORY_LANGUAGES } from '../missions/cause-samples.ts'
 
@@ -97,7 +97,7 @@ describe('chooseCauseInSteps', () => {
     })
   })
 
-  test.each(Object.values(engineMissions))("shows a bot's mistake in $id if nobody broke a rule", mission => {
+  test.each(Object.values(sampledMissions))("shows a bot's mistake in $id if nobody broke a rule", mission => {
     const round = playPacedClass(mission, { seed: 1, paceMs: 500, minutes: 0.2, strategyOf: () => null })
     expect(choose(mission, [round])).toMatchObject({ source: 'bots', origin: null })
   })

@@ -19,7 +19,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { engineMissions, thresholds } from '../../missions.ts'
+import { sampledMissions, thresholds } from '../../missions.ts'
 import { parseReplayable } from '../recording/parse-replayable.ts'
 
 const heartbeat = missions['heartbeat']!
@@ -120,7 +120,7 @@ describe('debrief', () => {
   })
 })
 
-describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
+describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
   test.each(['L1', 'L2'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
     for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
       const gaps = idleGapsOf(events, 300_000)

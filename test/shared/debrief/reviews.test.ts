@@ -10,13 +10,14 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { answerCarelessly, answerCorrectly, playCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from './planted-mistake.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const quorumStore = missions['quorum-store']!
 const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
 const play = (strategy: Strategy, seed = 1, seats = [0]): Recording =>
   playCards(quorumStore, { seed, seats, durationMs: 180_000, strategy })
 
-describe.each(Object.values(missions))('the debrief of $id', mission => {
+describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
   test('opens on the one mistake of a student who otherwise plays correctly', () => {
     const rounds = [1, 2, 3, 4, 5].flatMap(seed => playWithPlantedMistake(mission, seed) ?? [])
     const missed = rounds.filter(round => !isAboutMistake(firstReviewOf(mission, round), round))

@@ -13,7 +13,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { logErrors, readLog, readPasted } from './shiviz-reader.ts'
 import type { LogEvent } from './shiviz-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const election = missions['election'] as Mission
 const textFor = (round: RoundToExport): string => exportText(exportFormats.shiviz.write(round, { key: null }))
@@ -63,7 +63,7 @@ describe('ShiViz export', () => {
   )
 
   const recordings: [string, () => Recording][] = [
-    ...Object.values(engineMissions).map((mission): [string, () => Recording] => [
+    ...Object.values(sampledMissions).map((mission): [string, () => Recording] => [
       mission.id,
       () => play(mission, { seed: 5, level: 'L2', strategy: 'good', minutes: 3 }).recording,
     ]),

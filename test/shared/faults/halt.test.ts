@@ -6,7 +6,7 @@ import { ensureRecovered, runAndHalt } from './halt.ts'
 import type { HaltedRun, HaltSetup } from './halt.ts'
 import { Deviation } from './statistics.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 /** Halts random plans of each mission. Within a second, no effect may remain except clock offsets. */
 
@@ -37,7 +37,7 @@ const setups: [string, HaltSetup][] = [
     'a mission in which everything is allowed',
     { mission: probe as unknown as Mission, limits: everything, submitActions: sendTraffic, observeMs: 5_000 },
   ],
-  ...Object.values(engineMissions).map((mission): [string, HaltSetup] => [
+  ...Object.values(sampledMissions).map((mission): [string, HaltSetup] => [
     mission.id,
     { mission, limits: mission.faults.randomLimits, submitActions: () => {}, observeMs: MISSION_OBSERVE_MS },
   ]),

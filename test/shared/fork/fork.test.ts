@@ -15,7 +15,7 @@ import { resumeSimulation } from '#shared/sim/simulation.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 interface Branch {
   result: ForkResult
@@ -54,7 +54,7 @@ function replayedRound(id: string, rules: string, seed: number): ReplayResult {
   return cached
 }
 
-const ids = Object.keys(engineMissions)
+const ids = Object.keys(sampledMissions)
 
 /** The number of forks per round. The next two constants are the numbers of rounds and of futures. */
 const FORKS_PER_ROUND = sampleSize({ test: 2, soak: 20 })

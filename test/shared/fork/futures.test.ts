@@ -15,7 +15,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { sampleSize, sampleCases } from '../../sample-sizes.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 const round = (id: string, rules: string, seed: number): ReplayResult =>
   replay(
@@ -24,7 +24,7 @@ const round = (id: string, rules: string, seed: number): ReplayResult =>
 const FUTURES = sampleSize({ test: 18, soak: 60 })
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 
-describe.each(Object.keys(engineMissions))('futures of %s', id => {
+describe.each(Object.keys(sampledMissions))('futures of %s', id => {
   const mission = missions[id]!
 
   test('future n is the same from any checkpoint, prepared or not, with or without a digest', () => {

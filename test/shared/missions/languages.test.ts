@@ -14,6 +14,7 @@ import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
+import { sampledMissions } from '../../missions.ts'
 
 /**
  * Returns every text on a student's screen: the view, messages, requests, and buttons with their warnings and
@@ -51,7 +52,7 @@ function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalD
 /** How often the screens are sampled. */
 const SAMPLE_INTERVAL_MS = sampleSize({ test: 5_000, soak: 500 })
 
-describe.each(Object.keys(missions))('%s in two languages', id => {
+describe.each(Object.keys(sampledMissions))('%s in two languages', id => {
   const english = missions[id]!
   const spanish = spanishMissions[id]!
 

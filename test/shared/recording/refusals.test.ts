@@ -11,7 +11,7 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
 /** Tests refused actions in recordings. A student may play in one language and the class replay in another. */
 
@@ -76,7 +76,7 @@ function playRecklessly(mission: Mission): { inputs: Input[]; refused: FactOf<'r
 const recorded = (mission: Mission, inputs: readonly Input[]) =>
   recordInputs(mission, SEED, settingsOf(mission), inputs)
 
-test.each(Object.entries(engineMissions))(
+test.each(Object.entries(sampledMissions))(
   '%s: refused actions give the same recording and digest in Spanish and in English',
   (id, english) => {
     const spanish = spanishMissions[id] as Mission

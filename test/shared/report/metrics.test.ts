@@ -23,9 +23,9 @@ import {
   queueDepthAt,
 } from './brute-force.ts'
 import { sampleSize } from '../../sample-sizes.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 
-const rounds = Object.keys(engineMissions).flatMap(id =>
+const rounds = Object.keys(sampledMissions).flatMap(id =>
   [
     ['random', 4],
     ['default', 3],

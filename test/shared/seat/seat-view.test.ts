@@ -11,7 +11,7 @@ import type { Self } from '#shared/sim/model/types.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
-import { engineMissions } from '../../missions.ts'
+import { sampledMissions } from '../../missions.ts'
 import { withoutHiddenFields } from '#shared/seat/visibility.ts'
 
 /**
@@ -53,7 +53,7 @@ class FakePage implements SeatUpdateSink {
   }
 }
 
-for (const [id, mission] of Object.entries(engineMissions)) {
+for (const [id, mission] of Object.entries(sampledMissions)) {
   test(`${id}: a page that applies its patches always matches its node's state`, () => {
     let compared = 0
     for (const seed of SEEDS) {

@@ -13,6 +13,7 @@ import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 import { possibleFactKinds } from '../missions/fact-kinds.ts'
 import { sampleSize } from '../../sample-sizes.ts'
+import { sampledMissions } from '../../missions.ts'
 
 /**
  * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates
@@ -68,7 +69,7 @@ function visibilityError(fact: Fact, node: NodeId, visible: VisibleFact | null):
     : `${node} sees ${actualKeys} of ${JSON.stringify(fact)}`
 }
 
-describe.each(Object.entries(missions))('%s', (_id, mission) => {
+describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
   test("a student sees only their own node's facts, on its clock, with only the allowed fields", () => {
     const kindsCovered = new Set<FactKind>()
     const errors: string[] = []

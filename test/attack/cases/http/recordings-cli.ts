@@ -6,9 +6,8 @@ import { join } from 'node:path'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
-import { REPO_ROOT } from '../../../tools/repo-root.ts'
+import { BUILT_PROGRAM } from '../../../tools/built-program.ts'
 
-const CLI = join(REPO_ROOT, 'server/cli.ts')
 /** Limits on heap and CPU time for one recording. Wall-clock time is unreliable on a busy machine. */
 const HEAP_MB = 1_500
 const CPU_S_MAX = 90
@@ -27,7 +26,7 @@ export const recordingsCli: Attack = {
         writeFileSync(file, bytes)
         const child = spawn(
           process.execPath,
-          [`--max-old-space-size=${HEAP_MB}`, '--import', REPORT_CPU_MODULE, CLI, 'replay', file],
+          [`--max-old-space-size=${HEAP_MB}`, '--import', REPORT_CPU_MODULE, BUILT_PROGRAM, 'replay', file],
           { stdio: ['ignore', 'ignore', 'pipe'], timeout: TIMEOUT_MS },
         )
         let stderr = ''

@@ -12,7 +12,7 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { causalPast } from '../../../shared/sim/causal-past.ts'
-import { engineMissions } from '../../../missions.ts'
+import { sampledMissions } from '../../../missions.ts'
 
 const createRound = (id: string, seed: number): ReplayRound =>
   runToCompletion(
@@ -38,7 +38,7 @@ function causalPastOf({ replayed: { facts } }: ReplayRound, node: string, until:
 
 const MOMENTS = sampleSize({ test: 15, soak: 200 })
 
-test.each(Object.keys(engineMissions))(
+test.each(Object.keys(sampledMissions))(
   `%s: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,
   id => {
     const round = createRound(id, 7)

@@ -20,7 +20,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { engineMissions } from '../../../missions.ts'
+import { sampledMissions } from '../../../missions.ts'
 
 interface TestPage {
   page: TimedPage
@@ -176,7 +176,7 @@ function sampleTimes(seed: number, endMs: SimMs): SimMs[] {
 }
 
 describe('replayed student screen', () => {
-  for (const [id, mission] of Object.entries(engineMissions)) {
+  for (const [id, mission] of Object.entries(sampledMissions)) {
     for (const [seed, level] of [
       [3, 'L1'],
       [8, 'L2'],

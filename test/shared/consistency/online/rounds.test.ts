@@ -18,7 +18,7 @@ import { sampleSize } from '../../../sample-sizes.ts'
 
 const types = Object.keys(models)
 const register = models['register']!.create(null)
-const ROUNDS = sampleSize({ test: 3, soak: 12 })
+const ROUNDS = sampleSize({ fast: 1, test: 3, soak: 12 })
 const HISTORIES = sampleSize({ test: 500, soak: 4_000 })
 
 describe('long histories', () => {

@@ -9,6 +9,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors } from '../board-errors.ts'
 import { sampleCauses, STORY_LANGUAGES } from '../cause-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
+import { sampledMissions } from '../../../missions.ts'
 
 /** What fits on the projector, in characters. */
 const LENGTH_MAX = { symptom: 50, mistake: 54, invariant: 95, advice: 95, legend: 62, title: 34 }
@@ -16,7 +17,7 @@ const EXPLAINED_SHARE_MIN = 0.8
 
 const unique = (errors: readonly string[]): string[] => [...new Set(errors)].slice(0, 10)
 
-describe.each(Object.keys(missions))('%s', id => {
+describe.each(Object.keys(sampledMissions))('%s', id => {
   const { defaultCount, max } = missions[id]!.setup.nodes
   let cached: TracedCause[] | undefined
   const causes = () =>

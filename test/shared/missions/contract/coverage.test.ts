@@ -13,7 +13,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { withStrategy } from '../../analysis/strategies.ts'
 import { misconceptionPlan } from './misconceptions.ts'
 import { nodeCountForSeed } from './rounds.ts'
-import { thresholds } from '../../../missions.ts'
+import { sampledMissions, thresholds } from '../../../missions.ts'
 
 /** Rounds of each kind. Only a few have a deposed leader that could be mistaken for the current one. */
 const ROUNDS = sampleSize({ test: 8, soak: 500 })
@@ -21,7 +21,7 @@ const ROUNDS = sampleSize({ test: 8, soak: 500 })
 const MISCONCEPTION_ROUNDS = sampleSize({ test: 1, soak: 500 })
 const ROUND_MS = 300_000
 
-const testedMissions = Object.values(missions) as Mission[]
+const testedMissions = Object.values(sampledMissions) as Mission[]
 const election = missions['election'] as Mission
 
 /** Plays a round with a coverage watcher. Calls `onViolation` before the watcher receives the violation. */

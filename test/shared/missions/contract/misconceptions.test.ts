@@ -16,7 +16,7 @@ import type { RunFacts } from '../../invariants/scripted-run.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 import { spanishMissions } from '../spanish-missions.ts'
-import { thresholds } from '../../../missions.ts'
+import { sampledMissions, thresholds } from '../../../missions.ts'
 import { planKept } from '../transcripts/plan.ts'
 import { misconceptionPlan } from './misconceptions.ts'
 import { reproCommand } from './rounds.ts'
@@ -108,7 +108,7 @@ function collectFindings(mission: Mission, spanish: Mission): Findings {
   return findings
 }
 
-describe.each(Object.values(missions))('rounds of the misconceptions of $id', mission => {
+describe.each(Object.values(sampledMissions))('rounds of the misconceptions of $id', mission => {
   let cached: Findings | null = null
   const findings = (): Findings => (cached ??= collectFindings(mission, spanishMissions[mission.id]!))
 

@@ -18,6 +18,7 @@ import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { messageOfferKey } from '#shared/analysis/decisions/offers.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
+import { sampledMissions } from '../../../missions.ts'
 
 const SIZES = [WIDE_BOARD, COMPACT_BOARD]
 const SCREEN_WORDS_MAX = 60
@@ -56,7 +57,7 @@ function findCardErrors({ facts, rule, options }: Situation): string[] {
   ]
 }
 
-const cases = Object.keys(missions).flatMap(id =>
+const cases = Object.keys(sampledMissions).flatMap(id =>
   Object.entries({ English: missions[id]!, Spanish: spanishMissions[id]! }).map(
     ([language, mission]) => [id, language, mission, mission.play] as [string, string, Mission, MissionPlay],
   ),

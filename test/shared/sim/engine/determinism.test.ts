@@ -14,7 +14,7 @@ import { createHistoryChecker } from '../history-checker.ts'
 import { probe } from '../probe.ts'
 import { playFuzzed } from '../fuzz.ts'
 import type { FuzzOptions } from '../fuzz.ts'
-import { engineMissions } from '../../../missions.ts'
+import { sampledMissions } from '../../../missions.ts'
 
 interface Run {
   facts: Fact[]
@@ -132,7 +132,7 @@ function firstDifference(mission: Mission, from: number, count: number): string 
 }
 
 /** The probe mission allows clock faults and undetected corruption, which others may forbid. */
-const missions: { readonly [id: string]: Mission } = { ...engineMissions, probe: probe as unknown as Mission }
+const missions: { readonly [id: string]: Mission } = { ...sampledMissions, probe: probe as unknown as Mission }
 
 test.each(Object.entries(missions))(
   `%s: ${SEEDS} fuzzed rounds give the same facts in one go, in steps, via clones and via a recording`,

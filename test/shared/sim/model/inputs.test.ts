@@ -138,7 +138,7 @@ describe('settings', () => {
   ])('with %s are rejected with an error message, and createWorld throws', (_what, change) => {
     const settings = { ...good, ...change }
     expect(validateSettings(mission, 1, settings)).toMatch(/^\w.* .*\.$/)
-    expect(() => createWorld(mission, 1, settings)).toThrow('')
+    expect(() => createWorld(mission, 1, settings)).toThrow(validateSettings(mission, 1, settings)!)
   })
 
   test.each([-1, 1.5, NaN, 2 ** 53])('the seed %s is refused', seed =>

@@ -10,7 +10,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
-import { engineMissions, thresholds } from '../../../missions.ts'
+import { sampledMissions, thresholds } from '../../../missions.ts'
 
 /** The outcome drawn for a message on sending, and the faults that were active on its link. */
 interface MessageOutcome {
@@ -132,7 +132,7 @@ function sequentialDrawRegistry(): FaultRegistry {
   )
 }
 
-describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
+describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
   test('removing a fault does not change the outcome of messages that it did not affect', () => {
     const { changed, compared, unchangedShare } = compareWithoutOneFault(mission)
     expect(changed).toEqual([])

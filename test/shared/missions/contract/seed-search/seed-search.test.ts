@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { failuresOf } from '../../../shrink/failing-runs.ts'
 import { createFileWorkerPool, searchMisconceptions } from './seed-search.ts'
-import { engineMissions } from '../../../../missions.ts'
+import { sampledMissions } from '../../../../missions.ts'
 
 const workerPool = createFileWorkerPool(1)
 
@@ -13,7 +13,7 @@ for (const [id, mission] of Object.entries(missions)) {
   )
 }
 
-for (const id of Object.keys(engineMissions)) {
+for (const id of Object.keys(sampledMissions)) {
   // `npm run soak` searches for every misconception, and also plays 10,000 rounds of correct rules.
   test(`${id}: random faults expose the first misconception, which shrinks to a third of its inputs or a few`, async () =>
     expect((await searchMisconceptions(workerPool, id, 1)).length).toBeGreaterThan(0))

@@ -1,0 +1,29 @@
+import { spawnSync } from 'node:child_process'
+import { describe, expect, test } from 'vitest'
+import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
+
+/** Runs a program on a Node that reports another version. */
+function runAs(version: string, ...args: string[]): { status: number | null; stderr: string } {
+  const preload = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '${version}' })`
+  return spawnSync(process.execPath, ['--import', preload, ...args], { encoding: 'utf8', env: programEnvironment() })
+}
+
+describe("the check of Node's version", () => {
+  test.each([
+    ['18.20.8', '20.19'],
+    ['20.18.3', '20.19'],
+    ['21.7.3', '22.12'],
+    ['22.11.0', '22.12'],
+  ])('stops the command on %s, and asks for %s in one sentence', (version, needed) =>
+    expect(runAs(version, BUILT_PROGRAM, '--version')).toMatchObject({
+      status: 2,
+      stderr: `Netsplit needs Node.js ${needed} or newer, but this is ${version}: install version 24 from https://nodejs.org.\n`,
+    }),
+  )
+
+  test('stops the setup too', () => expect(runAs('18.20.8', 'server/tools/setup.js').status).toBe(2))
+
+  test.each(['20.19.0', '22.12.0', '24.0.0'])('accepts %s', version =>
+    expect(runAs(version, 'server/infra/node-version.js').status).toBe(0),
+  )
+})
