@@ -1,5 +1,5 @@
 // Films pages with Chromium's screencast, and joins the clips into a looping GIF with ffmpeg.
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import type { Page } from 'playwright-core'
 import { isMissing } from '../needs.ts'
 
