@@ -49,7 +49,8 @@ export function prettyPaths(): Plugin {
       dev.middlewares.use((request, _response, next) => {
         const [path = '/', query] = (request.url ?? '/').split('?')
         const page = path.split('/')[1] ?? ''
-        const known = page !== '' && !page.includes('.') && existsSync(join(dev.config.root, `${basename(page)}.html`))
+        // A path with a dot is a file, such as a module in client/solo/.
+        const known = page !== '' && !path.includes('.') && existsSync(join(dev.config.root, `${basename(page)}.html`))
         const isCode = !known && /^\/[a-z0-9]{6}\/?$/i.test(path)
         if (known || isCode) request.url = `/${isCode ? 'index' : page}.html${query === undefined ? '' : `?${query}`}`
         next()
