@@ -13,7 +13,7 @@ import type { AnomaliesModule } from './witnesses.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
 const types = Object.keys(models)
-const COUNT = sampleSize({ fast: 300, test: 1_500, soak: 100_000 })
+const COUNT = sampleSize({ test: 1_500, soak: 100_000 })
 
 describe('anomaly detectors match only histories for which brute force finds no order', () => {
   describe.each(orders)('with %s', (_, before) => {

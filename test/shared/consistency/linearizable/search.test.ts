@@ -12,7 +12,7 @@ interface Search {
   checkLinearizability: typeof checkLinearizability
 }
 const types = Object.keys(models)
-const COUNT = sampleSize({ fast: 200, test: 1_000, soak: 300_000 })
+const COUNT = sampleSize({ test: 1_000, soak: 300_000 })
 /** The two extra seeds expose rare queue bugs: a dequeue without a result, and items in the initial state. */
 const SEEDS = seedsUpTo(COUNT, [3658, 754])
 

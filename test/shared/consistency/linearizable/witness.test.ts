@@ -27,9 +27,9 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { checkHistory } from '../check-history.ts'
 
 const types = Object.keys(models)
-const COUNT = sampleSize({ fast: 100, test: 500, soak: 100_000 })
+const COUNT = sampleSize({ test: 500, soak: 100_000 })
 /** The numbers of histories whose witness is found by brute force, and of long histories. */
-const WITNESSES = sampleSize({ fast: 30, test: 150, soak: 100_000 })
+const WITNESSES = sampleSize({ test: 150, soak: 100_000 })
 const LONG = sampleSize({ test: 60, soak: 1_000 })
 
 describe('operations dropped from a witness explain no response', () => {

@@ -16,7 +16,7 @@ const levels = { 'weak-causal': 'weak', causal: 'memory', 'causal-convergence': 
 type Id = keyof typeof levels
 const ids = Object.keys(levels) as Id[]
 const budget = { steps: 1_000_000 }
-const COUNT = sampleSize({ fast: 300, test: 1_500, soak: 100_000 })
+const COUNT = sampleSize({ test: 1_500, soak: 100_000 })
 /** The extra seeds exposed rare bugs. */
 const SEEDS = seedsUpTo(COUNT, [478, 750, 1363, 2781, 4210])
 const generate = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })

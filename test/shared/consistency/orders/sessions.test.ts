@@ -15,7 +15,7 @@ const all: readonly Guarantee[] = ['read-your-writes', 'monotonic-reads', 'monot
 type Id = keyof typeof sessionChecks
 const ids = Object.keys(sessionChecks) as Id[]
 const budget = { steps: 1_000_000 }
-const COUNT = sampleSize({ fast: 150, test: 750, soak: 100_000 })
+const COUNT = sampleSize({ test: 750, soak: 100_000 })
 const SEEDS = seedsUpTo(COUNT)
 const generate = (seed: number): History =>
   smallHistory(seed, { operations: sampleSize({ test: 6, soak: 7 }), clients: 3, keys: 2 })
