@@ -68,8 +68,9 @@ describe('the npm package', () => {
       ([, name = '']) => !isBuiltin(name),
     )
     const { dependencies } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')) as { dependencies: object }
+    // The driver is loaded with `require`, and commander through its typings.
     expect(new Set(Object.keys(dependencies))).toEqual(
-      new Set(['@photostructure/sqlite', ...imported.map(([, name]) => name)]),
+      new Set(['@photostructure/sqlite', 'commander', ...imported.map(([, name]) => name)]),
     )
   })
 
