@@ -8,7 +8,7 @@ const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
 /** Earlier versions of `node:sqlite` ignore the `timeout` option, and lack `isTransaction`. */
 const hasBuiltInDriver = major >= 24 || (major === 22 && minor >= 16)
 
-/** Loads `node:sqlite` without the ExperimentalWarning that Node 22 would print in every thread. */
+/** Loads `node:sqlite` without the ExperimentalWarning that some versions would print in every thread. */
 function loadBuiltInDriver(): typeof Sqlite {
   const { emitWarning } = process
   process.emitWarning = () => {}

@@ -12,6 +12,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
 import { withOverrides } from '../../shared/sim/probe.ts'
+import { sampleSize } from '../../sample-sizes.ts'
 
 /**
  * Tests one cluster's fault plans with a fake clock and disk. The disk can be slow, and the cluster can be killed at
@@ -128,7 +129,7 @@ test('a restored cluster starts its faults at the same random times', () => {
 })
 
 test("a cluster killed at any point of the mission's plan keeps its facts and runs each fault once", () => {
-  for (let seed = 1; seed <= 60; seed++) {
+  for (let seed = 1; seed <= sampleSize({ fast: 10, test: 60, soak: 60 }); seed++) {
     const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
     const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faults.plan.length] ?? 0

@@ -80,7 +80,7 @@ describe('netsplit sim', () => {
 
   test('with many seeds, counts violations, saves the first failure and prints how to reproduce it', async () => {
     const file = join(folder, 'first.jsonl')
-    const { status, out } = await netsplit([
+    const { status, out } = await runCliProcess([
       'sim',
       '--seed',
       '1',
@@ -110,7 +110,7 @@ describe('netsplit sim', () => {
 
   test('with many passing seeds, exits 0, saves nothing and prints metric quantiles', async () => {
     const file = join(folder, 'none.jsonl')
-    const { status, out } = await netsplit([
+    const { status, out } = await runCliProcess([
       'sim',
       '--seeds',
       '10',

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { netsplit } from './run.ts'
+import { netsplit, runCliProcess } from './run.ts'
 import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 
@@ -86,7 +86,7 @@ describe('netsplit plan', () => {
 
   test("quotes a plan's file name in the printed command", async () => {
     const file = writeTempFile('two words.json', encodePlan({ ...plan, steps: [] }))
-    const { out } = await netsplit([
+    const { out } = await runCliProcess([
       'sim',
       '--seeds',
       '1..12',

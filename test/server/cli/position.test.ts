@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { reproductionCommand } from '#server/cli/sim-request.ts'
-import { netsplit } from './run.ts'
+import { netsplit, runCliProcess } from './run.ts'
 import { parseSimRequest } from './parse-sim-request.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('shrinks a failure from a start position to a recording that replays and exports', async () => {
   const misconceptionArgs = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
-  const result = await netsplit(
+  const result = await runCliProcess(
     ['sim', ...REPLICATED_LOG_ARGS, ...misconceptionArgs, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
     folder,
   )
