@@ -64,10 +64,6 @@ const common: TestUserConfig = {
 /** The files of a worker share its loaded modules and its browser. */
 const sharedWorkers: TestUserConfig = { isolate: false, unstubGlobals: true }
 
-function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
-  return { extends: true, test: { name, include, ...options } }
-}
-
 /** A developer's machine may lack a browser or PostgreSQL. CI may lack only the histories from other projects. */
 const maySkipInTier = (name: string): boolean => process.env['CI'] !== 'true' || name.includes(OUTSIDE_HISTORIES)
 const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
@@ -76,6 +72,11 @@ const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
 
 // Within one `groupOrder`, Vitest starts projects in the order of their names.
 function configFor(mode: string): TestUserConfig {
+  function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
+    // A project does not inherit the mode, by which the tests choose their sample sizes.
+    return { extends: true, mode, test: { name, include, ...options } }
+  }
+
   if (mode === 'soak')
     return {
       testTimeout: 3_600_000,
