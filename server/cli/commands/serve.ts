@@ -5,8 +5,8 @@ import { dataOption, integerOption } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 
 const HELP_NOTES = `
-DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, stores them
-in PostgreSQL instead, unless --data is given.
+DATABASE_URL, such as postgres://USER:PASSWORD@HOST:5432/DATABASE, stores the
+data in PostgreSQL instead of a folder, unless --data is given.
 LOG_LEVEL (debug, info, warn, error, silent) is the lowest level logged to
 stderr.
 /metrics serves Prometheus metrics, only to requests that carry the token in
