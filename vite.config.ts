@@ -34,8 +34,9 @@ export default defineConfig(({ command }) => {
       loadLazyFiles(),
       localizeUplot(),
       listLicenses(),
-      // Browsers accept nothing better than gzip over plain HTTP.
-      compression({ algorithms: ['gzip'], include: /\.(js|css|svg)$/ }),
+      // Browsers accept nothing better than gzip over plain HTTP. A file's own size in bytes decides whether it gets a
+      // gzipped copy. Its compressed size must not, because that depends on the zlib in the user's Node.
+      compression({ algorithms: ['gzip'], include: /\.(js|css|svg)$/, threshold: 200, skipIfLargerOrEqual: false }),
     ],
     build: {
       outDir: join(top, 'dist'),

@@ -183,15 +183,14 @@ describe('assets', () => {
 })
 
 describe('built assets', () => {
-  test('have a gzipped copy of their final text, unless that would be no smaller', () => {
+  test('have a gzipped copy of their final text, unless they are under 200 bytes', () => {
     const folder = join(REPO_ROOT, 'dist/assets')
     const names = listAssets(folder).filter(name => /\.(js|css|svg)$/.test(name))
     const wrong = names.filter(name => {
       const text = readFileSync(join(folder, name))
       const copy = join(folder, `${name}.gz`)
-      return existsSync(copy)
-        ? !gunzipSync(readFileSync(copy)).equals(text)
-        : gzipSync(text, { level: 9 }).length < text.length
+      if (text.length < 200) return existsSync(copy)
+      return !existsSync(copy) || !gunzipSync(readFileSync(copy)).equals(text)
     })
     expect(names).not.toEqual([])
     expect(wrong).toEqual([])
