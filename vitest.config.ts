@@ -52,7 +52,7 @@ const common: TestUserConfig = {
   // function, which slows simulations by a third. Coverage needs that loader, though.
   server: { deps: { external: process.argv.includes('--coverage') ? [] : [new RegExp(`^${root}/(shared|server)/`)] } },
   env: { NODE_ENV: 'test', LOG_LEVEL: 'warn' },
-  setupFiles: 'test/tools/capture-logs.ts',
+  setupFiles: ['test/tools/capture-logs.ts', 'test/tools/unstub-globals.ts'],
   // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
   testTimeout: 300_000,
   hookTimeout: 120_000,
