@@ -37,6 +37,11 @@ const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(sampleSize|
 /** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */
 const WORKERS = Math.min(Math.max(3, availableParallelism() - 1), 8)
 
+/** Much code is hot for one mission only, so optimising later saves a fifth of the CPU time. V8 12 renamed the option. */
+const OPTIMISE_LATER = process.versions.v8.startsWith('11.')
+  ? ['--interrupt-budget=700000']
+  : ['--invocation-count-for-maglev=1500', '--invocation-count-for-turbofan=15000']
+
 const root = normalizePath(import.meta.dirname).replaceAll(/[^\w/]/g, '\\$&')
 const common: TestUserConfig = {
   pool: 'forks',
@@ -46,6 +51,7 @@ const common: TestUserConfig = {
     '--max-semi-space-size=64',
     '--initial-old-space-size=512',
     '--single-threaded-gc',
+    ...OPTIMISE_LATER,
     `--import=${new URL('server/tools/register-ts.js', import.meta.url).href}`,
   ],
   // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
