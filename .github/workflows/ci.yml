@@ -34,7 +34,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm test
       # Node 20 has another SQLite driver than the job below.
-      - run: npm run test:integration -- cli/backup ownership/kill e2e/install
+      - run: npm run test:integration -- store/store cli/backup ownership/kill e2e/install
         if: matrix.node == '20.19'
 
   all-tiers:

@@ -1,58 +1,5 @@
-import { rmSync } from 'node:fs'
-import { afterAll } from 'vitest'
-import { openSqliteStore } from '#server/store/sqlite.ts'
-import {
-  storeThatCountsWrites,
-  storeWithOrphanedShares,
-  storeWithoutBin,
-  storeWithoutEpochs,
-  storeWithoutDeduplication,
-  storeWithoutLeases,
-} from './broken.ts'
+// The integration tier runs the same contract on disk and on PostgreSQL.
 import { storeContract } from './contract.ts'
-import { temporaryFolder } from './folder.ts'
 import { memoryStore } from './memory.ts'
 
-const folders: string[] = []
-afterAll(() => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true })
-})
-
 storeContract('SQLite in memory', async () => memoryStore())
-storeContract('SQLite', () => {
-  const folder = temporaryFolder()
-  folders.push(folder)
-  return openSqliteStore({ folder })
-})
-
-// The contract can fail: each broken store fails exactly the tests whose titles start as listed.
-storeContract('without the epoch check', async () => storeWithoutEpochs(), [
-  'rejects writes with a stale epoch',
-  'concurrent appends stay in order',
-  'matches the reference model',
-  'rewrites a class and selected records',
-  'a lease blocks other servers',
-])
-storeContract('without input deduplication', async () => storeWithoutDeduplication(), [
-  'deduplicates inputs',
-  'concurrent appends stay in order',
-  'matches the reference model',
-])
-storeContract('with shares that outlive their class', async () => storeWithOrphanedShares(), [
-  'removes a share by id',
-  'recordings of a closed class can be shared',
-  'deletes a class of any size in batches',
-])
-storeContract('that counts every write as a use', async () => storeThatCountsWrites(), [
-  'moves unused classes to the bin',
-  'retains a class until its chosen date',
-  'repairs last-use and bin timestamps',
-])
-storeContract('without a bin', async () => storeWithoutBin(), [
-  'moves unused classes to the bin',
-  'hides a binned class',
-  'acquires an expired binned class',
-  'returns the most recently written dates',
-  'repairs last-use and bin timestamps',
-])
-storeContract('without leases', async () => storeWithoutLeases(), ['a lease blocks other servers'])
