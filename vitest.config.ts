@@ -21,8 +21,11 @@ const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test
 const server = without(find('test/server/**/*.test.ts'), integration)
 const unit = without(tests, journeys, integration, server)
 
-/** Files that test a sample of their missions or cases in the fast tier. The integration tier runs them whole. */
-const sampled = containing([...unit, ...server, ...journeys], /\b(sampled|searched)Missions\b|sampleSize\(\{ fast:/)
+/** Files of which the fast tier runs only some missions, cases or tests. The integration tier runs them whole. */
+const sampled = containing(
+  [...unit, ...server, ...journeys],
+  /\b(sampledMissions|searchedMissions|fastSample)\b|\(\{\s+fast:|\btags: 'slow'/,
+)
 /** Server tests that reset the module cache, which would break the harness for later files in a shared worker. */
 const isolated = containing(server, /\bresetModules\b/)
 /** Files that assert how long something takes. They run before the others, two at a time. */
@@ -79,8 +82,9 @@ const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
 // Within one `groupOrder`, Vitest starts projects in the order of their names.
 function configFor(mode: string): TestUserConfig {
   function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
+    const tags = [{ name: 'slow', description: 'Left to the integration tier', skip: mode === 'test' }]
     // A project does not inherit the mode, by which the tests choose their sample sizes.
-    return { extends: true, mode, test: { name, include, ...options } }
+    return { extends: true, mode, test: { name, include, tags, ...options } }
   }
 
   if (mode === 'soak')

@@ -8,9 +8,13 @@ type Missions = { readonly [id: string]: Mission }
 const only = (ids: readonly string[]): Missions =>
   Object.fromEntries(Object.entries(missions).filter(([id]) => ids.includes(id)))
 
-/** Reads `MISSIONS`. The default three between them have leaders, roles and start positions. */
-function fastTierIds(): string[] {
-  const ids = (process.env['MISSIONS'] || 'election,lease,replicated-log').split(',')
+/** Between them, these have leaders, roles and start positions. */
+const FAST_TIER_IDS = ['election', 'lease', 'replicated-log']
+
+/** Reads `MISSIONS`, or returns the missions of the tier if it is not set. */
+function sampledIds(): string[] {
+  if (!process.env['MISSIONS']) return import.meta.env.MODE === 'test' ? FAST_TIER_IDS : Object.keys(missions)
+  const ids = process.env['MISSIONS'].split(',')
   const unknown = ids.find(id => !Object.hasOwn(missions, id))
   if (unknown === undefined) return ids
   throw new Error(`MISSIONS must list some of ${Object.keys(missions).join()}, not "${unknown}".`)
@@ -20,7 +24,7 @@ function fastTierIds(): string[] {
  * The missions for tests that play rounds of each: a sample in the fast tier. vitest.config.ts finds the files that use
  * this name, and runs them again in the integration tier with every mission.
  */
-export const sampledMissions: Missions = import.meta.env.MODE === 'test' ? only(fastTierIds()) : missions
+export const sampledMissions: Missions = only(sampledIds())
 
 /** Like `sampledMissions`, for the long searches of the soak. They play only one mission when `SOAK_SLICE` is set. */
 export const searchedMissions: Missions =

@@ -1,14 +1,27 @@
+// How many cases a test runs in each tier. vitest.config.ts searches the test files for `fastSample(` and `{ fast:`,
+// and runs those files again, whole, in the integration tier. It does not search the helpers that they import.
+
+interface CountByTier {
+  fast?: number
+  test: number
+  soak: number
+}
+
+/** Returns the first `count` cases in `npm test`, and all of them in the slower tiers. */
+export const fastSample = <T>(cases: readonly T[], count: number): T[] =>
+  cases.slice(0, import.meta.env.MODE === 'test' ? count : cases.length)
+
 /**
  * Returns the number of random samples for a test. The `test` count is enough to catch every bug planted for the test,
  * with a margin. `npm run soak` runs the same tests with the larger count. If there is a `fast` count, `npm test` uses
- * that, and the integration tier runs the file again with the `test` count.
+ * that.
  */
-export function sampleSize(count: { fast?: number; test: number; soak: number }): number {
+export function sampleSize(count: CountByTier): number {
   if (import.meta.env.MODE === 'soak') return count.soak
   return import.meta.env.MODE === 'test' ? (count.fast ?? count.test) : count.test
 }
 
-/** Returns the first `count` cases in `npm test` and all of them in `npm run soak`. List the hardest cases first. */
+/** Returns the first `count` cases in both tiers, and all of them in the soak. List the hardest cases first. */
 export const sampleCases = <T>(cases: readonly T[], count: number): T[] =>
   cases.slice(0, sampleSize({ test: count, soak: cases.length }))
 
@@ -19,8 +32,8 @@ export const seedsUpTo = (count: number, regressionSeeds: readonly number[] = []
 ]
 
 /**
- * Returns fast-check parameters: a fixed seed in `npm test`, so that failures reproduce, and a random one in `npm run
- * soak`, which prints the seed on failure.
+ * Returns fast-check parameters: a fixed seed in both tiers, so that failures reproduce, and a random one in the
+ * soak, which prints the seed on failure.
  */
-export const propertyRuns = (count: { test: number; soak: number }): { numRuns: number; seed?: number } =>
-  import.meta.env.MODE === 'soak' ? { numRuns: count.soak } : { numRuns: count.test, seed: 1 }
+export const propertyRuns = (count: CountByTier): { numRuns: number; seed?: number } =>
+  import.meta.env.MODE === 'soak' ? { numRuns: count.soak } : { numRuns: sampleSize(count), seed: 1 }

@@ -1,6 +1,6 @@
 // A Vitest reporter that prints progress, the slowest files and a closing count. Vitest's `minimal` reporter runs
 // beside it and prints the failures.
-import type { Reporter, TestModule, TestSpecification } from 'vitest/node'
+import type { Reporter, TestCase, TestModule, TestSpecification } from 'vitest/node'
 
 const PROGRESS_LINES = 10
 const SLOWEST_FILES = 3
@@ -12,6 +12,8 @@ export interface SummaryOptions {
 
 const seconds = (ms: number): string => `${Math.round(ms / 1_000)} s`
 const durationMs = (file: TestModule): number => file.diagnostic().duration + file.diagnostic().collectDuration
+const isLeftToIntegration = ({ tags, project }: TestCase): boolean =>
+  project.config.mode === 'test' && tags.includes('slow')
 
 export class SummaryReporter implements Reporter {
   readonly #options: SummaryOptions
@@ -41,7 +43,8 @@ export class SummaryReporter implements Reporter {
     // A file fails without a failed test when it cannot be loaded, or when one of its hooks throws.
     const brokenFiles = files.filter(file => !file.ok() && [...file.children.allTests('failed')].length === 0)
     const failed = testsThat('failed').length + brokenFiles.length + unhandledErrors.length
-    const skipped = testsThat('skipped')
+    const slow = testsThat('skipped').filter(isLeftToIntegration)
+    const skipped = testsThat('skipped').filter(test => !isLeftToIntegration(test))
 
     const slowest = files.toSorted((a, b) => durationMs(b) - durationMs(a)).slice(0, SLOWEST_FILES)
     if (files.length > SLOWEST_FILES)
@@ -53,6 +56,7 @@ export class SummaryReporter implements Reporter {
       console.log(`${isAllowed ? 'skipped' : 'FAILED, may not be skipped'}: ${fullName}`)
       if (!isAllowed) process.exitCode = 1
     }
+    if (slow.length > 0) console.log(`Tests tagged "slow", which npm run test:integration runs: ${slow.length}`)
     console.log(`${testsThat('passed').length} passed, ${failed} failed, ${skipped.length} skipped`)
   }
 }

@@ -2,7 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { sampledMissions } from '../missions.ts'
+import { fastSample } from '../sample-sizes.ts'
 
 describe('the integration tier', () => {
   test('plays every mission', () => expect(Object.keys(sampledMissions)).toEqual(Object.keys(missions)))
+
+  test('runs every case of a sample', () => expect(fastSample([1, 2, 3], 1)).toEqual([1, 2, 3]))
 })

@@ -255,7 +255,7 @@ describe('gzipped recording', () => {
     expect(await load(new File([file], 'round'))).toMatchObject({ state: 'ready', text })
   })
 
-  test('stops reading a decompression bomb at the size limit', async () => {
+  test('stops reading a decompression bomb at the size limit', { tags: 'slow' }, async () => {
     const packed = gzipSync(Buffer.alloc(200_000_000))
     let pulled = 0
     let cancelled = false

@@ -71,30 +71,34 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await page.getByRole('button', { name: sentence }).waitFor()
   })
 
-  test('ends the round, finds its replay after a reload, and briefs the same students again', async () => {
-    const { page, students } = await startRound()
-    await endRound(page)
-    await page.getByRole('heading', { name: 'After round 1' }).waitFor()
-    await showAdvanced(page)
-    const link = page.getByRole('link', { name: /^Watch / }).first()
-    await link.waitFor()
-    const id = (await link.getAttribute('href'))?.replace('/replay/', '') ?? ''
-    expect((await fetch(`${app.served.url}/api/recordings/${id}`)).status).toBe(200)
-    await page.reload()
-    await page.getByRole('heading', { name: 'After round 1' }).waitFor()
-    await page
-      .getByRole('link', { name: /^Watch / })
-      .first()
-      .waitFor()
-    await showDrawerSection(page, 'Next round')
-    await page.getByRole('button', { name: 'Start the briefing' }).click()
-    await page.getByRole('button', { name: 'Start the round' }).waitFor()
-    expect(students.every(student => student.closed === null)).toBe(true)
-    await showClassActions(page)
-    await page.getByRole('button', { name: 'Close the class' }).click()
-    await page.getByRole('button', { name: 'Yes, close for everybody' }).click()
-    await page.getByText('The class is over').waitFor()
-  })
+  test(
+    'ends the round, finds its replay after a reload, and briefs the same students again',
+    { tags: 'slow' },
+    async () => {
+      const { page, students } = await startRound()
+      await endRound(page)
+      await page.getByRole('heading', { name: 'After round 1' }).waitFor()
+      await showAdvanced(page)
+      const link = page.getByRole('link', { name: /^Watch / }).first()
+      await link.waitFor()
+      const id = (await link.getAttribute('href'))?.replace('/replay/', '') ?? ''
+      expect((await fetch(`${app.served.url}/api/recordings/${id}`)).status).toBe(200)
+      await page.reload()
+      await page.getByRole('heading', { name: 'After round 1' }).waitFor()
+      await page
+        .getByRole('link', { name: /^Watch / })
+        .first()
+        .waitFor()
+      await showDrawerSection(page, 'Next round')
+      await page.getByRole('button', { name: 'Start the briefing' }).click()
+      await page.getByRole('button', { name: 'Start the round' }).waitFor()
+      expect(students.every(student => student.closed === null)).toBe(true)
+      await showClassActions(page)
+      await page.getByRole('button', { name: 'Close the class' }).click()
+      await page.getByRole('button', { name: 'Yes, close for everybody' }).click()
+      await page.getByText('The class is over').waitFor()
+    },
+  )
 
   test('asks a question on the projector, which counts the answers and names nobody', async () => {
     const opened = await openClass(app)

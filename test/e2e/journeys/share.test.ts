@@ -34,7 +34,7 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
     aheadMs = 0
   })
 
-  test('opens from a gzip file, unless that unpacks to more than the limit', async () => {
+  test('opens from a gzip file, unless that unpacks to more than the limit', { tags: 'slow' }, async () => {
     const played = await playedClass(app.served.url, 1)
     const { text } = await httpRequest(app.served.url, `/api/recordings/${played.recordings[0]}`)
     const file = join(app.folder, 'round.jsonl.gz')
@@ -51,7 +51,7 @@ describe.skipIf(isMissing('headless'))('a shared round', () => {
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
   })
 
-  test('keeps its bookmarks when the file is opened in another browser', async () => {
+  test('keeps its bookmarks when the file is opened in another browser', { tags: 'slow' }, async () => {
     const played = await playedClass(app.served.url, 1)
     const page = await app.visit(`/replay/${played.recordings[0]}`)
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()

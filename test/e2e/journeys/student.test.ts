@@ -97,7 +97,7 @@ describe.skipIf(isMissing('headless'))('a student', () => {
     await expect.poll(timeLeft).not.toBe(before)
   })
 
-  test('can move the seat to a second tab and back', async () => {
+  test('can move the seat to a second tab and back', { tags: 'slow' }, async () => {
     const opened = await openClass(app)
     const { code, instructor } = opened
     const first = await joinByLink(app, code)
@@ -114,7 +114,7 @@ describe.skipIf(isMissing('headless'))('a student', () => {
     await expect.poll(() => instructor.lobby.here).toBe(3)
   })
 
-  test('is told about a wrong code, being removed, and the end of the class', async () => {
+  test('is told about a wrong code, being removed, and the end of the class', { tags: 'slow' }, async () => {
     const opened = await openClass(app)
     const { code, instructor } = opened
     const wrong = await app.laptop()

@@ -129,7 +129,7 @@ test('a restored cluster starts its faults at the same random times', () => {
 })
 
 test("a cluster killed at any point of the mission's plan keeps its facts and runs each fault once", () => {
-  for (let seed = 1; seed <= sampleSize({ fast: 10, test: 60, soak: 60 }); seed++) {
+  for (let seed = 1; seed <= sampleSize({ fast: 4, test: 60, soak: 60 }); seed++) {
     const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
     const planned = plannedFaultTimes(seed)[(seed >> 1) % mission.faults.plan.length] ?? 0
@@ -217,39 +217,44 @@ const steps: readonly PlanStep[] = [
 ]
 const initialPlan: InitialFaultPlan = { steps, name: 'own', seed: 5 }
 
-test('a cluster killed at any point of two conditional plans keeps its facts and runs each step once', () => {
-  const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
-  for (let seed = 1; seed <= 30; seed++) {
-    const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
-    const killedMs = draw('kill', 0, 1_000, 200_000)
-    const runUntil = (run: ClusterRun, untilMs: () => boolean, ms: (n: number) => number): void => {
-      for (let n = 0; !untilMs(); n++) {
-        if (draw('disk', n, 1, 3) > 1) run.sync()
-        run.advance(ms(n))
-        const begun = run.log.some(entry => entry.t === 'input' && entry.input.kind === 'plan')
-        if (!begun && !run.hasStartedPlan && run.cluster.nowMs >= 30_000) run.startPlan()
+test(
+  'a cluster killed at any point of two conditional plans keeps its facts and runs each step once',
+  { tags: 'slow' },
+  () => {
+    const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
+    for (let seed = 1; seed <= 30; seed++) {
+      const draw = (what: string, n: number, min: number, max: number): number =>
+        drawBetween(seed, what, n, 0, min, max)
+      const killedMs = draw('kill', 0, 1_000, 200_000)
+      const runUntil = (run: ClusterRun, untilMs: () => boolean, ms: (n: number) => number): void => {
+        for (let n = 0; !untilMs(); n++) {
+          if (draw('disk', n, 1, 3) > 1) run.sync()
+          run.advance(ms(n))
+          const begun = run.log.some(entry => entry.t === 'input' && entry.input.kind === 'plan')
+          if (!begun && !run.hasStartedPlan && run.cluster.nowMs >= 30_000) run.startPlan()
+        }
       }
+      const before = new ClusterRun(seed, [], initialPlan)
+      runUntil(
+        before,
+        () => before.wallMs >= killedMs,
+        n => draw('ms', n, 1, 300),
+      )
+      const after = new ClusterRun(seed, before.log, initialPlan)
+      expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
+      runUntil(
+        after,
+        () => after.cluster.ended,
+        () => 300,
+      )
+      expect(faultsOf(after.facts).toSorted(), `seed ${seed}, killed at ${killedMs} ms`).toEqual(names)
+      const halts = after.log.flatMap(entry =>
+        entry.t === 'input' && entry.input.kind === 'halt' ? [entry.input.step] : [],
+      )
+      expect(halts).toEqual(['own.plan3', 'p7.plan3'])
     }
-    const before = new ClusterRun(seed, [], initialPlan)
-    runUntil(
-      before,
-      () => before.wallMs >= killedMs,
-      n => draw('ms', n, 1, 300),
-    )
-    const after = new ClusterRun(seed, before.log, initialPlan)
-    expect(after.facts.slice(0, before.facts.length)).toEqual(before.facts)
-    runUntil(
-      after,
-      () => after.cluster.ended,
-      () => 300,
-    )
-    expect(faultsOf(after.facts).toSorted(), `seed ${seed}, killed at ${killedMs} ms`).toEqual(names)
-    const halts = after.log.flatMap(entry =>
-      entry.t === 'input' && entry.input.kind === 'halt' ? [entry.input.step] : [],
-    )
-    expect(halts).toEqual(['own.plan3', 'p7.plan3'])
-  }
-})
+  },
+)
 
 test('a halt also cancels a fault that falls due while the halt is being persisted', () => {
   const [firstMs = 0] = plannedFaultTimes(1)

@@ -384,7 +384,7 @@ describe('netsplit', () => {
     })
   })
 
-  test('tolerates a reader that closes the pipe early', async () => {
+  test('tolerates a reader that closes the pipe early', { tags: 'slow' }, async () => {
     const { err } = await runCliProcess(
       ['sim', '--rules', 'double-voter', '--chaos', 'random', '--minutes', '60', '--json'],
       '',

@@ -84,7 +84,7 @@ describe('netsplit plan', () => {
       expect(await netsplit(['plan', file, '--json'])).toMatchObject({ status: 0, out: text })
   })
 
-  test("quotes a plan's file name in the printed command", async () => {
+  test("quotes a plan's file name in the printed command", { tags: 'slow' }, async () => {
     const file = writeTempFile('two words.json', encodePlan({ ...plan, steps: [] }))
     const { out } = await runCliProcess([
       'sim',

@@ -13,13 +13,14 @@ import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { memoryStore } from '../store/memory.ts'
+import { fastSample, seedsUpTo } from '../../sample-sizes.ts'
 
 /**
  * Tests that nothing is displayed or acknowledged before it is durable, with a disk that can be slower than the
  * watermark lead and with kills at any moment. Time is fake, so each seed is reproducible. The facts sent to the
  * instructor's page count as displayed.
  */
-const SEEDS = Array.from({ length: 40 }, (_, n) => n + 1)
+const SEEDS = seedsUpTo(40)
 
 beforeEach(() => {
   vi.useFakeTimers({
@@ -244,7 +245,7 @@ function findLostState({ displayed, acknowledged, durable }: KilledRun, seed: nu
 }
 
 describe('durability of a round', () => {
-  test.each(SEEDS)('seed %i: a kill loses no displayed fact and no acknowledged input', async seed => {
+  test.each(fastSample(SEEDS, 8))('seed %i: a kill loses no displayed fact and no acknowledged input', async seed => {
     const played = await playUntilKilled(seed, 'honest')
     expect(findLostState(played, seed)).toEqual([])
     // The displayed facts are a prefix of the cluster's facts.
@@ -258,7 +259,7 @@ describe('durability of a round', () => {
     expect(new Set(planned).size).toBe(planned.length)
   })
 
-  test('detects a disk that acknowledges writes before they are durable', async () => {
+  test('detects a disk that acknowledges writes before they are durable', { tags: 'slow' }, async () => {
     const problems: string[] = []
     for (const seed of SEEDS) problems.push(...findLostState(await playUntilKilled(seed, 'says so before it is'), seed))
     expect(problems.some(item => item.startsWith('fact'))).toBe(true)

@@ -52,7 +52,7 @@ describe('ReplayPool', () => {
     expect(await openPool(20).verify(sender('A'), long, longCode)).toEqual({ ok: false, refusal: 'runaway' })
   })
 
-  test('makes a student wait longer after each failed code, from the fourth', async () => {
+  test('makes a student wait longer after each failed code, from the fourth', { tags: 'slow' }, async () => {
     const pool = openPool()
     vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'] })
     onTestFinished(() => void vi.useRealTimers())
@@ -67,18 +67,22 @@ describe('ReplayPool', () => {
     expect(replayedAtS).toEqual([0, 1, 2, 3, 4, 6, 10, 18])
   })
 
-  test('verifies a short round while long ones fill the queue, and drops those when their sender has gone', async () => {
-    const pool = openPool()
-    const controller = new AbortController()
-    const outcomes = Array.from({ length: 9 }, () =>
-      pool.verify(sender('A', controller.signal), long, longCode).catch((error: unknown) => error),
-    )
-    const short = taskOf('election')
-    const { solution } = solve(short, 0)
-    expect(await pool.verify(sender('B'), short, encodeAttempt(short, solution))).toMatchObject({
-      result: { result: { moves: { right: expect.toSatisfy(count => count > 0) } } },
-    })
-    controller.abort('gone')
-    expect(await Promise.all(outcomes)).toMatchObject([...Array.from({ length: 8 }, () => 'gone'), { status: 429 }])
-  })
+  test(
+    'verifies a short round while long ones fill the queue, and drops those when their sender has gone',
+    { tags: 'slow' },
+    async () => {
+      const pool = openPool()
+      const controller = new AbortController()
+      const outcomes = Array.from({ length: 9 }, () =>
+        pool.verify(sender('A', controller.signal), long, longCode).catch((error: unknown) => error),
+      )
+      const short = taskOf('election')
+      const { solution } = solve(short, 0)
+      expect(await pool.verify(sender('B'), short, encodeAttempt(short, solution))).toMatchObject({
+        result: { result: { moves: { right: expect.toSatisfy(count => count > 0) } } },
+      })
+      controller.abort('gone')
+      expect(await Promise.all(outcomes)).toMatchObject([...Array.from({ length: 8 }, () => 'gone'), { status: 429 }])
+    },
+  )
 })

@@ -9,13 +9,13 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './scripted-students.ts'
 import type { PlayOptions } from './scripted-students.ts'
-import { sampleCases } from '../../sample-sizes.ts'
+import { fastSample, sampleCases } from '../../sample-sizes.ts'
 import { sampledMissions } from '../../missions.ts'
 import { computeDecisionQuality } from './decisions.ts'
 
 const SEEDS = sampleCases([1, 3, 2, 4, 5, 6], 2)
 const testedMissions = Object.entries(sampledMissions)
-const levels: readonly Level[] = ['L0', 'L1', 'L2']
+const levels: readonly Level[] = fastSample(['L2', 'L1', 'L0'], 1)
 
 /** Collects a student's decisions over several rounds. */
 function collectDecisions(
@@ -60,14 +60,18 @@ test.each<[string, string, Level, string]>([
   ['quorum-store', 'no-overlap', 'L2', 'set-quorum-sizes'],
   ['quorum-store', 'last-clock-wins', 'L2', 'store-with-timestamp'],
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
-])('%s: misconception %s at %s makes only its %s decisions unsound', (id, strategy, level, choice) => {
-  const { decisions } = collectDecisions(missions[id] as Mission, { level, strategy })
-  const wrong = decisions.filter(({ isSound }) => !isSound)
-  expect([...new Set(wrong.map(item => item.choice))]).toEqual(choice.split(' and '))
-  expect(
-    wrong.filter(({ choice: item, applicableRules }) => item === 'nothing' && applicableRules.length === 0),
-  ).toEqual([])
-})
+])(
+  '%s: misconception %s at %s makes only its %s decisions unsound',
+  { tags: 'slow' },
+  (id, strategy, level, choice) => {
+    const { decisions } = collectDecisions(missions[id] as Mission, { level, strategy })
+    const wrong = decisions.filter(({ isSound }) => !isSound)
+    expect([...new Set(wrong.map(item => item.choice))]).toEqual(choice.split(' and '))
+    expect(
+      wrong.filter(({ choice: item, applicableRules }) => item === 'nothing' && applicableRules.length === 0),
+    ).toEqual([])
+  },
+)
 
 describe('decision quality edge cases', () => {
   const playFirstSeat = (options: Partial<PlayOptions>, mission = election): SeatDecisionQuality =>

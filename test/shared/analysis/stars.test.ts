@@ -89,7 +89,7 @@ describe('the grace period', () => {
     expect(states.before(2_000, stateOf(3, 2_000)).map(({ clockMs }) => clockMs)).toEqual([1_500, 2_000])
   })
 
-  test('excuses students who press a second after they have chosen', () => {
+  test('excuses students who press a second after they have chosen', { tags: 'slow' }, () => {
     for (const id of ['cap', 'quorum-store', 'replicated-log'])
       for (let seed = 1; seed <= 2; seed++) {
         const { watcher } = playPacedClass(missions[id]!, { seed, paceMs: 2_000, lagMs: 1_000 })

@@ -110,7 +110,7 @@ describe.each(Object.entries(sampledMissions))('%s', (_id, mission) => {
     return (hasSlider ? (['min', 'max', 'toggle'] as const) : (['min'] as const)).map(value => ({ kind, value }))
   })
 
-  test.each(ROUNDS)('no unprompted action raises the grade at %s with seed %i', (level, seed) => {
+  test.each(ROUNDS)('no unprompted action raises the grade at %s with seed %i', { tags: 'slow' }, (level, seed) => {
     const raised = [40_000, 0].flatMap(answersUntilMs => {
       const without = playRound(mission, level, seed, { answersUntilMs })
       return everyPress

@@ -16,7 +16,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { fastSample, propertyRuns, seedsUpTo } from '../../sample-sizes.ts'
 
 const election = missions['election'] as Mission
 const lenient: Mission = {
@@ -124,6 +124,7 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
 
 describe('plan files', () => {
   test('round-trip through encoding and parsing', () => {
+    const runs = propertyRuns({ fast: 100, test: 500, soak: 5_000 })
     let accepted = 0
     fc.assert(
       fc.property(plans, item => {
@@ -135,9 +136,9 @@ describe('plan files', () => {
         expect(result.plan).toEqual(item)
         expect(encodePlan(result.plan)).toBe(encodePlan(item))
       }),
-      propertyRuns({ test: 500, soak: 5_000 }),
+      runs,
     )
-    expect(accepted).toBeGreaterThan(100)
+    expect(accepted).toBeGreaterThan(runs.numRuns / 5)
   })
 
   test('encode to the same text regardless of field order', () => {
@@ -161,7 +162,7 @@ describe('plan files', () => {
     for (const [id, mission] of Object.entries(missions)) {
       for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
         expect(validatePlan({ ...plan, missionId: id, steps: mission.faults.plan }, { mission, nodes })).toBeNull()
-        for (let seed = 1; seed <= 40; seed++)
+        for (const seed of fastSample(seedsUpTo(40), 3))
           expect(
             errorTextOf(
               encodePlan({ ...plan, missionId: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }),
@@ -554,7 +555,7 @@ describe('parsing corrupted plans', () => {
     return copy
   }
 
-  test('never throws on a mutated value, and reports a path within the plan', () => {
+  test('never throws on a mutated value, and reports a path within the plan', { tags: 'slow' }, () => {
     const paths = pathsIn(plan).slice(1)
     let refused = 0
     fc.assert(

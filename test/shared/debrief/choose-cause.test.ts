@@ -46,7 +46,7 @@ describe('chooseCauseInSteps', () => {
     ])
   })
 
-  test('prefers the most frequent root cause that a client saw to the earliest', () => {
+  test('prefers the most frequent root cause that a client saw to the earliest', { tags: 'slow' }, () => {
     const repeated = { ...frequent, recording: { ...frequent.recording } }
     expect(early.watcher.causes()[0]!.atMs).toBeLessThan(frequent.watcher.causes()[0]!.atMs)
     expect(choose(quorumStore, [early, frequent, repeated])?.origin?.recording).toBe(frequent.recording)
@@ -69,7 +69,7 @@ describe('chooseCauseInSteps', () => {
     expect(variationsAt(partition.atMs + 1)).toMatchObject([[], adding('crash')])
   })
 
-  test('never gives two values the same version', () => {
+  test('never gives two values the same version', { tags: 'slow' }, () => {
     const stories = [[early], [frequent], [play(3, 'agreeing')]].map(rounds => choose(quorumStore, rounds)!.story)
     const cellsOf = ({ moments }: (typeof stories)[number]) =>
       moments.flatMap(({ question }) => [...question.summary.matchAll(/= (\d+), version (\w+)/g)])

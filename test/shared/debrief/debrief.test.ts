@@ -18,7 +18,7 @@ import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
-import { sampleCases } from '../../sample-sizes.ts'
+import { fastSample, sampleCases } from '../../sample-sizes.ts'
 import { sampledMissions, thresholds } from '../../missions.ts'
 import { parseReplayable } from '../recording/parse-replayable.ts'
 
@@ -121,13 +121,16 @@ describe('debrief', () => {
 })
 
 describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
-  test.each(['L1', 'L2'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
-    for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
-      const gaps = idleGapsOf(events, 300_000)
-      expect(gaps[0]).toBeLessThanOrEqual(20_000)
-      expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
-    }
-  })
+  test.each(fastSample(['L2', 'L1'] as const, 1))(
+    'at %s, no seat is idle for more than 40 s, or 20 s at the start',
+    level => {
+      for (const events of playWithStudents(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).events) {
+        const gaps = idleGapsOf(events, 300_000)
+        expect(gaps[0]).toBeLessThanOrEqual(20_000)
+        expect(Math.max(...gaps)).toBeLessThanOrEqual(40_000)
+      }
+    },
+  )
 
   test.each(sampleCases([1, 4], 1))('seed %i: a student who plays correctly gets no blame', seed => {
     const { recording } = playWithStudents(mission, { seed, seats: [seed] })

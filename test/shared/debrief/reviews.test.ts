@@ -18,7 +18,7 @@ const play = (strategy: Strategy, seed = 1, seats = [0]): Recording =>
   playCards(quorumStore, { seed, seats, durationMs: 180_000, strategy })
 
 describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
-  test('opens on the one mistake of a student who otherwise plays correctly', () => {
+  test('opens on the one mistake of a student who otherwise plays correctly', { tags: 'slow' }, () => {
     const rounds = [1, 2, 3, 4, 5].flatMap(seed => playWithPlantedMistake(mission, seed) ?? [])
     const missed = rounds.filter(round => !isAboutMistake(firstReviewOf(mission, round), round))
     expect(rounds.length).toBeGreaterThanOrEqual(3)
@@ -47,17 +47,21 @@ describe('the reviewed decision', () => {
     expect(quorumStore.protocol.allows(decision.self, decision.situation!.event, 'nothing')).toBe(false)
   })
 
-  test('is the root cause for the student who is to blame, and the others are told who that was', () => {
-    const playCarelessly = (seed: number): Recording => play(answerCarelessly(80), seed, [0, 1, 2, 3, 4])
-    const recording = playCarelessly([1, 2, 3, 4, 5].find(seed => debriefOf(playCarelessly(seed)).causes.length > 0)!)
-    const debriefs = [0, 1, 2, 3, 4].map(seat => debriefOf(recording, seat))
-    const cause = debriefs[0]!.causes[0]!
-    const blamed = debriefs.find(({ node }) => 'node' in cause.decision && cause.decision.node === node)!
-    expect(blamed.reviews[0]).toMatchObject({ atMs: cause.atMs, decision: { violation: cause.effect } })
-    expect(debriefs.map(({ causeByOthers }) => causeByOthers)).toEqual(
-      debriefs.map(debrief => (debrief === blamed ? null : cause)),
-    )
-  })
+  test(
+    'is the root cause for the student who is to blame, and the others are told who that was',
+    { tags: 'slow' },
+    () => {
+      const playCarelessly = (seed: number): Recording => play(answerCarelessly(80), seed, [0, 1, 2, 3, 4])
+      const recording = playCarelessly([1, 2, 3, 4, 5].find(seed => debriefOf(playCarelessly(seed)).causes.length > 0)!)
+      const debriefs = [0, 1, 2, 3, 4].map(seat => debriefOf(recording, seat))
+      const cause = debriefs[0]!.causes[0]!
+      const blamed = debriefs.find(({ node }) => 'node' in cause.decision && cause.decision.node === node)!
+      expect(blamed.reviews[0]).toMatchObject({ atMs: cause.atMs, decision: { violation: cause.effect } })
+      expect(debriefs.map(({ causeByOthers }) => causeByOthers)).toEqual(
+        debriefs.map(debrief => (debrief === blamed ? null : cause)),
+      )
+    },
+  )
 
   test('is the wait that hid a card, although the violation is traced to a later delay on that card', () => {
     const mission = missions['latency-budget']!

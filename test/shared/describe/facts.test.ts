@@ -5,7 +5,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { possibleFactKinds } from '../missions/fact-kinds.ts'
-import { thresholds } from '../../missions.ts'
+import { sampledMissions, thresholds } from '../../missions.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */
@@ -29,7 +29,7 @@ function factsByKind(id: string): Map<string, Fact[]> {
   return kinds
 }
 
-describe.each(Object.keys(missions))('mission %s', id => {
+describe.each(Object.keys(sampledMissions))('mission %s', id => {
   const kinds = factsByKind(id)
   const mission = missions[id]
   if (mission === undefined) throw new Error(`no mission ${id}`)

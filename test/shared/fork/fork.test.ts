@@ -14,7 +14,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSimulation } from '#shared/sim/simulation.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { play } from '../analysis/scripted-students.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { fastSample, sampleSize } from '../../sample-sizes.ts'
 import { sampledMissions } from '../../missions.ts'
 
 interface Branch {
@@ -61,7 +61,7 @@ const FORKS_PER_ROUND = sampleSize({ test: 2, soak: 20 })
 const ROUNDS = sampleSize({ test: 1, soak: 3 })
 const FUTURES = sampleSize({ test: 1, soak: 20 })
 
-describe.each(ids)('a fork of %s', id => {
+describe.each(fastSample(ids, 1))('a fork of %s', id => {
   const mission = missions[id]!
 
   test(`without changes reproduces the round, at ${FORKS_PER_ROUND} fork times`, () => {
@@ -238,7 +238,7 @@ describe.each(ids)('a fork of %s', id => {
 
 test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', () => {
   const mission = missions['logical-clocks']!
-  const SEEDS = sampleSize({ test: 3, soak: 12 })
+  const SEEDS = sampleSize({ fast: 1, test: 3, soak: 12 })
   let checked = 0
   for (let seed = 1; seed <= SEEDS; seed++) {
     const round = replayedRound('logical-clocks', 'good', seed)

@@ -63,7 +63,7 @@ describe.each(Object.keys(sampledMissions))('futures of %s', id => {
   })
 })
 
-test('a violation before the fork persists in all futures, and an earlier fix prevents it', () => {
+test('a violation before the fork persists in all futures, and an earlier fix prevents it', { tags: 'slow' }, () => {
   const mission = missions['quorum-store']!
   const replayed = round('quorum-store', 'last-clock-wins', 19)
   const first = replayed.violations.find(({ invariant }) => invariant === 'linearizable')!

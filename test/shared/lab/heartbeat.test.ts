@@ -29,9 +29,13 @@ describe('the heartbeat experiment', () => {
     [0.6, 4 / 45],
     [0.5, 5 / 36],
     [0.1, 2 / 3],
-  ])('simulated over 300,000 s, a timeout of %f s gives a rate within 0.001 of %f', (timeoutS, share) => {
-    expect(Math.abs(suspicionRateAt(timeoutS, 300_000) - share)).toBeLessThan(0.001)
-  })
+  ])(
+    'simulated over 300,000 s, a timeout of %f s gives a rate within 0.001 of %f',
+    { tags: 'slow' },
+    (timeoutS, share) => {
+      expect(Math.abs(suspicionRateAt(timeoutS, 300_000) - share)).toBeLessThan(0.001)
+    },
+  )
 
   test('counts the same suspicious polls as a naive poll-by-poll simulation', () => {
     const settings = { ...LESSON_LAB_SETTINGS, nodes: 1 }

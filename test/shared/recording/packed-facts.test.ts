@@ -32,7 +32,7 @@ test.each(Object.entries(sampledMissions))(
   },
 )
 
-test('the packed size of a fact stays constant while a log grows', () => {
+test('the packed size of a fact stays constant while a log grows', { tags: 'slow' }, () => {
   const facts = factsOfRound(missions['logical-clocks'] as Mission, sampleSize({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (slice: readonly PackedFact[]): number => JSON.stringify(slice).length / slice.length

@@ -67,18 +67,22 @@ test('a round has the same result live, in its report, on the command line, in t
   expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
 })
 
-test('a round of bots has the same result in `sim`, in a run of many seeds and in its report', async () => {
-  const seenStars = new Set<number | undefined>()
-  for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions).slice(0, 3)]) {
-    const options: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }
-    const { result } = buildReport(replay(recordHeadlessRound(mission, options)), mission)
-    const { out } = await netsplit(['sim', '--mission', mission.id, '--rules', rules, '--json'])
-    expect(JSON.parse(out)).toHaveProperty('result', result)
-    expect(runAndSummarize(mission, options).result).toEqual({
-      stars: result?.stars,
-      availability: result?.availability,
-    })
-    seenStars.add(result?.stars)
-  }
-  expect(seenStars).toEqual(new Set([1, 3]))
-})
+test(
+  'a round of bots has the same result in `sim`, in a run of many seeds and in its report',
+  { tags: 'slow' },
+  async () => {
+    const seenStars = new Set<number | undefined>()
+    for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions).slice(0, 3)]) {
+      const options: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }
+      const { result } = buildReport(replay(recordHeadlessRound(mission, options)), mission)
+      const { out } = await netsplit(['sim', '--mission', mission.id, '--rules', rules, '--json'])
+      expect(JSON.parse(out)).toHaveProperty('result', result)
+      expect(runAndSummarize(mission, options).result).toEqual({
+        stars: result?.stars,
+        availability: result?.availability,
+      })
+      seenStars.add(result?.stars)
+    }
+    expect(seenStars).toEqual(new Set([1, 3]))
+  },
+)

@@ -13,11 +13,12 @@ import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
 import { sampledMissions } from '../../missions.ts'
 import { withoutHiddenFields } from '#shared/seat/visibility.ts'
+import { fastSample } from '../../sample-sizes.ts'
 
 /**
  * Runs rounds of random actions, faults and seat changes, while pages connect, disconnect and are flushed at random.
  */
-const SEEDS = [1, 2, 3, 4]
+const SEEDS = fastSample([1, 2, 3, 4], 1)
 
 /** Returns the value as it arrives after serialisation. */
 const overTheWire = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
@@ -106,7 +107,7 @@ for (const [id, mission] of Object.entries(sampledMissions)) {
         checkPages()
       }
     }
-    expect(compared).toBeGreaterThan(1_000)
+    expect(compared).toBeGreaterThan(250 * SEEDS.length)
   })
 }
 

@@ -12,7 +12,7 @@ import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { shorterVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
-import { sampleSize, sampleCases, seedsUpTo } from '../../sample-sizes.ts'
+import { fastSample, sampleCases, sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 
 const election = missions['election'] as Mission
 const fullBudget = { runsMax: SHRINK_RUNS_MAX }
@@ -27,7 +27,7 @@ const cases = Object.keys(election.protocol.misconceptions).flatMap(rules =>
   failuresOf(election, rules).map((failure): [string, Failure] => [rules, failure]),
 )
 
-describe.each(cases)('a run with random faults that exposes %s', (rules, failure) => {
+describe.each(fastSample(cases, 2))('a run with random faults that exposes %s', (rules, failure) => {
   const round = firstFailing(election, rules, failure)
   const shrunk = shrunkOf(round, failure)
 
@@ -112,7 +112,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   })
 })
 
-test('shrinks runs of every cluster size and many seeds correctly', () => {
+test('shrinks runs of every cluster size and many seeds correctly', { tags: 'slow' }, () => {
   for (const [rules, failure] of cases) {
     if (failure.kind === 'metric') continue
     for (let nodes = election.setup.nodes.min; nodes <= election.setup.nodes.max; nodes++) {
@@ -128,7 +128,7 @@ test('shrinks runs of every cluster size and many seeds correctly', () => {
   }
 })
 
-test('shrinks runs with random student actions, seat changes and level changes', () => {
+test('shrinks runs with random student actions, seat changes and level changes', { tags: 'slow' }, () => {
   // About one round in five has a violation, and which ones depends on the fault registry. Continue with further seeds
   // until enough rounds have been shrunk.
   const roundsMin = sampleSize({ test: 2, soak: 26 })

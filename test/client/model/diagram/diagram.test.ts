@@ -33,6 +33,7 @@ import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { fastSample } from '../../../sample-sizes.ts'
 
 function createRound(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
   const mission = missions[id]
@@ -111,7 +112,7 @@ describe('range queries', () => {
     }
   })
 
-  test('returns exactly the lines, events and client events in range, for any filter', () => {
+  test('returns exactly the lines, events and client events in range, for any filter', { tags: 'slow' }, () => {
     for (const { round, chart } of charts) {
       const random = seededRandom(round.replayed.facts.length)
       const { facts } = round.replayed
@@ -182,7 +183,7 @@ describe('range queries', () => {
 })
 
 describe('message lines', () => {
-  test('has each sent copy once, with the end and the lateness that its facts imply', () => {
+  test('has each sent copy once, with the end and the lateness that its facts imply', { tags: 'slow' }, () => {
     const counts = { delivered: 0, late: 0, lost: 0, open: 0, again: 0 }
     for (const round of rounds) {
       const { facts, recording } = round.replayed
@@ -331,7 +332,10 @@ describe('causal cones', () => {
       const effects = facts.map((): FactNo[] => [])
       for (const { n, before } of facts) for (const cause of before) effects[cause]?.push(n)
       const lost = facts.find(fact => fact.kind === 'lost')
-      const chosen = Array.from({ length: 40 }, () => Math.floor(random() * facts.length))
+      const chosen = fastSample(
+        Array.from({ length: 40 }, () => Math.floor(random() * facts.length)),
+        4,
+      )
       for (const n of [...chosen, ...(lost === undefined ? [] : [lost.n])]) {
         const past = reachableFrom(n, item => facts[item]?.before ?? [])
         const future = reachableFrom(n, item => effects[item] ?? [])

@@ -11,6 +11,7 @@ import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { fastSample, seedsUpTo } from '../../../sample-sizes.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
@@ -192,7 +193,7 @@ describe('runbook with jittered times and repeated fault types', () => {
     "%s: schedules each entry at its fault's jittered time throughout the round",
     (_, mission) => {
       const entries = mission.lesson.runbook
-      for (let seed = 1; seed <= 20; seed++) {
+      for (const seed of fastSample(seedsUpTo(20), 2)) {
         const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
         const jitteredTimes = entries
           .filter(({ faultType }) => faultType !== undefined)

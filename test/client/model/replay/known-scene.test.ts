@@ -36,7 +36,7 @@ function causalPastOf({ replayed: { facts } }: ReplayRound, node: string, until:
   return last === undefined ? new Set() : causalPast(facts, last.n)
 }
 
-const MOMENTS = sampleSize({ test: 15, soak: 200 })
+const MOMENTS = sampleSize({ fast: 4, test: 15, soak: 200 })
 
 test.each(Object.keys(sampledMissions))(
   `%s: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,

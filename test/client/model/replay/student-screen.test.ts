@@ -159,7 +159,7 @@ const NODE_FAULTS: readonly Input[] = [
   },
 ]
 /** Random seek times per round. */
-const SAMPLE_COUNT = sampleSize({ test: 4, soak: 24 })
+const SAMPLE_COUNT = sampleSize({ fast: 2, test: 4, soak: 24 })
 
 /** Returns random times, each followed by two slightly later ones to mimic playback. */
 function sampleTimes(seed: number, endMs: SimMs): SimMs[] {
@@ -200,7 +200,7 @@ describe('replayed student screen', () => {
     }
   }
 
-  test('the comparison detects injected bugs', () => {
+  test('the comparison detects injected bugs', { tags: 'slow' }, () => {
     const mission = missions['logical-clocks']!
     const { recording } = play(mission, {
       seed: 8,

@@ -101,7 +101,7 @@ const settle = (): Promise<void> =>
     setTimeout(resolve, 0)
   })
 
-test('the results at a fork time equal those of running the futures directly', async () => {
+test('the results at a fork time equal those of running the futures directly', { tags: 'slow' }, async () => {
   const atMs = 200_000
   const futures = createFutureRunner(forkOriginOf(election, replayed, atMs), { atMs, changes: [] })
   const workers = [new FakeWorker(futures), new FakeWorker(futures)]
@@ -281,7 +281,7 @@ test('a bot that makes the same moves as the student does not diverge', () => {
   expect(branch.firstDifference).toBeNull()
 })
 
-test('the first difference is the first differing effect, never the change itself', () => {
+test('the first difference is the first differing effect, never the change itself', { tags: 'slow' }, () => {
   const changes = new Set([
     'seat-changed',
     'level-changed',

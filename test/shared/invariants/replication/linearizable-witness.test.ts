@@ -7,12 +7,15 @@ import type { HistoryEvent } from '../../consistency/online/events.ts'
 import { classRound, generateRound } from '../../consistency/online/rounds.ts'
 import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { checkWitnesses, genericInvariant } from './linearizable-witness.ts'
+import { fastSample, seedsUpTo } from '../../../sample-sizes.ts'
+
+const SEEDS = fastSample(seedsUpTo(300), 30)
 
 describe('every linearizability witness is minimal and reproduces its violation', () => {
   test.each(Object.keys(models))('in small random rounds: %s', type => {
     const errors: string[] = []
     let violations = 0
-    for (let seed = 1; seed <= 300; seed++) {
+    for (const seed of SEEDS) {
       const {
         model: { init },
         operations,
@@ -22,21 +25,24 @@ describe('every linearizability witness is minimal and reproduces its violation'
       errors.push(...complaints.map(text => `seed ${seed}: ${text}`))
     }
     expect(errors).toEqual([])
-    expect(violations).toBeGreaterThan(80)
+    expect(violations).toBeGreaterThan((SEEDS.length * 4) / 15)
   })
 
-  test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
-    const rounds = [1, 2, 3, 4].map(seed =>
-      checkWitnesses(
-        genericInvariant(type, models[type]!.defaultInit),
-        generateRound(type, seed, { ...classRound, lostPercent: 15 }, 8),
-      ),
-    )
-    expect(rounds.flatMap(({ errors }) => errors)).toEqual([])
-    const sizes = rounds.flatMap(item => item.sizes).sort((a, b) => a - b)
-    expect(sizes.length).toBeGreaterThan(3)
-    expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
-  })
+  test.each(fastSample(['register', 'cas-register', 'kv'], 1))(
+    'in class-sized rounds, where witnesses are small: %s',
+    type => {
+      const rounds = [1, 2, 3, 4].map(seed =>
+        checkWitnesses(
+          genericInvariant(type, models[type]!.defaultInit),
+          generateRound(type, seed, { ...classRound, lostPercent: 15 }, 8),
+        ),
+      )
+      expect(rounds.flatMap(({ errors }) => errors)).toEqual([])
+      const sizes = rounds.flatMap(item => item.sizes).sort((a, b) => a - b)
+      expect(sizes.length).toBeGreaterThan(3)
+      expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
+    },
+  )
 
   test('detects an invariant that retains too little history', () => {
     const invariant = genericInvariant('register', null, {

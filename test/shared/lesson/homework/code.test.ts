@@ -12,7 +12,6 @@ import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
 import { MOVES_MAX } from '#shared/lesson/homework/limits.ts'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -20,11 +19,12 @@ import { sampleSize } from '../../../sample-sizes.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 import { CodeFinder } from '#shared/lesson/homework/code/find.ts'
 import { computeDecisionQuality } from '../../analysis/decisions.ts'
+import { sampledMissions } from '../../../missions.ts'
 
 const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
 
 const rounds: [string, Level][] = [
-  ...Object.keys(missions).map((id): [string, Level] => [id, 'L2']),
+  ...Object.keys(sampledMissions).map((id): [string, Level] => [id, 'L2']),
   // These cover typed timestamps and parameter changes.
   ['logical-clocks', 'L0'],
   ['exactly-once', 'L3'],

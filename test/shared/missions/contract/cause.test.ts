@@ -5,7 +5,7 @@ import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
 import { buildCauseStory, countWords, SENTENCE_WORDS_MAX } from '#shared/debrief/cause/story.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors } from '../board-errors.ts'
 import { sampleCauses, STORY_LANGUAGES } from '../cause-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -17,7 +17,7 @@ const EXPLAINED_SHARE_MIN = 0.8
 
 const unique = (errors: readonly string[]): string[] => [...new Set(errors)].slice(0, 10)
 
-describe.each(Object.keys(sampledMissions))('%s', id => {
+describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
   const { defaultCount, max } = missions[id]!.setup.nodes
   let cached: TracedCause[] | undefined
   const causes = () =>

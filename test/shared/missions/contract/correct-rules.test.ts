@@ -5,13 +5,13 @@ import { expectSafeAndLive } from './correct-rules.ts'
 import { correctRulesPlan, playChecked } from './rounds.ts'
 import { searchedMissions } from '../../../missions.ts'
 
-const ROUNDS = sampleSize({ test: 12, soak: 10_000 })
+const ROUNDS = sampleSize({ fast: 4, test: 12, soak: 10_000 })
 
 describe.each(Object.entries(searchedMissions))('%s', (id, { protocol: { misconceptions } }) => {
   test(`correct bots violate no invariant and recover in time in ${ROUNDS} rounds of random faults`, () =>
     expectSafeAndLive(id, 1, ROUNDS))
 
-  test('the same number of rounds detects a misconception that violates an invariant', () => {
+  test('the same number of rounds detects a misconception that violates an invariant', { tags: 'slow' }, () => {
     const isDetected = (rules: string): boolean => {
       try {
         expectSafeAndLive(id, 1, ROUNDS, rules)

@@ -13,7 +13,7 @@ import { misconceptionPlan } from './misconceptions.ts'
 import { reproCommand } from './rounds.ts'
 import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
 
-const CORRECT_SEEDS = sampleSize({ test: 6, soak: 300 })
+const CORRECT_SEEDS = sampleSize({ fast: 1, test: 6, soak: 300 })
 const MISCONCEPTION_SEEDS = sampleSize({ test: 1, soak: 30 })
 
 const allMissions = Object.values(missions)
@@ -37,7 +37,7 @@ describe.each(allMissions.filter(isLinearizable))('the linearizable mission $id'
     expect(rounds.filter(({ verdict }) => verdict !== 'fine').map(({ command }) => command)).toEqual([])
   })
 
-  test('reports a violation for every history that is not linearizable', () => {
+  test('reports a violation for every history that is not linearizable', { tags: 'slow' }, () => {
     const unnoticed = Object.keys(mission.protocol.misconceptions)
       .flatMap(rules => seedsUpTo(MISCONCEPTION_SEEDS).map(seed => checkRound(mission, rules, seed)))
       .filter(({ verdict, violations }) => verdict === 'violated' && violations.length === 0)

@@ -12,7 +12,7 @@ import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { MissionPlay, Situation } from '#shared/sim/model/view/play.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES, samplePlay } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -65,12 +65,15 @@ const cases = Object.keys(sampledMissions).flatMap(id =>
 
 describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
   const { min, defaultCount, max } = mission.setup.nodes
-  const setups: [number, Level][] = [
-    [defaultCount, 'L2'],
-    [max, 'L2'],
-    [min, 'L1'],
-    [defaultCount, 'L0'],
-  ]
+  const setups = fastSample<[number, Level]>(
+    [
+      [defaultCount, 'L2'],
+      [max, 'L2'],
+      [min, 'L1'],
+      [defaultCount, 'L0'],
+    ],
+    1,
+  )
   const sample = () =>
     seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed =>
       setups.flatMap(([nodes, level]) => samplePlay(mission, seed, nodes, level).map(one => ({ ...one, level }))),

@@ -155,7 +155,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
         .filter(([, spec]) => !('message' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
         .map(([, spec]) => spec.label(self))
     let max = 0
-    for (let seed = 1; seed <= sampleSize({ test: 6, soak: 20 }); seed++) {
+    for (let seed = 1; seed <= sampleSize({ fast: 3, test: 6, soak: 20 }); seed++) {
       playFuzzed(
         mission,
         seed,
@@ -214,7 +214,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
         ),
       },
     }
-    const rounds = sampleSize({ test: 6, soak: 30 })
+    const rounds = sampleSize({ fast: 1, test: 6, soak: 30 })
     for (let seed = 1; seed <= rounds; seed++)
       playHeadlessRound(
         checkedMission,

@@ -224,6 +224,7 @@ describe('right-answer', () => {
 
   test.each(['before', 'after', 'concurrent'] as const)(
     'satisfies the invariant contract, with minimal witnesses, in rounds where every answer is "%s"',
+    { tags: 'slow' },
     relation => {
       const always = {
         ...mission,

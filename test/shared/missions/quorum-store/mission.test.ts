@@ -31,7 +31,7 @@ function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: rea
 }
 
 describe('quorums', () => {
-  test('R + W <= N violates linearizability under a partition, and majority quorums do not', () => {
+  test('R + W <= N violates linearizability under a partition, and majority quorums do not', { tags: 'slow' }, () => {
     expect(violationsOf('no-overlap', partition, seedsUpTo(20)).map(({ invariant }) => invariant)).toContain(
       'linearizable',
     )

@@ -4,6 +4,9 @@ import { applyDiskChange, snapshotDisk, diffDisk, isDeepEqual } from '#shared/si
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
+import { sampleSize } from '../../../sample-sizes.ts'
+
+const RUNS = sampleSize({ fast: 200, test: 2_000, soak: 20_000 })
 
 const json = fc.jsonValue({ maxDepth: 2 }).map(value => cloneJson(value) as Json)
 /** Two disks with the same parts: a value, and a list that shares some entries. */
@@ -28,7 +31,7 @@ test('applying a diff reproduces the new disk, and equal disks have an empty dif
       expect(applyDiskChange({}, diffDisk({}, now))).toEqual(now)
       expect(diffDisk(before, cloneJson(before))).toEqual({ set: {}, lists: {} })
     }),
-    { seed: 1, numRuns: 2_000 },
+    { seed: 1, numRuns: RUNS },
   )
 })
 
@@ -54,7 +57,7 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
       expect(previous).toEqual(before)
       expect(JSON.stringify(copy)).toBe(JSON.stringify(expected))
     }),
-    { seed: 2, numRuns: 2_000 },
+    { seed: 2, numRuns: RUNS },
   )
   const earlier = { log: [{ n: 1 }, { n: 2 }] }
   const now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] }
@@ -71,7 +74,7 @@ test('a snapshot shares the entries of an immutable list, and reuses an unchange
     fc.property(disks, ([before, now]) => {
       expect(snapshotDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)
     }),
-    { seed: 4, numRuns: 2_000 },
+    { seed: 4, numRuns: RUNS },
   )
   const log = [{ n: 1 }, { n: 2 }]
   const first = snapshotDisk({ log }, {}, ['log'])
@@ -89,7 +92,7 @@ test('isDeepEqual agrees with comparing canonical JSON', () => {
     fc.property(json, json, (one, other) => {
       expect(isDeepEqual(one, other)).toBe(JSON.stringify(one, sortKeys) === JSON.stringify(other, sortKeys))
     }),
-    { seed: 3, numRuns: 2_000 },
+    { seed: 3, numRuns: RUNS },
   )
   expect([
     isDeepEqual({ a: 1, b: undefined }, { a: 1 }),

@@ -6,7 +6,7 @@ import { runAdversary, expectSafeAgainstAdversary } from './adversary.ts'
 import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
 import { searchedMissions } from '../../../../missions.ts'
 
-const ROUNDS = sampleSize({ test: 10, soak: 10_000 })
+const ROUNDS = sampleSize({ fast: 3, test: 10, soak: 10_000 })
 /** The listed seeds expose the planted bugs below, which few seeds do. */
 const SEEDS = seedsUpTo(ROUNDS, [20, 30, 12, 15])
 

@@ -15,6 +15,9 @@ for (const [id, mission] of Object.entries(missions)) {
 
 for (const id of Object.keys(sampledMissions)) {
   // `npm run soak` searches for every misconception, and also plays 10,000 rounds of correct rules.
-  test(`${id}: random faults expose the first misconception, which shrinks to a third of its inputs or a few`, async () =>
-    expect((await searchMisconceptions(workerPool, id, 1)).length).toBeGreaterThan(0))
+  test(
+    `${id}: random faults expose the first misconception, which shrinks to a third of its inputs or a few`,
+    { tags: 'slow' },
+    async () => expect((await searchMisconceptions(workerPool, id, 1)).length).toBeGreaterThan(0),
+  )
 }
