@@ -256,7 +256,7 @@ describe('plan in a URL', () => {
       '#plan=%%%',
       '#plan=AAAA',
       whole.slice(0, -3),
-      `${whole}x`,
+      `${whole}.`,
       `#plan=${'A'.repeat(FRAGMENT_CHARS_MAX)}`,
     ])
       expect(await decodePlanFragment(broken)).toEqual({ ok: false, error: null })
