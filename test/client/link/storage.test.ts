@@ -255,32 +255,19 @@ describe('gzipped recording', () => {
     expect(await load(new File([file], 'round'))).toMatchObject({ state: 'ready', text })
   })
 
-  test('stops reading a decompression bomb at the size limit', { tags: 'slow' }, async () => {
-    const packed = gzipSync(Buffer.alloc(200_000_000))
-    let pulled = 0
+  test('stops reading a decompression bomb at the size limit', async () => {
     let cancelled = false
-    // Node 20's DecompressionStream queues 16,384 chunks of any size, so there must be more than that.
-    const parts = Array.from({ length: Math.ceil(packed.length / 8) }, (_, index) =>
-      packed.subarray(index * 8, (index + 1) * 8),
-    )
+    // The end of this file never arrives, so a reader that went on past the limit would not return.
     const bomb = {
       stream: () =>
-        new ReadableStream<Uint8Array<ArrayBuffer>>(
-          {
-            pull(to) {
-              const part = parts[pulled++]
-              if (part === undefined) to.close()
-              else to.enqueue(Uint8Array.from(part))
-            },
-            cancel() {
-              cancelled = true
-            },
+        new ReadableStream<Uint8Array<ArrayBuffer>>({
+          start: to => to.enqueue(Uint8Array.from(gzipSync(Buffer.alloc(20_000_000)).subarray(0, -100))),
+          cancel() {
+            cancelled = true
           },
-          { highWaterMark: 0 },
-        ),
+        }),
     }
     expect(await gunzip(bomb as unknown as Blob, 2_000_000)).toEqual({ ok: false, reason: 'tooLarge' })
-    expect(pulled).toBeLessThan(parts.length)
     await expect.poll(() => cancelled).toBe(true)
     const maxMb = RECORDING_CHARS_MAX / 1_000_000
     expect(await load(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
