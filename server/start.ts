@@ -15,7 +15,6 @@ import { createForwarder } from './http/forward-to-owner.ts'
 import { Lease } from './ownership/lease.ts'
 import { stripBasePath, parseTrustedProxies } from './infra/proxies.ts'
 import { createColyseusLogger } from './socket/library-log.ts'
-import { openPostgresStore } from './store/postgres.ts'
 import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
 import { startFailover } from './ownership/failover.ts'
@@ -177,8 +176,11 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
   }
 }
 
-function openStore({ databaseUrl, folder }: StartOptions): Promise<Store> {
-  return databaseUrl === undefined ? openSqliteStore({ folder }) : openPostgresStore({ url: databaseUrl })
+async function openStore({ databaseUrl, folder }: StartOptions): Promise<Store> {
+  if (databaseUrl === undefined) return openSqliteStore({ folder })
+  // Most servers use SQLite, and start sooner without loading PostgreSQL's driver.
+  const { openPostgresStore } = await import('./store/postgres.ts')
+  return openPostgresStore({ url: databaseUrl })
 }
 
 function listen(http: Server, port: number, host: string): Promise<number> {

@@ -14,8 +14,11 @@ const SOURCES = [...MANIFESTS, 'client', 'server', 'shared', 'tsconfig.json', 'v
 function listFiles(path) {
   if (!fs.existsSync(path)) return []
   if (!fs.statSync(path).isDirectory()) return [path]
-  const names = fs.readdirSync(path).filter(name => !name.startsWith('.'))
-  return names.sort().flatMap(name => listFiles(join(path, name)))
+  return fs
+    .readdirSync(path, { withFileTypes: true })
+    .filter(({ name }) => !name.startsWith('.'))
+    .flatMap(entry => (entry.isFile() ? join(path, entry.name) : listFiles(join(path, entry.name))))
+    .sort()
 }
 
 function hashFiles(paths) {
