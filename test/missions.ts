@@ -1,7 +1,7 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { missionsOfSlice } from './tools/soak-slice.ts'
+import { casesOfSlice } from './tools/soak-slice.ts'
 
 type Missions = { readonly [id: string]: Mission }
 
@@ -28,7 +28,7 @@ export const sampledMissions: Missions = only(sampledIds())
 
 /** Like `sampledMissions`, for the long searches of the soak. They play only one mission when `SOAK_SLICE` is set. */
 export const searchedMissions: Missions =
-  import.meta.env.MODE === 'soak' ? only(missionsOfSlice(Object.keys(missions))) : sampledMissions
+  import.meta.env.MODE === 'soak' ? only(casesOfSlice(Object.keys(missions))) : sampledMissions
 
 /** A value that a check uses for every mission, and the missions that need another one. */
 interface Threshold<T> {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { filesOfSlice, missionsOfSlice, SEARCHES } from './soak-slice.ts'
+import { filesOfSlice, casesOfSlice, SEARCHES } from './soak-slice.ts'
 
 const others = Array.from({ length: 107 }, (_, index) => `test/${index}.soak.ts`)
 const files = [...others, ...SEARCHES]
@@ -11,12 +11,12 @@ describe('slices of the soak', () => {
     expect(new Set(slices.flatMap(slice => filesOfSlice(files, slice)))).toEqual(new Set(files)))
 
   test('run every search with every mission in turn', () => {
-    const pairs = slices.map(slice => `${filesOfSlice(files, slice)[0]} ${missionsOfSlice(missions, slice).join()}`)
+    const pairs = slices.map(slice => `${filesOfSlice(files, slice)[0]} ${casesOfSlice(missions, slice).join()}`)
     expect(pairs.toSorted()).toEqual(SEARCHES.flatMap(file => missions.map(id => `${file} ${id}`)).toSorted())
   })
 
   test('are not applied without a number', () =>
-    expect([filesOfSlice(files, null), missionsOfSlice(missions, null)]).toEqual([files, missions]))
+    expect([filesOfSlice(files, null), casesOfSlice(missions, null)]).toEqual([files, missions]))
 
   test('report a search that was renamed', () => expect(() => filesOfSlice(others, 1)).toThrow('update SEARCHES'))
 })

@@ -29,7 +29,7 @@ export function filesOfSlice(files: readonly string[], slice = selectedSlice()):
   ]
 }
 
-/** Selects the missions that the search of a slice plays. */
-export function missionsOfSlice(ids: readonly string[], slice = selectedSlice()): string[] {
-  return ids.filter((_, index) => slice === null || index === Math.floor(slice / SEARCHES.length) % ids.length)
+/** Selects the one case, such as a mission, that a long test runs in a slice. The whole soak runs all of them. */
+export function casesOfSlice<T>(cases: readonly T[], slice = selectedSlice()): T[] {
+  return cases.filter((_, index) => slice === null || index === Math.floor(slice / SEARCHES.length) % cases.length)
 }
