@@ -10,7 +10,11 @@ import { join } from 'node:path'
 const MANIFESTS = ['package.json', 'package-lock.json']
 const SOURCES = [...MANIFESTS, 'client', 'server', 'shared', 'tsconfig.json', 'vite.config.ts', 'rolldown.config.ts']
 
-/** Lists the files at or below a path, without hidden ones such as those of editors. */
+/**
+ * Lists the files at or below a path, without hidden ones such as those of editors.
+ * @param {string} path
+ * @returns {string[]}
+ */
 function listFiles(path) {
   if (!fs.existsSync(path)) return []
   if (!fs.statSync(path).isDirectory()) return [path]
