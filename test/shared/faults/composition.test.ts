@@ -83,7 +83,7 @@ function outcomesOf(
 }
 
 const types = Object.keys(faults)
-/** In `npm test`, each fault is paired with every fourth of the others. The soak test covers all pairs. */
+/** Each fault is paired with one in every `STEP` of the others, so only the soak covers all pairs. */
 const STEP = sampleSize({ fast: 12, test: 4, soak: 1 })
 const FIVE_FAULT_RUNS = sampleSize({ fast: 4, test: 15, soak: 60 })
 

@@ -3,7 +3,6 @@ import { faults } from '#shared/faults/index.ts'
 import { withMutant } from './definitions/definition.ts'
 import { definitions } from './definitions/index.ts'
 import { Deviation, ensureDistribution, normalCdf } from './statistics.ts'
-import { fastSample } from '../../sample-sizes.ts'
 
 /** Tests every fault against its reference definition, and every check against mutants with one defect each. */
 
@@ -13,7 +12,7 @@ describe.each(Object.entries(definitions))('%s', (id, { checks }) => {
     test('matches the definition', () => verify(faults))
     test('has mutants', () => expect(Object.keys(mutants)).not.toEqual([]))
     // The fast tier makes too few draws to detect every mutant.
-    test.each(fastSample(Object.entries(mutants), 0))('detects the mutant: %s', (_defect, mutate) => {
+    test.each(Object.entries(mutants))('detects the mutant: %s', { tags: 'slow' }, (_defect, mutate) => {
       expect(() => verify(withMutant(faults, id, mutate))).toThrow(Deviation)
     })
   })
