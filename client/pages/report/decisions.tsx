@@ -1,5 +1,5 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { resolveText } from '#shared/missions/resolve-text.ts'
+import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import { resultText } from '../../localized/result-text.ts'

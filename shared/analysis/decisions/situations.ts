@@ -1,7 +1,7 @@
 // Lists the situations that await a student, which the page shows one at a time on the decision card. It uses only the
 // node's own state.
 
-import { resolveText } from '../../missions/resolve-text.ts'
+import { resolveText } from '../../describe/resolve-text.ts'
 import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { triggerOf } from '../../sim/model/types.ts'

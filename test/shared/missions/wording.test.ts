@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { resolveText } from '#shared/missions/resolve-text.ts'
+import { resolveText } from '#shared/describe/resolve-text.ts'
 import { spanishMissions } from './spanish-missions.ts'
 
 describe.each([

@@ -1,7 +1,7 @@
 import { firstViolationOf } from '#shared/analysis/root-cause.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatList } from '#shared/i18n/format.ts'
-import { resolveText } from '#shared/missions/resolve-text.ts'
+import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'

@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { resolveText } from '#shared/missions/resolve-text.ts'
+import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'

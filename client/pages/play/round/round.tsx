@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatDuration } from '#shared/i18n/format.ts'
-import { missionForRole } from '#shared/missions/resolve-text.ts'
+import { missionForRole } from '#shared/describe/resolve-text.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'

@@ -1,6 +1,6 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { ruleCardAtLevel } from '#shared/missions/resolve-text.ts'
+import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
 import { texts } from '../../../texts/play.ts'
 import { GlossaryText } from './glossary-text.tsx'
 

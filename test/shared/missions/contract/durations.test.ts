@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ruleCardAtLevel, resolveText } from '#shared/missions/resolve-text.ts'
+import { ruleCardAtLevel, resolveText } from '#shared/describe/resolve-text.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
-import { missionForRole } from '#shared/missions/resolve-text.ts'
+import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeChain, describeFact } from '#shared/describe/facts.ts'
 import { faults } from '#shared/faults/index.ts'

@@ -6,7 +6,7 @@ import { spanish as spanishCards } from '#shared/lesson/cards/deck/coordination/
 import { missions } from '#shared/missions/index.ts'
 import { lease } from '#shared/missions/lease/index.ts'
 import type { LeaseTypes, Self } from '#shared/missions/lease/state.ts'
-import { resolveText } from '#shared/missions/resolve-text.ts'
+import { resolveText } from '#shared/describe/resolve-text.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
