@@ -2,8 +2,8 @@
 // replication lag. The state is plain JSON of bounded size, with counts in buckets of simulated time. The oldest
 // buckets are dropped.
 
-import { recordDuration, createHistogram, percentileMs } from '../missions/kit/histogram.ts'
-import type { Histogram } from '../missions/kit/histogram.ts'
+import { recordDuration, createHistogram, percentileMs } from '../sim/model/histogram.ts'
+import type { Histogram } from '../sim/model/histogram.ts'
 import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState, PERCENTILES } from './load.ts'
 import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'

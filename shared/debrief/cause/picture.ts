@@ -1,8 +1,8 @@
 // Draws one moment of a cause as a board: a row of cells for each node, the partition between them, and what a client
 // received. Lengths are in px.
 
-import { arrow, centredRect, circle, line, mark, polygon, polyline } from '../../missions/kit/board.ts'
-import { rect, strong, text } from '../../missions/kit/board.ts'
+import { arrow, centredRect, circle, line, mark, polygon, polyline } from '../../sim/model/view/shapes.ts'
+import { rect, strong, text } from '../../sim/model/view/shapes.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint, Point, Shape } from '../../sim/model/view/board.ts'
 import type { CauseCell, CauseRow, CauseScene } from '../../sim/model/view/cause.ts'

@@ -1,7 +1,7 @@
 // Turns a mission's explanation of a cause into what the projector shows: three moments in time order, and a ballot.
 
 import type { FactDescriber } from '../../describe/facts.ts'
-import { sidesOf } from '../../missions/kit/board.ts'
+import { sidesOf } from '../../sim/model/view/shapes.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { FactKind } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'

@@ -5,7 +5,7 @@
 import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId, RequestId } from '../../sim/model/types.ts'
-import { createHistogram, percentileMs, recordDuration } from '../kit/histogram.ts'
+import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
 import { LATENCY_BUDGET_MS, CLIENT_DEADLINE_MS, GETS_PER_PAGE_MAX, UNTUNED_POLICY } from './state.ts'
 import type { LatencyBudgetTypes, ClusterPolicy } from './state.ts'
 

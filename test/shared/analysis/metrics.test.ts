@@ -19,7 +19,7 @@ import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/missions/kit/histogram.ts'
+import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/sim/model/histogram.ts'
 import { fastSample } from '../../sample-sizes.ts'
 
 const mission = missions['election']!

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { mark, strong, text } from '../../kit/board.ts'
+import { mark, strong, text } from '../../../sim/model/view/shapes.ts'
 import { draftOf, liesOf, withNextLie } from '../lies.ts'
 import { canBetray } from '../protocol.ts'
 import { commanderOf, isCommander, isTraitor, lieutenantsOf, movesOf, opposite, recipientsOf } from '../state.ts'

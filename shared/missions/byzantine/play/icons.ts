@@ -2,7 +2,16 @@
 // Each is drawn on a grid of 56 px around the origin, and then scaled.
 
 import type { BoardColor, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, centredRect, circle, ellipse, polygon, polyline, strong, text } from '../../kit/board.ts'
+import {
+  arcPoints,
+  centredRect,
+  circle,
+  ellipse,
+  polygon,
+  polyline,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import type { Lie, Order } from '../state.ts'
 import type { Vote } from '../votes.ts'
 

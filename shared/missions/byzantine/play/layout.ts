@@ -17,7 +17,7 @@ import {
   shortenName,
   strong,
   text,
-} from '../../kit/board.ts'
+} from '../../../sim/model/view/shapes.ts'
 import { battleOf, battleStartMs, hasSent, isCommander, pastBattlesOf, SCHEDULE } from '../state.ts'
 import type { Self } from '../state.ts'
 import { heldOrderOf } from '../votes.ts'

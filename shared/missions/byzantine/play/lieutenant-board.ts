@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
-import { arrow, line, mark, nodeRadius, rect, strong, tag, text } from '../../kit/board.ts'
+import { arrow, line, mark, nodeRadius, rect, strong, tag, text } from '../../../sim/model/view/shapes.ts'
 import { clockAtStep, commanderOf, movesOf, ORDERS, recipientsOf, usesSignatures } from '../state.ts'
 import type { Order, Self } from '../state.ts'
 import { attackThresholdOf, couldBeTraitor, messageFrom, votesOf } from '../votes.ts'

@@ -5,7 +5,17 @@ import { majorityOf } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import type { Illustration } from '../../../sim/model/view/play.ts'
-import { arrow, centredRect, line, mark, nodeMark, nodeRadius, rect, strong, text } from '../../kit/board.ts'
+import {
+  arrow,
+  centredRect,
+  line,
+  mark,
+  nodeMark,
+  nodeRadius,
+  rect,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import type { Order } from '../state.ts'
 import type { PlayText } from './en.ts'
 import { drawIcon, drawMask, ORDER_COLORS } from './icons.ts'

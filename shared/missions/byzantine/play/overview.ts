@@ -14,7 +14,7 @@ import {
   rect,
   strong,
   text,
-} from '../../kit/board.ts'
+} from '../../../sim/model/view/shapes.ts'
 import { commanderOf, lieutenantsOf, opposite, ORDERS, usesSignatures } from '../state.ts'
 import type { Lie, Order, Self } from '../state.ts'
 import { decisionFrom, messageFrom } from '../votes.ts'

@@ -27,8 +27,8 @@ import {
   strong,
   tear,
   text,
-} from '../../kit/board.ts'
-import type { NodeStyle } from '../../kit/board.ts'
+} from '../../../sim/model/view/shapes.ts'
+import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { ThreadItem } from '../protocol.ts'
 import { THREAD_LENGTH } from '../workload.ts'
 import type { PlayText } from './en.ts'

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../kit/board.ts'
+import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import { trueBalance, trueLedgers } from '../debrief.ts'
 import {
   balanceOf,

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, strong, tear, text } from '../../kit/board.ts'
+import { mark, nodeMark, strong, tear, text } from '../../../sim/model/view/shapes.ts'
 import { includesTag, isSameTag, maxVector, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import { earlierVerdict, openQuestion, questionsOf } from '../protocol.ts'

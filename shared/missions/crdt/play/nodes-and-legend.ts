@@ -3,7 +3,7 @@
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { BoardMark, BoardSize, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { line, mark, nodeMark, packet, strong, text } from '../../kit/board.ts'
+import { line, mark, nodeMark, packet, strong, text } from '../../../sim/model/view/shapes.ts'
 import { protocol } from '../protocol.ts'
 import { silentPeersOf } from '../state.ts'
 import type { Self } from '../state.ts'

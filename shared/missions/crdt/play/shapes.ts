@@ -1,7 +1,7 @@
 // The icons of the items and of a tag. Each is centred on the origin.
 
 import type { BoardColor, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, circle, line, polygon, polyline, rect, strong, text } from '../../kit/board.ts'
+import { arcPoints, circle, line, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Item } from '../state.ts'
 
 /** Turns a flat list of coordinates into points. */

@@ -4,7 +4,7 @@
 
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardColor, BoardMark, BoardSize, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, arrow, mark, polygon, polyline, rect, strong, text } from '../../kit/board.ts'
+import { arcPoints, arrow, mark, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { covers, includesTag, isSameTag, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import type { Item } from '../state.ts'

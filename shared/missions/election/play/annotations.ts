@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { boundsOf, COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arrow, line, mark, nodeRadius, rect, strong, text } from '../../kit/board.ts'
+import { arrow, line, mark, nodeRadius, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 
 export interface Annotation {
   isMistake: boolean

@@ -3,7 +3,18 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { circle, client, mark, nodeMark, pointAt, polygon, polyline, strong, text, wedge } from '../../kit/board.ts'
+import {
+  circle,
+  client,
+  mark,
+  nodeMark,
+  pointAt,
+  polygon,
+  polyline,
+  strong,
+  text,
+  wedge,
+} from '../../../sim/model/view/shapes.ts'
 import { majority } from '../../kit/protocol.ts'
 import { isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MAX } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'

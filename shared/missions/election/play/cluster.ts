@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, nodeRadius, polyline, rect, strong, tear, text } from '../../kit/board.ts'
+import { mark, nodeMark, nodeRadius, polyline, rect, strong, tear, text } from '../../../sim/model/view/shapes.ts'
 import type { PlayText } from './en.ts'
 import { pennant } from './pennant.ts'
 

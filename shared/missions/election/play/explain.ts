@@ -5,7 +5,7 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../kit/board.ts'
+import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {

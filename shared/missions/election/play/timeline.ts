@@ -5,8 +5,19 @@ import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { circle, mark, nodeMark, packet, polyline, rect, shortenName, strong, tag, text } from '../../kit/board.ts'
-import type { NodeStyle } from '../../kit/board.ts'
+import {
+  circle,
+  mark,
+  nodeMark,
+  packet,
+  polyline,
+  rect,
+  shortenName,
+  strong,
+  tag,
+  text,
+} from '../../../sim/model/view/shapes.ts'
+import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   electionDueAtMs,

@@ -4,7 +4,18 @@
 import { cloneJson } from '../../../sim/model/json.ts'
 import type { Board, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arrow, centredRect, client, mark, nodeMark, polyline, rect, strong, tag, text } from '../../kit/board.ts'
+import {
+  arrow,
+  centredRect,
+  client,
+  mark,
+  nodeMark,
+  polyline,
+  rect,
+  strong,
+  tag,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import { awaitsAdmission, readyCharge, similarEntry, waitingCount } from '../protocol.ts'
 import { CLIENT_COUNT_MAX, QUEUE_CAPACITY } from '../state.ts'
 import type { Action, Charge, ExactlyOnceTypes, Self } from '../state.ts'

@@ -5,8 +5,19 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arrow, mark, nodeMark, packet, polygon, polyline, rect, strong, tear, text } from '../../kit/board.ts'
-import type { NodeStyle } from '../../kit/board.ts'
+import {
+  arrow,
+  mark,
+  nodeMark,
+  packet,
+  polygon,
+  polyline,
+  rect,
+  strong,
+  tear,
+  text,
+} from '../../../sim/model/view/shapes.ts'
+import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { PlayText } from './en.ts'
 
 export type Frame = Pick<BoardContext, 'size' | 'names'>

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, client, mark, polyline, rect, strong, text } from '../../kit/board.ts'
+import { centredRect, client, mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { assignmentOf } from '../jobs.ts'
 import { suspects } from '../protocol.ts'
 import type { Self } from '../state.ts'

@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
-import { circle, mark, polygon, polyline, strong, text } from '../../kit/board.ts'
+import { circle, mark, polygon, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { peerState, timeoutMsFor } from '../protocol.ts'
 import type { Self } from '../state.ts'
 import type { PlayText } from './en.ts'

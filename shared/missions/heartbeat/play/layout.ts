@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { nodeRadius } from '../../kit/board.ts'
+import { nodeRadius } from '../../../sim/model/view/shapes.ts'
 import type { Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 

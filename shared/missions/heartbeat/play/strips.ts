@@ -4,8 +4,19 @@
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Point, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, mark, nodeMark, nodeRadius, polyline, rect, strong, tag, tear, text } from '../../kit/board.ts'
-import type { NodeStyle } from '../../kit/board.ts'
+import {
+  centredRect,
+  mark,
+  nodeMark,
+  nodeRadius,
+  polyline,
+  rect,
+  strong,
+  tag,
+  tear,
+  text,
+} from '../../../sim/model/view/shapes.ts'
+import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { peerState, silenceMs, suspects, timeoutMsFor } from '../protocol.ts'
 import type { Self } from '../state.ts'
 import { drawClients } from './clients.ts'

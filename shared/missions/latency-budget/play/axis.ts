@@ -3,7 +3,7 @@
 import { formatSeconds, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark, BoardSize, Font, Paint, Shape } from '../../../sim/model/view/board.ts'
-import { mark, polyline, rect, strong, text } from '../../kit/board.ts'
+import { mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS } from '../state.ts'
 import type { PlayText } from './en.ts'
 

@@ -4,7 +4,7 @@
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, packet, polyline, rect, strong, text } from '../../kit/board.ts'
+import { mark, nodeMark, packet, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { findRequest, isStalled, needsFanOut, outstandingGets, queueLimit } from '../protocol.ts'
 import { hasSliders } from '../state.ts'
 import type { LatencyBudgetTypes, Message, PageRequest, Self } from '../state.ts'

@@ -5,7 +5,7 @@ import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { circle, grip, mark, polyline, rect, strong, text, wedge } from '../../kit/board.ts'
+import { circle, grip, mark, polyline, rect, strong, text, wedge } from '../../../sim/model/view/shapes.ts'
 import { DELAY_RANGES, DELAY_STEP_MS, LATENCY_BUDGET_MS } from '../state.ts'
 import type { ClusterPolicy } from '../state.ts'
 import {

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arrow, mark, nodeMark, polyline, rect, strong, tear, text } from '../../kit/board.ts'
+import { arrow, mark, nodeMark, polyline, rect, strong, tear, text } from '../../../sim/model/view/shapes.ts'
 import type { Self } from '../state.ts'
 import { labelWithin } from './axis.ts'
 import type { PlayText } from './en.ts'

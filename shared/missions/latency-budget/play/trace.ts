@@ -14,7 +14,7 @@ import type {
   Point,
   Shape,
 } from '../../../sim/model/view/board.ts'
-import { centredRect, circle, mark, polygon, polyline, rect, strong, text } from '../../kit/board.ts'
+import { centredRect, circle, mark, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { fanOutOf, issuedAtMs, possibleHedges, replicasOf } from '../protocol.ts'
 import { PAGE_PARTS } from '../state.ts'
 import type { PagePart, PageRequest, PartFetch, Reply, Self } from '../state.ts'

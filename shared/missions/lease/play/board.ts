@@ -6,8 +6,20 @@ import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle, Paint, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { circle, client, grip, mark, nodeMark, nodeRadius, packet, rect, strong, text, wedge } from '../../kit/board.ts'
-import type { NodeStyle } from '../../kit/board.ts'
+import {
+  circle,
+  client,
+  grip,
+  mark,
+  nodeMark,
+  nodeRadius,
+  packet,
+  rect,
+  strong,
+  text,
+  wedge,
+} from '../../../sim/model/view/shapes.ts'
+import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { activeWaiters, canAcquire, canWrite, isInPhase, isLockFree } from '../queries.ts'
 import { driftMarginMs, fileServerId, lockServiceId, nodesWithRole } from '../state.ts'
 import type { HeldLease, LeaseTypes, Self } from '../state.ts'

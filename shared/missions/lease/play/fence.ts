@@ -4,7 +4,17 @@
 import type { NodeId, Roles } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
-import { circle, line, mark, nodeMark, packet, polygon, polyline, strong, text } from '../../kit/board.ts'
+import {
+  circle,
+  line,
+  mark,
+  nodeMark,
+  packet,
+  polygon,
+  polyline,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import { countToWrite, undecidedAccesses } from '../queries.ts'
 import type { AccessRecord, FileAccess, LeaseTypes, Self } from '../state.ts'
 import type { PlayText } from './en.ts'

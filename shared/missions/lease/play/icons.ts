@@ -2,7 +2,17 @@
 
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, centredRect, circle, line, polygon, polyline, rect, strong, text } from '../../kit/board.ts'
+import {
+  arcPoints,
+  centredRect,
+  circle,
+  line,
+  polygon,
+  polyline,
+  rect,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 
 /** Returns a padlock whose body is `sizePx` wide. */
 export function padlock(sizePx: number, state: 'held' | 'free' | 'unknown'): Shape[] {

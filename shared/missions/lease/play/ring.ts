@@ -2,7 +2,7 @@
 
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { BoardMark, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, line, mark, pointAt, polyline, strong, text, wedge } from '../../kit/board.ts'
+import { arcPoints, line, mark, pointAt, polyline, strong, text, wedge } from '../../../sim/model/view/shapes.ts'
 import type { PlayText } from './en.ts'
 import { pill } from './icons.ts'
 

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arrow, line, mark, nodeMark, packet, rect, strong, tear, text } from '../../kit/board.ts'
+import { arrow, line, mark, nodeMark, packet, rect, strong, tear, text } from '../../../sim/model/view/shapes.ts'
 import type { PlayText } from './en.ts'
 
 type Context = Pick<BoardContext, 'size' | 'names'>

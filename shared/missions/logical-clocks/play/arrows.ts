@@ -1,7 +1,7 @@
 // The arrows of the space-time diagram. An arrow that crossed an event would read as a message to it, so it bends.
 
 import type { BoardColor, BoardMark, Paint, Point } from '../../../sim/model/view/board.ts'
-import { arrow, mark, polyline } from '../../kit/board.ts'
+import { arrow, mark, polyline } from '../../../sim/model/view/shapes.ts'
 
 export interface ArrowRoute {
   from: Point

@@ -4,7 +4,7 @@ import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import { cloneJson } from '../../../sim/model/json.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../kit/board.ts'
+import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import { kindOf } from '../../kit/play.ts'
 import {
   applyEntry,

@@ -2,7 +2,7 @@
 
 import type { BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
 import { PACKET_OUTLINES } from '../../../sim/model/view/packet-outlines.ts'
-import { polygon, strong, text } from '../../kit/board.ts'
+import { polygon, strong, text } from '../../../sim/model/view/shapes.ts'
 
 /** `hasNames` reserves room for the players' names to the left of the lanes. */
 export function layoutOf(size: BoardSize, laneCount: number, hasNames: boolean) {

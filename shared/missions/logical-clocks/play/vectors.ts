@@ -4,7 +4,7 @@
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, Point, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, mark, polyline, strong, text } from '../../kit/board.ts'
+import { centredRect, mark, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { eventShapes } from './layout.ts'
 import type { EventStyle, Layout } from './layout.ts'
 

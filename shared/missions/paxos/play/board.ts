@@ -3,7 +3,7 @@
 
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
-import { centredRect, client, mark, rect, strong, text } from '../../kit/board.ts'
+import { centredRect, client, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { majority } from '../../kit/protocol.ts'
 import { acceptorState, clusterSize, instanceOf, isProposerRequest, pendingAttempts, preemptedBy } from '../protocol.ts'
 import type { BallotAttempt, Gate, PaxosTypes, Self } from '../state.ts'

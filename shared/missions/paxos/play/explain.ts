@@ -2,7 +2,7 @@
 
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../kit/board.ts'
+import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { provablyChosen } from '../debrief.ts'

@@ -1,7 +1,7 @@
 // The sign of a gate, which stands for a value on the board. Its arrow and its colour both tell the gates apart.
 
 import type { BoardColor, Point, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, polygon, strong, text } from '../../kit/board.ts'
+import { centredRect, polygon, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Gate } from '../state.ts'
 
 const COLORS: { readonly [Value in Gate]: BoardColor } = { north: 'beat', south: 'order', west: 'answer' }

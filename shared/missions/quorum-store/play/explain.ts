@@ -3,7 +3,7 @@
 import { majorityOf } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../kit/board.ts'
+import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import { kindOf } from '../../kit/play.ts'
 import {
   findActiveRequest,

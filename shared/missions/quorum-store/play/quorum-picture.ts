@@ -18,7 +18,7 @@ import {
   tag,
   tear,
   text,
-} from '../../kit/board.ts'
+} from '../../../sim/model/view/shapes.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
 import type { VersionedValue } from '../state.ts'
 import type { PlayText } from './en.ts'

@@ -4,7 +4,7 @@
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { centredRect, mark, rect, strong, text } from '../../kit/board.ts'
+import { centredRect, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import {
   hasEntry,

@@ -19,8 +19,8 @@ import {
   tag,
   tear,
   text,
-} from '../../kit/board.ts'
-import type { NodeStyle } from '../../kit/board.ts'
+} from '../../../sim/model/view/shapes.ts'
+import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { Command, Log } from '../state.ts'
 import type { PlayText } from './en.ts'
 

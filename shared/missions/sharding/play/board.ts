@@ -17,7 +17,7 @@ import {
   strong,
   tear,
   text,
-} from '../../kit/board.ts'
+} from '../../../sim/model/view/shapes.ts'
 import { LOAD_WINDOW_MS } from '../protocol.ts'
 import { OVERLOAD_THRESHOLD_MAX, SHARD_IDS } from '../state.ts'
 import type { Self, ShardId, ShardingTypes } from '../state.ts'

@@ -3,7 +3,7 @@
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Bounds, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { centredRect, mark, nodeMark, strong, text } from '../../kit/board.ts'
+import { centredRect, mark, nodeMark, strong, text } from '../../../sim/model/view/shapes.ts'
 import { boundsNow, findTaskFor, uncommittedWrites, versionsOf } from '../queries.ts'
 import type { Task } from '../queries.ts'
 import { keyOf, mastersAmong, nodesOf, ownersAmong } from '../state.ts'

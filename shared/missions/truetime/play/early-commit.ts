@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardColor, BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { circle, line, mark, rect, strong, text } from '../../kit/board.ts'
+import { circle, line, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Timestamp } from '../clock.ts'
 import { intervalsOf, trueTimeOf } from '../debrief.ts'
 import { intervalNow } from '../queries.ts'

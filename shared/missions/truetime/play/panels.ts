@@ -3,7 +3,7 @@
 import { COMPACT_BOARD, estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { line, mark, nodeMark, rect, strong, text } from '../../kit/board.ts'
+import { line, mark, nodeMark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Timestamp } from '../clock.ts'
 import { intervalsOf, trueTimeOf } from '../debrief.ts'
 import type { TrueTimeTypes } from '../state.ts'

@@ -2,7 +2,7 @@
 
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Bounds, Point, Shape } from '../../../sim/model/view/board.ts'
-import { circle, mark, polygon, polyline, strong, text } from '../../kit/board.ts'
+import { circle, mark, polygon, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { advance, toInterval, uncertaintyOf, wideningMs, widthMs } from '../clock.ts'
 import type { Poll, Self } from '../state.ts'
 import type { PlayText } from './en.ts'

@@ -3,7 +3,18 @@
 
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, BoardSize, Font, Handle, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, circle, client, grip, line, mark, polygon, rect, strong, text } from '../../kit/board.ts'
+import {
+  centredRect,
+  circle,
+  client,
+  grip,
+  line,
+  mark,
+  polygon,
+  rect,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { KnownVersion } from '../queries.ts'
 import type { Key } from '../state.ts'

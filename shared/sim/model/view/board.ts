@@ -1,6 +1,6 @@
 // A board is the picture that a student plays on. It is plain data that a mission computes from what one node knows.
 // Phaser draws and animates it during a round, and the same data renders as SVG in the debrief and in print.
-// `shared/missions/kit/board.ts` has the constructors.
+// `shared/sim/model/view/shapes.ts` has the constructors.
 
 import type { Json, MissionTypes, NodeId } from '../types.ts'
 

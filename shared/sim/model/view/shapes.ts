@@ -1,13 +1,13 @@
 // Constructors for the shapes and marks of a mission's board. Lengths are in px. Angles are in turns, clockwise from
 // the top.
 
-import type { NodeId } from '../../sim/model/types.ts'
-import { estimateTextWidth } from '../../sim/model/view/board.ts'
-import type { BoardColor, BoardMark, BoardSize, Font, Handle, Paint, Point, Shape } from '../../sim/model/view/board.ts'
-import type { BoardContext } from '../../sim/model/view/play.ts'
-import type { GlobalState } from '../../sim/model/view/screen.ts'
-import { PACKET_OUTLINES } from '../../sim/model/view/packet-outlines.ts'
-import type { MessageSpec } from '../../sim/model/mission.ts'
+import type { NodeId } from '../types.ts'
+import { estimateTextWidth } from './board.ts'
+import type { BoardColor, BoardMark, BoardSize, Font, Handle, Paint, Point, Shape } from './board.ts'
+import type { BoardContext } from './play.ts'
+import type { GlobalState } from './screen.ts'
+import { PACKET_OUTLINES } from './packet-outlines.ts'
+import type { MessageSpec } from '../mission.ts'
 
 const ORIGIN: Point = [0, 0]
 
