@@ -18,7 +18,7 @@ import { isVerified, missionOf, parseRecording, replay } from '#shared/recording
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { findStartPosition, validateStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition, validateStartPosition } from '#shared/sim/model/start-position.ts'
 import { BUILT_IN_PLANS } from './cli/chaos.ts'
 import { BUDGET_MS_MAX, checkFile, DEFAULT_BUDGET_MS } from './cli/commands/check/report.ts'
 import type { HistoryReport } from './cli/commands/check/report.ts'

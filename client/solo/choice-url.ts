@@ -4,7 +4,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 const SEED_MAX = 999_999
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)

@@ -23,7 +23,7 @@ import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
 import type { HiddenMisconception, PracticeRound } from './hidden-misconception.ts'
 import { chooseHiddenMisconception } from './hidden-misconception.ts'
 import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 /**
  * The options that the player chose for a practice round. `chaos` enables the fault plan, and `hidden` gives one bot a

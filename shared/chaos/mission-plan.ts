@@ -5,7 +5,7 @@ import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { repeatPerLap } from './repeat-plan.ts'
-import { findStartPosition } from '../sim/model/view/start-position.ts'
+import { findStartPosition } from '../sim/model/start-position.ts'
 
 /** Approximate time that players need to notice a fault and react, in simulated ms. */
 const REACTION_MS = 20_000

@@ -11,7 +11,7 @@ import { isPracticeRound, roundNumberOf } from './practice.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
-import { findStartPosition } from '../sim/model/view/start-position.ts'
+import { findStartPosition } from '../sim/model/start-position.ts'
 import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
 
 /** Returns a new class in the lobby, set up for the first mission. */

@@ -2,7 +2,7 @@
 
 import { seatCountOf } from '../sim/create-world.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import { findStartPosition } from '../sim/model/view/start-position.ts'
+import { findStartPosition } from '../sim/model/start-position.ts'
 import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN } from './limits.ts'
 
 /** Returns the cluster sizes in which a class can play the mission or, if it is given, its start position. */

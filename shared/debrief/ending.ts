@@ -1,5 +1,5 @@
 import type { Recording } from '../recording/format.ts'
-import type { ClosingQuestion, StartPositionOutcome } from '../sim/model/view/start-position.ts'
+import type { ClosingQuestion, StartPositionOutcome } from '../sim/model/start-position.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { replayWithObservers } from './observed-replay.ts'
 

@@ -17,7 +17,7 @@ import type { RecordingEntry, Recording } from './format.ts'
 import { createHeader, createSettings } from './header.ts'
 import { runToCompletion } from './run-to-completion.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
-import { findStartPosition } from '../sim/model/view/start-position.ts'
+import { findStartPosition } from '../sim/model/start-position.ts'
 import { seatCountOf } from '../sim/create-world.ts'
 
 /**

@@ -11,7 +11,7 @@ import type { Mission } from './model/mission.ts'
 import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
-import { findStartPosition, validateStartPosition } from './model/view/start-position.ts'
+import { findStartPosition, validateStartPosition } from './model/start-position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {
   return NODE_IDS.slice(0, nodes)

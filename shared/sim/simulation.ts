@@ -29,7 +29,7 @@ import { assembleRun, reseed } from './assemble.ts'
 import type { SimulationDeps } from './assemble.ts'
 import { createWorld } from './create-world.ts'
 import type { NodeWorld, QueueEntry, ScheduledEvent, World } from './model/world.ts'
-import { findStartPosition } from './model/view/start-position.ts'
+import { findStartPosition } from './model/start-position.ts'
 
 /** The version of the simulation. A recording from another version is refused. */
 export const SIM_VERSION = 7

@@ -5,7 +5,7 @@ import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
 import { BasicShape } from './basic-shape.tsx'
 import { useId } from 'preact/hooks'
-import { tornLine, tornRing } from '../stage/tear-paths.ts'
+import { tornLine, tornRing } from '../stage/partition-paths.ts'
 
 const DOT_STEP = 9
 /** Dot widths, by increasing distance from the fog's edge. */

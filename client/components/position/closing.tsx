@@ -3,7 +3,7 @@
 
 import type { Recording } from '#shared/recording/format.ts'
 import { findEndingsInSteps, countVerdicts } from '#shared/debrief/ending.ts'
-import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/common.ts'

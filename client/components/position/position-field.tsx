@@ -1,5 +1,5 @@
-import type { StartPosition, HasStartPositions } from '#shared/sim/model/view/start-position.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { StartPosition, HasStartPositions } from '#shared/sim/model/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 interface Props {
   mission: HasStartPositions

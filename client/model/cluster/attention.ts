@@ -1,7 +1,7 @@
 import { firstViolationOf, isUnsafe } from '#shared/analysis/root-cause.ts'
 import type { CauseSummary } from '#shared/analysis/root-cause.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ObservedCluster } from './instructor-model.ts'

@@ -14,7 +14,7 @@ import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '../../texts/common.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 /** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {

@@ -19,7 +19,7 @@ import { JoinAddress } from './screen.tsx'
 import { listParameters } from './parameters.ts'
 import { ProjectorPoll } from './poll.tsx'
 import { ProjectorDebrief } from './after-round.tsx'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 
 const BLANK = { kind: 'blank' } as const

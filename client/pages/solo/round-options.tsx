@@ -1,6 +1,6 @@
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { SegmentedControl } from '../../components/controls.tsx'
 import { selectCourse, selectedCourse } from '../../components/course/selected-course.ts'
 import { PositionField } from '../../components/position/position-field.tsx'

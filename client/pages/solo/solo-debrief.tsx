@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { MissionCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'

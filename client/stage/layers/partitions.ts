@@ -1,4 +1,4 @@
-import { paintTear } from '../paint-tear.ts'
+import { paintTear } from '../paint-partition-line.ts'
 import type { SceneLayout } from './scene-layout.ts'
 import { hideOverlay, showOverlay, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'

@@ -4,8 +4,8 @@ import type { Workload, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
-import { createButtons } from './buttons.ts'
-import { createDebrief } from './debrief.ts'
+import { createButtons } from './play/buttons.ts'
+import { createDebrief } from './play/bets.ts'
 import { english } from './en.ts'
 import type { ReplicatedLogText } from './en.ts'
 import { historySpec, invariants } from './invariants.ts'
@@ -16,7 +16,7 @@ import { createFigure8Position, createFigure8ePosition } from './positions/figur
 import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
 import type { ReplicatedLogTypes } from './state.ts'
-import { createView } from './view.ts'
+import { createView } from './play/describe.ts'
 
 const READ_PERCENT = 40
 

@@ -5,7 +5,7 @@
 
 import type { NodeBadge, Bet, BotLogLine, Lesson, StudentView, TimedText } from './view/screen.ts'
 import type { MissionStep } from './plan.ts'
-import type { StartPosition } from './view/start-position.ts'
+import type { StartPosition } from './start-position.ts'
 import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
 import type { Counterfactual } from './view/counterfactual.ts'

@@ -15,7 +15,7 @@ import { handleEvent } from './node.ts'
 import { isPausedOrSlow, addToBacklog } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
 import type { NextRequest, SimulatedClient } from '../model/world.ts'
-import { findStartPosition } from '../model/view/start-position.ts'
+import { findStartPosition } from '../model/start-position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
 function contactSeats({ ids, mission, cluster, seatById }: Run): readonly number[] {

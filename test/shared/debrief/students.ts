@@ -16,7 +16,7 @@ import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { createBetScheduler } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 /**
  * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.

@@ -2,7 +2,7 @@
 
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { ObjectiveVerdict } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'

@@ -21,7 +21,7 @@ import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 
 /** Renders the table that accompanies an entry of the runbook (the instructor's timed notes for a round). */

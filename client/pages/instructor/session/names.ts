@@ -11,7 +11,7 @@ import { conceptsLecture, firstLesson } from '#shared/lesson/sessions/presets.ts
 import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
 import type { ScriptId } from '#shared/lesson/sessions/scripts.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'

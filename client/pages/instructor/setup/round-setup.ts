@@ -1,7 +1,7 @@
 // Changes the settings of the next round. The lobby's mission menu and the form under Advanced share this.
 
 import { maxRoundMinutes } from '#shared/classroom/round-length.ts'
-import { findStartPosition } from '#shared/sim/model/view/start-position.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { createRandomPlan, isRandomPlan, shouldAutoRunPlan } from '../faults/plans.ts'

@@ -6,7 +6,7 @@ import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { illustrateLimits } from './limits.ts'
-import { listSituations } from './situations.ts'
+import { listSituations } from './cards.ts'
 import { describeStatus } from './status.ts'
 import { unmask } from './unmask.ts'
 

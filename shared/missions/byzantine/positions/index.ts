@@ -5,7 +5,7 @@ import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { SecretRoleDraw } from '../../../sim/model/secret-roles.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/start-position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { ByzantineTypes, Variant } from '../state.ts'
 import type { PositionText } from './en.ts'
 

@@ -9,7 +9,7 @@ import { drawPicture } from './board.ts'
 import type { PlayText } from './en.ts'
 import { knownPicture } from './picture.ts'
 import type { Picture, Share } from './picture.ts'
-import { optionId } from './situations.ts'
+import { optionId } from './cards.ts'
 
 type Step = ScriptStep<CapTypes>
 type Lesson = CoachLesson<CapTypes>

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
-import { trueBalance, trueLedgers } from '../debrief.ts'
+import { trueBalance, trueLedgers } from './bets.ts'
 import {
   balanceOf,
   balanceToReport,
@@ -26,7 +26,7 @@ import { drawPicture } from './board.ts'
 import type { PlayText } from './en.ts'
 import { chainTo, heldIdsOf, knownPicture, requestOnCard } from './picture.ts'
 import type { Picture, Share } from './picture.ts'
-import { offeredLender } from './situations.ts'
+import { offeredLender } from './cards.ts'
 
 /** A decision, with the request that it was about. */
 type Decision = ReviewedDecision<CapTypes> & { request: Request | undefined }

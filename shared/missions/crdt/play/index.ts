@@ -6,7 +6,7 @@ import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { describeIdleStatus } from './idle-status.ts'
-import { listSituations } from './situations.ts'
+import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<CrdtTypes> => ({
   goal: t.goal,

@@ -5,7 +5,7 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/start-position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import { contentOf } from '../metrics.ts'
 import { add, nextTag, remove, tagName } from '../or-set.ts'
 import { initialDisk, stateOf } from '../state.ts'

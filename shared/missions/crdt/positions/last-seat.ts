@@ -4,7 +4,7 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/start-position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import { NEVER_ADDED, stateOf } from '../state.ts'
 import type { CrdtTypes } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'

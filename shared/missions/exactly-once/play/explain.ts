@@ -5,7 +5,7 @@ import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/ty
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { kindOf } from '../../kit/play.ts'
-import { bankOf, bankQueue, statusAtBank } from '../debrief.ts'
+import { bankOf, bankQueue, statusAtBank } from './bets.ts'
 import { bankId, freshKey, hasKey, isBank, purchaseId, retryAtMs, waitingCount } from '../protocol.ts'
 import { BACKOFF_MULTIPLIER, QUEUE_CAPACITY } from '../state.ts'
 import type { Charge, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'

@@ -6,7 +6,7 @@ import { explainCause } from './cause.ts'
 import { createBankLessons, createTillLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './situations.ts'
+import { listSituations } from './cards.ts'
 import { drawTill } from './till-board.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<ExactlyOnceTypes> => ({

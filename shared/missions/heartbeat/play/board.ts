@@ -12,7 +12,7 @@ import { axisYOf, chartXOf, drawCosts, longestTimeoutMs } from './costs.ts'
 import type { PlayText } from './en.ts'
 import { layoutOf } from './layout.ts'
 import type { Layout } from './layout.ts'
-import { isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './situations.ts'
+import { isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
 import { drawStrips, timeoutLabelOf, timeoutLineOf } from './strips.ts'
 
 type Context = BoardContext<HeartbeatTypes>

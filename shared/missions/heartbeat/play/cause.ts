@@ -9,7 +9,7 @@ import { runningAt } from '../jobs.ts'
 import { silenceMs, suspects, timeoutTimer } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import type { PlayText } from './en.ts'
-import { wholeSeconds } from './situations.ts'
+import { wholeSeconds } from './cards.ts'
 
 type Cause = TracedCause<HeartbeatTypes>
 type Explanation = CauseExplanation<HeartbeatTypes>

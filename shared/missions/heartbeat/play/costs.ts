@@ -9,7 +9,7 @@ import { peerState, timeoutMsFor } from '../protocol.ts'
 import type { Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 import type { Layout } from './layout.ts'
-import { wholeSeconds } from './situations.ts'
+import { wholeSeconds } from './cards.ts'
 
 const CHART = { upperBase: 440, lowerBase: 500, height: 48, stepMs: 1_000 }
 const COMPACT = { headingY: 262, rowYs: [284, 307], rightX: 184 } as const

@@ -4,7 +4,7 @@ import { cloneJson } from '../../../sim/model/json.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { silenceCause } from '../debrief.ts'
+import { silenceCause } from './bets.ts'
 import type { DebriefText } from '../en.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
@@ -22,7 +22,7 @@ import {
 import type { HeartbeatTypes, Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 import type { Cause, StripOptions } from './layout.ts'
-import { peerOf, wholeSeconds } from './situations.ts'
+import { peerOf, wholeSeconds } from './cards.ts'
 import { drawStill } from './strips.ts'
 
 type Decision = ReviewedDecision<HeartbeatTypes>

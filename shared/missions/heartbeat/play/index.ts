@@ -6,7 +6,7 @@ import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { costOf, explainDecision } from './explain.ts'
-import { listSituations } from './situations.ts'
+import { listSituations } from './cards.ts'
 
 /** Creates the student's screens. `actual` describes the causes of a silence. */
 export const createPlay = (t: PlayText, actual: DebriefText['actual']): MissionPlay<HeartbeatTypes> => ({

@@ -23,7 +23,7 @@ import { drawClients } from './clients.ts'
 import type { PlayText } from './en.ts'
 import { layoutOf } from './layout.ts'
 import type { Cause, Layout, StripOptions } from './layout.ts'
-import { wholeSeconds } from './situations.ts'
+import { wholeSeconds } from './cards.ts'
 
 /** The sign on a heartbeat. Letters would overlap when heartbeats arrive close together. */
 const PULSE: Point[] = [

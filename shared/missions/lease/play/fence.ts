@@ -19,7 +19,7 @@ import { countToWrite, undecidedAccesses } from '../queries.ts'
 import type { AccessRecord, FileAccess, LeaseTypes, Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 import { cross, file, pill } from './icons.ts'
-import { acceptActionOf } from './situations.ts'
+import { acceptActionOf } from './cards.ts'
 
 type Context = Pick<BoardContext, 'size' | 'names'>
 type BoardText = PlayText['board']

@@ -13,7 +13,7 @@ import type { Diagram, DiagramEvent } from './diagram.ts'
 import type { PlayText } from './en.ts'
 import { layoutOf } from './layout.ts'
 import type { EventStyle } from './layout.ts'
-import { evictedOperation, inSeatOrder, pendingMessages } from './situations.ts'
+import { evictedOperation, inSeatOrder, pendingMessages } from './cards.ts'
 import { COMPACT_HEADER_Y, vectorMarks, WIDE_PANEL_X } from './vectors.ts'
 import type { Annotation, Vector } from './vectors.ts'
 

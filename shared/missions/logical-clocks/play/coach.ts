@@ -6,7 +6,7 @@ import type { CausalRelation, Entry, LogicalClocksTypes } from '../state.ts'
 import { comparisonPicture, deliveryPicture, drawClocks, ownClockPicture } from './board.ts'
 import type { PlayText } from './en.ts'
 import { afterDelivering } from './explain.ts'
-import { inSeatOrder } from './situations.ts'
+import { inSeatOrder } from './cards.ts'
 
 type Step = ScriptStep<LogicalClocksTypes>
 type Lesson = CoachLesson<LogicalClocksTypes>

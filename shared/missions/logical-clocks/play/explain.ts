@@ -22,7 +22,7 @@ import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.t
 import { comparisonPicture, deliveryPicture, drawClocks, operationOn, ownClockPicture, pairOn } from './board.ts'
 import type { ClockPicture } from './board.ts'
 import type { PlayText } from './en.ts'
-import { dependsOn, pendingMessages } from './situations.ts'
+import { dependsOn, pendingMessages } from './cards.ts'
 
 type Decision = ReviewedDecision<LogicalClocksTypes>
 type Panel = readonly [picture: ClockPicture, caption: string]

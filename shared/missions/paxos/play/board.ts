@@ -11,7 +11,7 @@ import { columnPitch, drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
 import type { PlayText } from './en.ts'
 import { gateSign } from './gate-sign.ts'
-import { backoffSecondsLeft } from './situations.ts'
+import { backoffSecondsLeft } from './cards.ts'
 
 type Context = BoardContext<PaxosTypes>
 

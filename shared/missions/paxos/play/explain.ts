@@ -5,7 +5,7 @@ import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
-import { provablyChosen } from '../debrief.ts'
+import { provablyChosen } from './bets.ts'
 import {
   acceptorState,
   highestReport,
@@ -27,7 +27,7 @@ import { drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
 import { acceptorTable, columnFromDisk, flightInFocus, flightTable, unknownColumn } from './board.ts'
 import type { PlayText } from './en.ts'
-import { backoffSecondsLeft } from './situations.ts'
+import { backoffSecondsLeft } from './cards.ts'
 
 type Decision = ReviewedDecision<PaxosTypes>
 type Panel = { table: BallotTable; caption: string }

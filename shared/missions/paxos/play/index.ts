@@ -6,7 +6,7 @@ import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './situations.ts'
+import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<PaxosTypes> => ({
   goal: t.goal,

@@ -4,7 +4,7 @@
 import { formatClock } from '../../../i18n/format.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion } from '../../../sim/model/view/start-position.ts'
+import type { ClosingQuestion } from '../../../sim/model/start-position.ts'
 import type { PaxosText } from '../en.ts'
 import { acceptorState } from '../protocol.ts'
 import type { AcceptorState, Gate, Message, PaxosTypes } from '../state.ts'

@@ -5,7 +5,7 @@
 // from a majority.
 
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { StartPosition } from '../../../sim/model/view/start-position.ts'
+import type { StartPosition } from '../../../sim/model/start-position.ts'
 import { acceptorState } from '../protocol.ts'
 import type { Disk, PaxosTypes } from '../state.ts'
 import { createClosingQuestion, START_POSITION_FLIGHT } from './closing.ts'

@@ -3,7 +3,7 @@
 // B got promises for ballot 12 from A, B and C, and E got promises for 15 from C, D and E. West is chosen, but no node
 // knows it. A can reach only B and C: two promises report south, the highest reports west, and A's client wants north.
 
-import type { StartPosition } from '../../../sim/model/view/start-position.ts'
+import type { StartPosition } from '../../../sim/model/start-position.ts'
 import type { PaxosTypes } from '../state.ts'
 import { createClosingQuestion, START_POSITION_FLIGHT } from './closing.ts'
 import type { AcceptorStates, PositionText } from './closing.ts'

@@ -20,7 +20,7 @@ import type { AppendMessage, Message, ReplicatedLogTypes, Self } from '../state.
 import type { PlayText } from './en.ts'
 import { cellsOf, drawGrid, OWN_LOG_KEY } from './grid.ts'
 import type { LogGrid, Row } from './grid.ts'
-import { commitCandidates, electionTimerSeconds, SILENT_HEARTBEATS } from './situations.ts'
+import { commitCandidates, electionTimerSeconds, SILENT_HEARTBEATS } from './cards.ts'
 
 /** The message on the decision card, if any. */
 type Focus = InboxMessage<Message> | undefined

@@ -9,7 +9,7 @@ import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
-import { actualReplicaCount, lastCommittedEntry, latestLeader } from '../debrief.ts'
+import { actualReplicaCount, lastCommittedEntry, latestLeader } from './bets.ts'
 import {
   appliedResult,
   correctResponse,
@@ -33,7 +33,7 @@ import { knownLogs } from './board.ts'
 import type { PlayText } from './en.ts'
 import { cellsOf, drawGrid } from './grid.ts'
 import type { LogGrid, Row } from './grid.ts'
-import { commitCandidates, electionTimerSeconds } from './situations.ts'
+import { commitCandidates, electionTimerSeconds } from './cards.ts'
 
 type Decision = ReviewedDecision<ReplicatedLogTypes>
 

@@ -3,7 +3,7 @@
 
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/view/start-position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import { lastEntryId } from '../protocol.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import type { PositionText } from './en.ts'

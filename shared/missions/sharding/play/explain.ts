@@ -25,7 +25,7 @@ import { drawPicture } from './board.ts'
 import type { PlayText } from './en.ts'
 import { knownPicture, truePicture, withOwner, withPeer, withSlot } from './picture.ts'
 import type { ShardPicture } from './picture.ts'
-import { coldShardToMove } from './situations.ts'
+import { coldShardToMove } from './cards.ts'
 
 type Decision = ReviewedDecision<ShardingTypes>
 type DebriefText = PlayText['debrief']

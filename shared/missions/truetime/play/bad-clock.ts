@@ -3,7 +3,7 @@
 
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { intervalsOf, trueTimeOf } from '../debrief.ts'
+import { intervalsOf, trueTimeOf } from './bets.ts'
 import { intervalNow } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { timelineOf } from './board.ts'

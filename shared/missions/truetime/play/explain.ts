@@ -3,7 +3,7 @@
 
 import type { DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { Interval, Timestamp } from '../clock.ts'
-import { trueTimeOf } from '../debrief.ts'
+import { trueTimeOf } from './bets.ts'
 import {
   byTimestamp,
   findTask,

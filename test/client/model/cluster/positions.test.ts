@@ -13,7 +13,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 

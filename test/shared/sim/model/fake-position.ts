@@ -1,4 +1,4 @@
-import type { StartPosition } from '#shared/sim/model/view/start-position.ts'
+import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
 
 /** Returns a three-node start position that equals the mission's initial state, apart from the overrides. */

@@ -1,6 +1,6 @@
 import { axisTicks } from '../../../../model/diagram/axis-range.ts'
 import { paintNode } from '../../../../stage/paint-node.ts'
-import { paintTear } from '../../../../stage/paint-tear.ts'
+import { paintTear } from '../../../../stage/paint-partition-line.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { DiagramGeometry } from '../geometry.ts'
 import { horizonPosition } from '../diagram-scene.ts'
