@@ -1,6 +1,6 @@
 // The mission `byzantine`: agreement among generals, one of whom secretly lies. Start reading at protocol.ts.
 
-import type { Mission, Workload } from '../../sim/model/mission.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { SecretRoles } from '../../sim/model/secret-roles.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
@@ -17,18 +17,7 @@ import { protocol } from './protocol.ts'
 import { commanderIn, SCHEDULE, timings, TRAITOR } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 import { createView } from './play/describe.ts'
-
-/** Every general has an army, the traitor too. It asks once in each battle. */
-const workload: Workload<ByzantineTypes> = {
-  clientCount: nodes => nodes,
-  script: ({ client, n, nodes }) => ({
-    atMs: (n - 1) * SCHEDULE.battleMs + SCHEDULE.armyAsksMs,
-    node: nodes[client] ?? '',
-    operation: { kind: 'decide', battle: n },
-  }),
-  deadlineMs: SCHEDULE.decideByMs - SCHEDULE.armyAsksMs,
-  guarantee: { name: 'interactive consistency', invariants: ['agreement', 'validity'] },
-}
+import { workload } from './workload.ts'
 
 /** In this many battles, a student who plays only with bots is loyal as a lieutenant, to practise counting votes. */
 const PRACTICE_BATTLES = 4

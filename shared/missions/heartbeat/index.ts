@@ -5,7 +5,7 @@
 // students, and leave no room in a cluster of six or seven. So the crashes are short and hit the nodes in turn, and a
 // partition prolongs each silence while the restarted node's student is already playing again.
 
-import type { Mission, RandomFaultLimits, Workload } from '../../sim/model/mission.ts'
+import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
 import { TURN_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
@@ -18,9 +18,10 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createPlay } from './play/index.ts'
 import { protocol } from './protocol.ts'
-import { DEADLINE_MS, timings } from './state.ts'
+import { timings } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 import { createView } from './play/describe.ts'
+import { workload } from './workload.ts'
 
 /**
  * Returns the faults of one turn. One node stops for 30 s, and is then partitioned for about 15 s: its peers should
@@ -90,19 +91,6 @@ const faultPlan: readonly MissionStep[] = [
   // The second half of the sixth turn would begin too close to the end of a five-minute round.
   ...faultsOfTurn('crash', 5).slice(0, 2),
 ]
-
-/** More than the largest number of clients, so that job numbers are unique. */
-const JOB_NUMBER_STEP = 100
-
-/** At each node, a job arrives about every 6 s. At L0 students also forward and answer them, so fewer arrive. */
-const workload: Workload<HeartbeatTypes> = {
-  clientCount: (nodes, level) => (level === 'L0' ? 2 : 6) * nodes,
-  thinkTimeMs: () => [2_000, 14_000],
-  firstRequestMs: () => [1_000, 35_000],
-  deadlineMs: DEADLINE_MS,
-  operation: (client, n) => ({ kind: 'run', job: n * JOB_NUMBER_STEP + client }),
-  guarantee: { name: 'at-least-once execution', invariants: ['at-least-once'] },
-}
 
 const { 'slow-node': _slowNode, ...otherLimits } = DEFAULT_FAULT_LIMITS
 

@@ -2,7 +2,7 @@
 
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { DEFAULT_FAULT_LIMITS, handlesMessagesManually } from '../kit/defaults.ts'
+import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './play/buttons.ts'
 import { createDebrief } from './play/bets.ts'
@@ -12,9 +12,10 @@ import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createPlay } from './play/index.ts'
 import { protocol } from './protocol.ts'
-import { CLIENT_DEADLINE_MS, timings } from './state.ts'
+import { timings } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 import { createView } from './play/describe.ts'
+import { workload } from './workload.ts'
 
 /**
  * In addition to the periodic stalls, one node is slow, then 2% of the messages are very late, and then 2% are lost. No
@@ -62,22 +63,7 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
     version: 2,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings },
     protocol,
-    workload: {
-      clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
-      thinkTimeMs: level =>
-        level === 'L3' ? [6_000, 12_000] : handlesMessagesManually(level) ? [12_000, 18_000] : [8_000, 14_000],
-      deadlineMs: CLIENT_DEADLINE_MS,
-      operation: (client, n, rng, _session, { hedgeDelayMs, giveUpDelayMs }) => ({
-        kind: 'page',
-        page: rng.between('page', `${client} ${n}`, 10, 99),
-        hedgeDelayMs,
-        giveUpDelayMs,
-      }),
-      // If a partial page counted as served, a node could reach full availability without fetching anything.
-      outcome: ({ kind }) => (kind === 'complete' ? 'served' : 'refused'),
-      // Pages never change, so no consistency model applies. What clients rely on is that a reply says what it lacks.
-      guarantee: { name: 'graceful degradation', invariants: ['whole-means-whole'] },
-    },
+    workload,
     faults: {
       plan: faultPlan,
       randomLimits: DEFAULT_FAULT_LIMITS,

@@ -1,9 +1,8 @@
 // The mission `logical-clocks`: Lamport clocks, vector clocks and causal delivery. Start reading at protocol.ts.
 
-import type { Workload, Mission } from '../../sim/model/mission.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import type { Json } from '../../sim/model/types.ts'
-import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually } from '../kit/defaults.ts'
+import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './play/buttons.ts'
 import { createDebrief } from './play/bets.ts'
@@ -13,48 +12,10 @@ import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createPlay } from './play/index.ts'
 import { protocol } from './protocol.ts'
-import { PURCHASE_ORDERS, timings, VERBS } from './state.ts'
-import type { ClientSession, LogicalClocksTypes } from './state.ts'
+import { timings } from './state.ts'
+import type { LogicalClocksTypes } from './state.ts'
 import { createView } from './play/describe.ts'
-
-/** Recovers the type of a value from `sessionFrom`, which the engine stores as plain JSON. */
-function parseSession(session: Json): ClientSession | null {
-  if (typeof session !== 'object' || session === null || !('id' in session)) return null
-  const { id, timestamp } = session
-  return typeof id === 'string' && Array.isArray(timestamp) ? { id, timestamp: timestamp.map(Number) } : null
-}
-
-/** Every second client only asks for comparisons, so that questions keep coming while a partition blocks the others. */
-const asksComparisons = (client: number): boolean => client % 2 === 1
-
-/**
- * From help level L2 on, each node has its own client that asks for comparisons. As many clients go from node to node
- * and place a random operation on a random order. Below L2, two clients place operations and one asks.
- */
-const workload: Workload<LogicalClocksTypes> = {
-  clientCount: (nodes, level) => (handlesMessagesManually(level) ? 3 : 2 * nodes),
-  homeSeat: (client, _nodes, level) =>
-    asksComparisons(client) && !handlesMessagesManually(level) ? client >> 1 : null,
-  thinkTimeMs: level => (handlesMessagesManually(level) ? [18_000, 26_000] : [11_000, 17_000]),
-  // The first operations come early, so that there is soon something to compare.
-  firstRequestMs: client => (asksComparisons(client) ? null : [1_000, 7_000]),
-  deadlineMs: 40_000,
-  sessionFrom: reply =>
-    reply.kind === 'placed' ? { id: reply.entry.id, timestamp: [...reply.entry.timestamp] } : null,
-  operation(client, n, rng, session) {
-    if (asksComparisons(client)) return { kind: 'compare' }
-    const key = `${client} ${n}`
-    return {
-      kind: 'place',
-      verb: VERBS[rng.between('verb', key, 0, VERBS.length - 1)] ?? 'create',
-      order: PURCHASE_ORDERS[rng.between('order', key, 0, PURCHASE_ORDERS.length - 1)] ?? 1,
-      session: parseSession(session),
-    }
-  },
-  // A node replies to both kinds of request without waiting for a quorum.
-  // A comparison is the only request that reads the order of operations.
-  guarantee: { name: 'causal consistency', invariants: ['causal-delivery', 'right-answer'] },
-}
+import { workload } from './workload.ts'
 
 /** Messages are reordered for most of the round, and lost for part of it. A partition and a crash follow. */
 const faultPlan: readonly MissionStep[] = [

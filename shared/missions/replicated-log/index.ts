@@ -1,14 +1,14 @@
 // The mission `replicated-log`: Raft's log replication and commit rule. Start reading at protocol.ts.
 
-import type { Workload, Mission } from '../../sim/model/mission.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { FAULT_LIMITS_WITH_CLOCKS, handlesMessagesManually, onceLeaderExists } from '../kit/defaults.ts'
+import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { createButtons } from './play/buttons.ts'
 import { createDebrief } from './play/bets.ts'
 import { english } from './en.ts'
 import type { ReplicatedLogText } from './en.ts'
-import { historySpec, invariants } from './invariants.ts'
+import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
 import { createPlay } from './play/index.ts'
 import { createFigure7Position } from './positions/figure-7.ts'
@@ -17,24 +17,7 @@ import { protocol } from './protocol.ts'
 import { timings } from './state.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 import { createView } from './play/describe.ts'
-
-const READ_PERCENT = 40
-
-const workload: Workload<ReplicatedLogTypes> = {
-  // Every node has to decide on every entry, so a larger cluster cannot serve more clients.
-  clientCount: (_nodes, level) => (handlesMessagesManually(level) ? 2 : 3),
-  thinkTimeMs: () => [14_000, 24_000],
-  deadlineMs: 40_000,
-  operation(client, seq, rng) {
-    const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(seq), min, max)
-    const common = { client: client + 1, seq, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
-    return draw('read', 1, 100) <= READ_PERCENT
-      ? { kind: 'read', ...common }
-      : { kind: 'write', ...common, value: draw('value', 1, 99) }
-  },
-  history: historySpec,
-  guarantee: 'linearizable',
-}
+import { workload } from './workload.ts'
 
 const faultPlan: readonly MissionStep[] = [
   // Followers miss entries, so later messages fail the consistency check.

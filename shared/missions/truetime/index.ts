@@ -11,7 +11,7 @@ import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { createDebrief } from './play/bets.ts'
 import { english } from './en.ts'
 import type { TrueTimeText } from './en.ts'
-import { historySpec, invariants } from './invariants.ts'
+import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createPlay } from './play/index.ts'
 import { createPositions, driftStep, outageStep } from './positions.ts'
@@ -19,7 +19,7 @@ import { protocol } from './protocol.ts'
 import { MASTER_COUNT, mastersAmong, timings } from './state.ts'
 import type { TrueTimeTypes } from './state.ts'
 import { createView } from './play/describe.ts'
-import { clients } from './workload.ts'
+import { workload } from './workload.ts'
 
 /**
  * The time masters share one secret offset, which defines true time. The other clocks begin in step with the round
@@ -78,7 +78,7 @@ export const createMission = (t: TrueTimeText): Mission<TrueTimeTypes> =>
       positions: createPositions(t.positions),
     },
     protocol,
-    workload: { ...clients, history: historySpec, guarantee: 'linearizable' },
+    workload,
     // An instructor may break the assumptions about clocks. The invariants then blame nobody.
     faults: { plan: faultPlan, randomLimits, allowsClockFaults: true },
     scoring: {

@@ -6,6 +6,7 @@
 import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 import { approximateTime } from './clock.ts'
+import { historySpec } from './invariants.ts'
 import { INITIAL_VERSIONS, keyOf, MASTER_COUNT, mastersAmong, ownersAmong } from './state.ts'
 import type { TrueTimeTypes } from './state.ts'
 
@@ -119,9 +120,11 @@ function script(context: ScriptContext<TrueTimeTypes>): NextRequest {
   return part === 'auditor' ? nextForAuditor(client) : nextForWriter(client, part === 'even-writer' ? 0 : 1)
 }
 
-export const clients = {
+export const workload: Workload<TrueTimeTypes> = {
   clientCount: nodes => PARTS.length * (nodes - MASTER_COUNT),
   script,
   deadlineMs: DEADLINE_MS,
   detectsCrashes: true,
-} satisfies Workload<TrueTimeTypes>
+  history: historySpec,
+  guarantee: 'linearizable',
+}

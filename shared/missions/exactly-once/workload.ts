@@ -1,0 +1,60 @@
+// The clients of `exactly-once`.
+
+import { fail } from '../../sim/model/assert.ts'
+import type { Workload, Rng } from '../../sim/model/mission.ts'
+import { handlesMessagesManually } from '../kit/defaults.ts'
+import { bankId, nodesWithRole } from './protocol.ts'
+import { CLIENT_COUNT_MAX, CLIENT_DEADLINE_MS, ITEM_PRICES } from './state.ts'
+import type { ExactlyOnceTypes, Item } from './state.ts'
+
+const ITEMS = Object.keys(ITEM_PRICES).filter((name): name is Item => name in ITEM_PRICES)
+/**
+ * One purchase in this many repeats the client's previous item, so that the two differ only in their keys. The clients
+ * take turns, which spreads the bank's decisions over the round.
+ */
+const REPEAT_INTERVAL = 4
+/** The first few clients arrive early, so that a round starts with a decision. All at once would fill the queue. */
+const EARLY_CLIENT_COUNT = 4
+const EARLY_REQUEST_BY_MS = 10_000
+
+function chooseItem(client: number, purchaseNumber: number, rng: Rng): Item {
+  const repeatCount = Math.floor((purchaseNumber + client) / REPEAT_INTERVAL)
+  const index =
+    (rng.between('item', 'first', 0, ITEMS.length - 1) + client + purchaseNumber - repeatCount) % ITEMS.length
+  return ITEMS[index] ?? fail(`there is no item ${index}`)
+}
+
+/**
+ * Each client remembers (as its session) the number of its latest answered purchase, so it repeats a purchase until it
+ * gets a reply.
+ */
+export const workload: Workload<ExactlyOnceTypes> = {
+  clientCount: (nodes, level) =>
+    handlesMessagesManually(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, CLIENT_COUNT_MAX),
+  thinkTimeMs: level => (handlesMessagesManually(level) ? [14_000, 26_000] : [20_000, 28_000]),
+  deadlineMs: CLIENT_DEADLINE_MS,
+  firstRequestMs: client => (client < EARLY_CLIENT_COUNT ? [1_000, EARLY_REQUEST_BY_MS] : null),
+  contactNodes: roles => nodesWithRole(roles, 'till'),
+  // At L2 each till has a regular client, so that no student is idle for long. The other clients go from till to till.
+  homeSeat(client, _nodes, level, roles) {
+    const till = level === 'L2' ? nodesWithRole(roles, 'till')[client] : undefined
+    return till === undefined ? null : Object.keys(roles).indexOf(till)
+  },
+  operation(client, _n, rng, session, _timings, roles) {
+    const purchaseNumber = Number(session ?? 0) + 1
+    return {
+      kind: 'pay',
+      client: client + 1,
+      purchaseNumber,
+      item: chooseItem(client, purchaseNumber, rng),
+      bank: bankId(roles),
+    }
+  },
+  sessionFrom: ({ purchaseNumber }) => purchaseNumber,
+  outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
+  // Clients never read their account, so there is no object whose history could be checked.
+  guarantee: {
+    name: 'exactly-once processing',
+    invariants: ['no-double-charge', 'no-lost-payment', 'no-hidden-charge'],
+  },
+}

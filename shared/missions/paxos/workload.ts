@@ -1,0 +1,46 @@
+// The clients of `paxos`.
+
+import type { Workload } from '../../sim/model/mission.ts'
+import type { Level } from '../../sim/model/types.ts'
+import { handlesMessagesManually } from '../kit/defaults.ts'
+import { GATES, parseGate } from './state.ts'
+import type { PaxosTypes } from './state.ts'
+
+const CLIENTS_MAX = 5
+const CLIENTS_MAX_BY_HAND = 3
+/** Clients ask about the flights in groups of this size. */
+const FLIGHTS_PER_GROUP = 3
+
+const clientCount = (nodes: number, level: Level): number =>
+  Math.min(nodes, handlesMessagesManually(level) ? CLIENTS_MAX_BY_HAND : CLIENTS_MAX)
+
+/**
+ * Every client asks about every flight, but starts each group of flights at a different one, and wants a different gate
+ * from its neighbours. Each proposer is therefore sometimes the first, and more often finds an accepted value that
+ * differs from its client's. Clients that ask about the same flight at the same time make their proposers duel.
+ */
+export const workload: Workload<PaxosTypes> = {
+  clientCount,
+  // If there are enough clients, each node has its own, so that no student is idle for long.
+  homeSeat: (client, nodes, level) => (clientCount(nodes, level) === nodes ? client : null),
+  thinkTimeMs: level => (handlesMessagesManually(level) ? [8_000, 18_000] : [30_000, 33_000]),
+  firstRequestMs: () => [1_000, 15_000],
+  deadlineMs: 60_000,
+  detectsCrashes: true,
+  operation(client, n, _rng, _session, _timings, _roles, sharedRng) {
+    const groupStart = n - ((n - 1) % FLIGHTS_PER_GROUP)
+    const flight = groupStart + ((n - 1 + client) % FLIGHTS_PER_GROUP)
+    const firstGateIndex = sharedRng.between('wish', String(flight), 0, GATES.length - 1)
+    // Clients that ask in the same order must want different gates too.
+    const offset = client + Math.floor(client / FLIGHTS_PER_GROUP)
+    return { kind: 'assign-gate', flight, requestedValue: parseGate(GATES[(firstGateIndex + offset) % GATES.length]) }
+  },
+  // To its clients, each flight is a write-once register.
+  history: {
+    model: 'write-once',
+    init: null,
+    call: ({ flight, requestedValue }) => ({ f: 'propose', key: `flight ${flight}`, arg: requestedValue }),
+    response: (_operation, { value }) => ({ status: 'ok', result: value }),
+  },
+  guarantee: 'linearizable',
+}
