@@ -1,6 +1,6 @@
 // Arranges a partitioned cluster. Nodes that can still reach each other stand together, the smallest group on the
-// left, with one tear (a jagged line) between neighbouring groups. A blocked link that no such tear crosses, as in a
-// ring, gets a short tear of its own.
+// left, with one jagged partition line between neighbouring groups. A blocked link that no such line crosses, as in a
+// ring, gets a short line of its own.
 
 import type { NodePosition, StagePartition, StageScene } from './scene.ts'
 
@@ -12,14 +12,14 @@ const FOOT_ROOM_PX = 34
 /** Width of a label beside a node, and height of one below it. */
 export const SIDE_LABEL_PX = 132
 const LABEL_BELOW_PX = 52
-/** Smallest distance between a node and the middle of a tear. */
-const TEAR_CLEARANCE_PX = 44
-const TEAR_WIDTH_PX = 32
-/** On a wide stage a group stays this close to its tear. */
+/** Smallest distance between a node and the middle of a partition line. */
+const PARTITION_LINE_CLEARANCE_PX = 44
+const PARTITION_LINE_WIDTH_PX = 32
+/** On a wide stage a group stays this close to its partition line. */
 const GROUP_WIDTH_PX_MAX = 480
-/** Upper limits on half the length of a tear across one link: in px, and as a fraction of the link's length. */
-const LINK_TEAR_PX = 30
-const LINK_TEAR_FRACTION = 0.16
+/** Upper limits on half the length of a partition line across one link: in px, and as a fraction of the link's length. */
+const LINK_PARTITION_LINE_PX = 30
+const LINK_PARTITION_LINE_FRACTION = 0.16
 
 type Point = Pick<NodePosition, 'x' | 'y'>
 type Positions = Record<string, NodePosition>
@@ -33,24 +33,30 @@ interface Group {
 
 export interface Grouping {
   groups: readonly Group[]
-  /** The node that still reaches both groups, or null. It stands above the tear. */
+  /** The node that still reaches both groups, or null. It stands above the partition line. */
   bridge: string | null
 }
 
-/** A drawn partition line and the nodes that it separates. A one-way tear blocks the first side's messages. */
-export interface Tear extends Pick<StagePartition, 'oneWay' | 'progress'> {
+/** A drawn partition line and the nodes that it separates. A one-way line blocks the first side's messages. */
+export interface PartitionLine extends Pick<StagePartition, 'oneWay' | 'progress'> {
   partition: StagePartition
   sides: readonly [readonly string[], readonly string[]]
   line: readonly [Point, Point]
   isBetweenGroups: boolean
 }
 
-const separates = ({ sides: [first, second] }: Pick<Tear, 'sides'>, a: string, b: string): boolean =>
+const separates = ({ sides: [first, second] }: Pick<PartitionLine, 'sides'>, a: string, b: string): boolean =>
   (first.includes(a) && second.includes(b)) || (first.includes(b) && second.includes(a))
 
-/** Tests whether a tear between groups blocks both directions of a link. */
-export const isLinkTorn = (tears: readonly Tear[], a: string, b: string): boolean =>
-  tears.some(tear => tear.isBetweenGroups && !tear.oneWay && tear.progress > 0.5 && separates(tear, a, b))
+/** Tests whether a partition line between groups blocks both directions of a link. */
+export const isLinkPartitioned = (partitionLines: readonly PartitionLine[], a: string, b: string): boolean =>
+  partitionLines.some(
+    partitionLine =>
+      partitionLine.isBetweenGroups &&
+      !partitionLine.oneWay &&
+      partitionLine.progress > 0.5 &&
+      separates(partitionLine, a, b),
+  )
 
 /** Returns the connected components of the network without the links that are blocked in both directions. */
 function findComponents(ids: readonly string[], partitions: readonly StagePartition[]): string[][] {
@@ -103,7 +109,7 @@ function layOutGroup(
   const inner = ids.slice(0, ids.length > 2 ? Math.floor(ids.length / 2) : 0)
   const outer = ids.slice(inner.length)
   const labelledOffset = width - SIDE_LABEL_PX - r * 1.3 - 12
-  const neededPx = TEAR_CLEARANCE_PX + r + (inner.length > 0 ? SIDE_LABEL_PX : 0)
+  const neededPx = PARTITION_LINE_CLEARANCE_PX + r + (inner.length > 0 ? SIDE_LABEL_PX : 0)
   const hasSideLabels = isAtEdge && outer.length > 1 && labelledOffset >= neededPx
   const plainOffset = width * (inner.length > 0 ? 0.76 : 0.52)
   const column = (members: readonly string[], offset: number, labelSide?: 'left' | 'right') =>
@@ -114,22 +120,22 @@ function layOutGroup(
       return [id, { x, y: HEAD_ROOM_PX + (row + 0.5) * rowPx - liftPx, r, ...(labelSide && { labelSide }) }]
     })
   return [
-    ...column(inner, Math.max(TEAR_CLEARANCE_PX + r, width * 0.26)),
+    ...column(inner, Math.max(PARTITION_LINE_CLEARANCE_PX + r, width * 0.26)),
     ...(hasSideLabels ? column(outer, labelledOffset, outward) : column(outer, plainOffset)),
   ]
 }
 
-/** Computes the tears of a scene: one between neighbouring groups, and one across every other blocked link. */
-export function computeTears(
+/** Computes the partition lines of a scene: one between neighbouring groups, and one across every other blocked link. */
+export function computePartitionLines(
   partitions: readonly StagePartition[],
   positions: Positions,
   width: number,
   height: number,
-): Tear[] {
+): PartitionLine[] {
   const { groups = [], bridge = null } = findGrouping(Object.keys(positions), partitions, width) ?? {}
   const bridgePosition = bridge === null ? undefined : positions[bridge]
   const top = HEAD_ROOM_PX + (bridgePosition === undefined ? 0 : bridgePosition.r * 2.6 + LABEL_BELOW_PX + 8)
-  const groupTears = groups.slice(0, -1).flatMap(({ ids, right: x }, index): Tear[] => {
+  const groupLines = groups.slice(0, -1).flatMap(({ ids, right: x }, index): PartitionLine[] => {
     const before = groups.slice(0, index + 1).flatMap(group => group.ids)
     const after = groups.slice(index + 1).flatMap(group => group.ids)
     const crossing = partitions.filter(item => separates(item, ids[0] ?? '', after[0] ?? ''))
@@ -142,22 +148,24 @@ export function computeTears(
       ? [{ ...common, sides: [after, before], line: [ends[1], ends[0]] }]
       : [{ ...common, sides: [before, after], line: ends }]
   })
-  const linkTears = partitions.flatMap(partition =>
+  const linkLines = partitions.flatMap(partition =>
     partition.sides[0].flatMap(a =>
       partition.sides[1].flatMap(b =>
-        groupTears.some(tear => separates(tear, a, b)) ? [] : (tearAcrossLink(partition, a, b, positions) ?? []),
+        groupLines.some(partitionLine => separates(partitionLine, a, b))
+          ? []
+          : (lineAcrossLink(partition, a, b, positions) ?? []),
       ),
     ),
   )
-  return [...groupTears, ...linkTears]
+  return [...groupLines, ...linkLines]
 }
 
-function tearAcrossLink(partition: StagePartition, a: string, b: string, positions: Positions): Tear | null {
+function lineAcrossLink(partition: StagePartition, a: string, b: string, positions: Positions): PartitionLine | null {
   const from = positions[a]
   const to = positions[b]
   if (!from || !to) return null
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
-  const half = Math.min(LINK_TEAR_PX, length * LINK_TEAR_FRACTION)
+  const half = Math.min(LINK_PARTITION_LINE_PX, length * LINK_PARTITION_LINE_FRACTION)
   const pointAt = (offset: number): Point => ({
     x: (from.x + to.x) / 2 + ((to.y - from.y) / length) * offset,
     y: (from.y + to.y) / 2 + ((from.x - to.x) / length) * offset,
@@ -173,7 +181,7 @@ function tearAcrossLink(partition: StagePartition, a: string, b: string, positio
   }
 }
 
-/** Whether a group has enough running nodes for a quorum. `x` is its middle, and `width` is clear of tears. */
+/** Whether a group has enough running nodes for a quorum. `x` is its middle, and `width` is clear of partition lines. */
 export interface GroupQuorum {
   ids: readonly string[]
   x: number
@@ -187,18 +195,20 @@ export interface GroupQuorum {
  */
 export function computeGroupQuorums(
   { nodes, partitions, quorumSize }: Pick<StageScene, 'nodes' | 'partitions' | 'quorumSize'>,
-  tears: readonly Tear[],
+  partitionLines: readonly PartitionLine[],
   width: number,
 ): GroupQuorum[] {
   const ids = nodes.map(({ id }) => id)
   const grouping = findGrouping(ids, partitions, width)
-  const isClean = tears.every(tear => tear.isBetweenGroups && !tear.oneWay && tear.partition.unknown !== true)
+  const isClean = partitionLines.every(
+    partitionLine => partitionLine.isBetweenGroups && !partitionLine.oneWay && partitionLine.partition.unknown !== true,
+  )
   if (quorumSize === undefined || grouping === null || grouping.bridge !== null || !isClean) return []
   const running = nodes.filter(({ state }) => state !== 'crashed' && state !== 'paused')
   return grouping.groups.map(group => ({
     ids: group.ids,
     x: (group.left + group.right) / 2,
-    width: group.right - group.left - TEAR_WIDTH_PX,
+    width: group.right - group.left - PARTITION_LINE_WIDTH_PX,
     hasQuorum: running.filter(({ id }) => group.ids.includes(id)).length >= quorumSize,
   }))
 }

@@ -1,5 +1,5 @@
 import { findGrouping, layOutGroups } from './groups.ts'
-import type { Tear } from './groups.ts'
+import type { PartitionLine } from './groups.ts'
 import type { NodePosition, StagePartition, StageNode, StageScene } from './scene.ts'
 
 /**
@@ -205,7 +205,7 @@ const PARTITION_LABEL_PX = { width: 130, height: 40, distance: 32, headRoom: 52 
  * from nodes and their labels. Ties go to the higher position.
  */
 export function placePartitionLabel(
-  lines: readonly Tear['line'][],
+  lines: readonly PartitionLine['line'][],
   positions: Record<string, NodePosition>,
   width: number,
   height: number,
@@ -213,7 +213,7 @@ export function placePartitionLabel(
   const reach = { x: PARTITION_LABEL_PX.width / 2, y: PARTITION_LABEL_PX.height / 2 }
   let best = { clearance: -Infinity, x: width / 2, y: reach.y }
   for (const [a, b] of lines)
-    // A short tear may have no room beside it, so the search continues beyond both ends.
+    // A short line may have no room beside it, so the search continues beyond both ends.
     for (let step = -120; step <= 240; step += 1)
       for (const side of [1, -1]) {
         const length = Math.hypot(b.x - a.x, b.y - a.y) || 1

@@ -1,7 +1,7 @@
 import type { Palette } from './palette.ts'
 
 /** Paints a partition as two matching torn edges with a hatched gap, which widens with `progress`. */
-export function paintTear(
+export function paintPartitionLine(
   context: CanvasRenderingContext2D,
   from: { x: number; y: number },
   to: { x: number; y: number },
@@ -16,7 +16,7 @@ export function paintTear(
   const count = Math.round(length / 17)
   const edge = (offset: number) =>
     Array.from({ length: count + 1 }, (_, index) => {
-      // A deterministic irregular zigzag, so that the tear looks the same each time.
+      // A deterministic irregular zigzag, so that the partition line looks the same each time.
       const swing = (index % 2 === 0 ? 1 : -1) * (3 + ((index * 7919) % 7)) + offset
       const offsetPx = (index / count) * length
       return { x: from.x + ux * offsetPx - uy * swing, y: from.y + uy * offsetPx + ux * swing }

@@ -105,7 +105,7 @@ export const english = {
       open: 'show this history',
       compose: 'another change',
       back: 'back',
-      parting: 'first difference',
+      divergence: 'first difference',
     },
   },
   below: { label: 'Below the stage', facts: 'What happened', whatIf: 'What if?' },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { computeGroupQuorums, computeTears } from '#client/stage/groups.ts'
+import { computeGroupQuorums, computePartitionLines } from '#client/stage/groups.ts'
 import { layoutNodes } from '#client/stage/layout.ts'
 import { boxesOfNode, labelWidthPx, placePacketLabels } from '#client/stage/packet-labels.ts'
 import type { StageNode, StagePartition } from '#client/stage/scene.ts'
@@ -15,12 +15,16 @@ const partition = (first: string, second: string, more: Partial<StagePartition> 
   ...more,
 })
 
-/** Lays out a cluster. `regions` lists the nodes between the tears, from left to right. */
+/** Lays out a cluster. `regions` lists the nodes between the partition lines, from left to right. */
 function arrange(partitions: StagePartition[], { ids = 'ABCDE', crashed = '', width = 790, height = 360 } = {}) {
   const nodes = [...ids].map(id => ({ id, own: false, state: crashed.includes(id) ? 'crashed' : 'ok' }) as StageNode)
   const positions = layoutNodes({ viewport: 'above', nodes, partitions }, width, height)
-  const tears = computeTears(partitions, positions, width, height)
-  const edges = [0, ...tears.filter(tear => tear.isBetweenGroups).map(({ line }) => line[0].x), width]
+  const partitionLines = computePartitionLines(partitions, positions, width, height)
+  const edges = [
+    0,
+    ...partitionLines.filter(partitionLine => partitionLine.isBetweenGroups).map(({ line }) => line[0].x),
+    width,
+  ]
   const regions = edges
     .slice(1)
     .map((right, index) =>
@@ -31,15 +35,15 @@ function arrange(partitions: StagePartition[], { ids = 'ABCDE', crashed = '', wi
         .join(''),
     )
   const quorumsOf = (quorumSize?: number) =>
-    computeGroupQuorums({ nodes, partitions, quorumSize }, tears, width).map(({ hasQuorum }) => hasQuorum)
-  return { positions, tears, regions, quorumsOf }
+    computeGroupQuorums({ nodes, partitions, quorumSize }, partitionLines, width).map(({ hasQuorum }) => hasQuorum)
+  return { positions, partitionLines, regions, quorumsOf }
 }
 
 describe('a partitioned cluster', () => {
-  test('stands in two groups, the smaller on the left, with one tear', () => {
-    const { regions, tears } = arrange([partition('ACE', 'BD')])
+  test('stands in two groups, the smaller on the left, with one partition line', () => {
+    const { regions, partitionLines } = arrange([partition('ACE', 'BD')])
     expect(regions).toEqual(['BD', 'ACE'])
-    expect(tears).toHaveLength(1)
+    expect(partitionLines).toHaveLength(1)
   })
 
   test.each([
@@ -71,22 +75,22 @@ describe('a partitioned cluster', () => {
     expect(arrange([partition('AB', 'CDE'), partition('E', 'ABCD')]).regions).toEqual(['E', 'AB', 'CD'])
   })
 
-  test('keeps its places if there are more groups than fit, with a tear on each blocked link', () => {
-    const { positions, tears } = arrange([partition('A', 'BCDE'), partition('B', 'CDE'), partition('C', 'DE')])
+  test('keeps its places if there are more groups than fit, with a partition line on each blocked link', () => {
+    const { positions, partitionLines } = arrange([partition('A', 'BCDE'), partition('B', 'CDE'), partition('C', 'DE')])
     expect(positions).toEqual(arrange([]).positions)
-    expect(tears).toHaveLength(9)
+    expect(partitionLines).toHaveLength(9)
   })
 
   test('remembers which side a one-way partition blocks', () => {
-    const { regions, tears } = arrange([partition('ABC', 'DE', { oneWay: true })])
+    const { regions, partitionLines } = arrange([partition('ABC', 'DE', { oneWay: true })])
     expect(regions).toEqual(['DE', 'ABC'])
-    expect(tears).toMatchObject([{ oneWay: true, sides: [[...'ABC'], [...'DE']] }])
+    expect(partitionLines).toMatchObject([{ oneWay: true, sides: [[...'ABC'], [...'DE']] }])
   })
 
-  test('has its bridge above the tear', () => {
-    const { positions, tears } = arrange([partition('AB', 'DE')])
+  test('has its bridge above the partition line', () => {
+    const { positions, partitionLines } = arrange([partition('AB', 'DE')])
     const { x, y, r } = positions['C']!
-    expect(tears.map(({ line: [top] }) => [top.x, top.y > y + r])).toEqual([[x, true]])
+    expect(partitionLines.map(({ line: [top] }) => [top.x, top.y > y + r])).toEqual([[x, true]])
   })
 
   test('can be partitioned again by a loop around a node that has moved', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { placePartitionLabel, layoutNodes, nodeAt, sidesOfLine } from '#client/stage/layout.ts'
-import { computeTears } from '#client/stage/groups.ts'
+import { computePartitionLines } from '#client/stage/groups.ts'
 import { paintFaultPreview } from '#client/stage/paint-fault-preview.ts'
 import type { Palette } from '#client/stage/palette.ts'
 import { previewPartition } from '#client/model/faults/preview.ts'
@@ -152,9 +152,9 @@ test('the label of a blocked link covers no node, for any link', () => {
   for (const first of ids)
     for (const second of ids.filter(id => id > first)) {
       const partition = { key: '', oneWay: false, label: '', sublabel: '', progress: 1 }
-      const tears = computeTears([{ ...partition, sides: [[first], [second]] }], spots, width, height)
+      const partitionLines = computePartitionLines([{ ...partition, sides: [[first], [second]] }], spots, width, height)
       const label = placePartitionLabel(
-        tears.map(tear => tear.line),
+        partitionLines.map(partitionLine => partitionLine.line),
         spots,
         width,
         height,

@@ -39,10 +39,10 @@ export async function tourVariants({ browser, url, capture, visit }: TourContext
     // The partition must last until a second instructor view has opened.
     await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
     await instructorView.getByRole('button', { name: 'Empezar', exact: true }).click()
-    await instructorView.locator('.mini-tear').first().waitFor()
+    await instructorView.locator('.mini-partition').first().waitFor()
     const lightInstructor = await lightContext.newPage()
     await lightInstructor.goto(`${url}/instructor#${code}.${secret}`)
-    await lightInstructor.locator('.mini-tear').first().waitFor()
+    await lightInstructor.locator('.mini-partition').first().waitFor()
     await capture('instructor-light', lightInstructor, true)
     const late = await visit(`/play?code=${code}#name=Late`)
     await late.getByText('Every seat of this round is taken').waitFor()

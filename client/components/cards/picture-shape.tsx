@@ -5,14 +5,14 @@ import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
 import { BasicShape } from './basic-shape.tsx'
 import { useId } from 'preact/hooks'
-import { tornLine, tornRing } from '../stage/partition-paths.ts'
+import { partitionLinePath, partitionRingPath } from '../stage/partition-paths.ts'
 
 const DOT_STEP = 9
 /** Dot widths, by increasing distance from the fog's edge. */
 const DOT_WIDTHS = [1.6, 2.8, 4] as const
 const HATCH_STEP = 9
-/** Scale of the zigzag of a tear (the jagged line that marks a partition), relative to the tears on a cluster map. */
-const TEAR_SCALE = 1.5
+/** Scale of the zigzag of a partition line, relative to those on a cluster map. */
+const PARTITION_LINE_SCALE = 1.5
 
 /**
  * Draws fog, which stands for what a node cannot know, as a dot pattern that thins out towards its edges and around its
@@ -57,15 +57,15 @@ function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch'
 }
 
 /** Draws a partition as two matching torn edges with a hatched gap. */
-function Tear({ mark }: { mark: Extract<CardShape, { kind: 'tear' | 'tear-ring' }> }) {
+function PartitionLine({ mark }: { mark: Extract<CardShape, { kind: 'partition-line' | 'partition-ring' }> }) {
   const patternId = useId()
-  const toPoint = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
+  const toPoint = (x: number, y: number) => ({ x: x / PARTITION_LINE_SCALE, y: y / PARTITION_LINE_SCALE })
   const path =
-    mark.kind === 'tear'
-      ? tornLine([toPoint(mark.x, mark.top), toPoint(mark.x, mark.bottom)])
-      : tornRing(toPoint(...mark.at), mark.radius / TEAR_SCALE)
+    mark.kind === 'partition-line'
+      ? partitionLinePath([toPoint(mark.x, mark.top), toPoint(mark.x, mark.bottom)])
+      : partitionRingPath(toPoint(...mark.at), mark.radius / PARTITION_LINE_SCALE)
   return (
-    <g fill="none" transform={`scale(${TEAR_SCALE})`}>
+    <g fill="none" transform={`scale(${PARTITION_LINE_SCALE})`}>
       <pattern id={patternId} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
         <rect width=".6" height="4" fill="var(--fault)" />
       </pattern>
@@ -107,9 +107,9 @@ export function PictureShape({ mark }: { mark: CardShape }) {
       return <Fog {...mark} />
     case 'hatch':
       return <Hatch {...mark} />
-    case 'tear':
-    case 'tear-ring':
-      return <Tear mark={mark} />
+    case 'partition-line':
+    case 'partition-ring':
+      return <PartitionLine mark={mark} />
     case 'fan':
       return (
         <path

@@ -201,7 +201,7 @@ export function MiniTopology({ nodes, partitionIndex = null }: MiniTopologyProps
             ].join(', ')}
           />
           {partitionIndex === index + 1 && (
-            <span class="mini-tear">
+            <span class="mini-partition">
               <Icon name="cut" sizePx={22} label={texts.stage.cut} />
             </span>
           )}

@@ -3,11 +3,11 @@ interface Point {
   y: number
 }
 
-/** Returns the sideways offset, in px, of the n-th corner of a tear, the jagged line that marks a partition. */
+/** Returns the sideways offset, in px, of the n-th corner of a partition line. */
 const toothOffset = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
 
 /** Returns the SVG path of a jagged line between two points. */
-export function tornLine([from, to]: readonly [Point, Point]): string {
+export function partitionLinePath([from, to]: readonly [Point, Point]): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
   const x = (to.x - from.x) / length
   const y = (to.y - from.y) / length
@@ -16,7 +16,7 @@ export function tornLine([from, to]: readonly [Point, Point]): string {
 }
 
 /** Returns the SVG path of a jagged circle around a point. */
-export function tornRing({ x, y }: Point, radius: number): string {
+export function partitionRingPath({ x, y }: Point, radius: number): string {
   const teeth = 2 * Math.round(radius / 5)
   return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + toothOffset(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + toothOffset(n))}`).join('L')}z`
 }

@@ -1,7 +1,7 @@
 // The text on top of the stage's canvas: each node's label, each partition's label, and each group's quorum.
 
 import { SIDE_LABEL_PX } from '../../stage/groups.ts'
-import type { GroupQuorum, Tear } from '../../stage/groups.ts'
+import type { GroupQuorum, PartitionLine } from '../../stage/groups.ts'
 import { placePartitionLabel } from '../../stage/layout.ts'
 import type { NodePosition, StageNode } from '../../stage/scene.ts'
 import { texts } from '../../texts/common.ts'
@@ -21,20 +21,20 @@ export function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: St
 }
 
 interface PartitionLabelsProps {
-  tears: readonly Tear[]
+  partitionLines: readonly PartitionLine[]
   positions: Record<string, NodePosition>
   width: number
   height: number
 }
 
-/** Labels each partition once: above its tear between two groups, or else beside its torn links. */
-export function PartitionLabels({ tears, positions, width, height }: PartitionLabelsProps) {
-  const partitions = new Set(tears.map(({ partition }) => partition).filter(({ label }) => label !== ''))
+/** Labels each partition once: above its line between two groups, or else beside its blocked links. */
+export function PartitionLabels({ partitionLines, positions, width, height }: PartitionLabelsProps) {
+  const partitions = new Set(partitionLines.map(({ partition }) => partition).filter(({ label }) => label !== ''))
   return (
     <>
       {[...partitions].map(partition => {
-        const own = tears.filter(tear => tear.partition === partition)
-        const above = own.find(tear => tear.isBetweenGroups)?.line[0]
+        const own = partitionLines.filter(partitionLine => partitionLine.partition === partition)
+        const above = own.find(partitionLine => partitionLine.isBetweenGroups)?.line[0]
         const lines = own.map(({ line }) => line)
         const { x, y } = above ? { x: above.x, y: 4 } : placePartitionLabel(lines, positions, width, height)
         return (

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
-import { computeGroupQuorums, computeTears } from '../../stage/groups.ts'
+import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
 import type { NodePosition, StageHandle, StageNode, StageScene } from '../../stage/scene.ts'
 import { texts } from '../../texts/common.ts'
 import { GroupCaption, NodeLabel, PartitionLabels } from './stage-labels.tsx'
@@ -61,8 +61,8 @@ export function Stage({
   const [focused, setFocused] = useState<string | null>(null)
   const focusedPosition = focused === null ? undefined : positions[focused]
   const { clientWidth: width = 0, clientHeight: height = 0 } = container.current ?? {}
-  const tears = computeTears(partitions, positions, width, height)
-  const quorums = computeGroupQuorums({ nodes, partitions, quorumSize }, tears, width)
+  const partitionLines = computePartitionLines(partitions, positions, width, height)
+  const quorums = computeGroupQuorums({ nodes, partitions, quorumSize }, partitionLines, width)
 
   useEffect(() => {
     const element = container.current
@@ -132,8 +132,8 @@ export function Stage({
             }}
           />
         )}
-        <PartitionLabels tears={tears} positions={positions} width={width} height={height} />
-        {tears.length > 0 && quorums.map(quorum => <GroupCaption key={quorum.ids.join()} {...quorum} />)}
+        <PartitionLabels partitionLines={partitionLines} positions={positions} width={width} height={height} />
+        {partitionLines.length > 0 && quorums.map(quorum => <GroupCaption key={quorum.ids.join()} {...quorum} />)}
       </div>
       {hasFailed && (
         <p class="stage-failure" role="alert">

@@ -91,7 +91,7 @@ const POWER_BY_FACT_KIND: { readonly [kind: string]: Power } = {
   paused: 'paused',
   resumed: 'ok',
 }
-const EMPTY_BADGE: NodeBadge = { fill: 'empty', isLeader: false, tab: '', summary: '' }
+const EMPTY_BADGE: NodeBadge = { fill: 'empty', isLeader: false, label: '', summary: '' }
 
 /**
  * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
@@ -186,7 +186,7 @@ export function createClusterObserver(
         selected: options.selected === id,
         fill: badge.fill,
         isLeader: badge.isLeader,
-        badge: badge.tab === '' ? null : badge.tab,
+        badge: badge.label === '' ? null : badge.label,
         state: idle === null ? change.power : 'idle',
         ring: actedMs === null ? null : { fraction: Math.max(0, 1 - (nowMs - actedMs) / ACTIVITY_RING_MS) },
         freshness: 1,

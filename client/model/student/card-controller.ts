@@ -6,7 +6,7 @@ import { signal } from '@preact/signals'
 import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import type { Json, Self } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
-import type { CardOption, Situation } from '#shared/sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import { WAIT_KIND } from '#shared/sim/model/wait.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
@@ -87,11 +87,14 @@ export interface CardDependencies {
 }
 
 /** Further options or a form. `rootId` is the option that led there, or null for a shortcut on the board. */
-type Detour = { rootId: string | null; prompt: string } & ({ options: readonly CardOption[] } | { form: ActionForm })
+type Detour = { rootId: string | null; prompt: string } & (
+  | { options: readonly DecisionOption[] }
+  | { form: ActionForm }
+)
 
 interface Press {
   /** The card as it was, or null if the action was none of its options. */
-  card: { situation: Situation; options: readonly CardOption[]; optionId: string } | null
+  card: { situation: Situation; options: readonly DecisionOption[]; optionId: string } | null
   action: PartialAction
   label: string
   /** The last time at which the node had not performed the action yet. */
@@ -117,7 +120,7 @@ export function createCardController({ now, actions, onActivity }: CardDependenc
   let revisedAtMs = -Infinity
   const ruleUses = new Map<string, number>()
   /** An option that was chosen and then left the current card. It keeps its slot, so that the others keep theirs. */
-  let vanished: { option: CardOption; index: number; slotCount: number } | null = null
+  let vanished: { option: DecisionOption; index: number; slotCount: number } | null = null
 
   const isWaitedOn = (situation: Situation): boolean => waitIds.includes(waitIdOf(situation))
   const isQueued = (action: PartialAction): boolean =>
@@ -152,7 +155,7 @@ export function createCardController({ now, actions, onActivity }: CardDependenc
     return successor === undefined || isWaitedOn(successor) ? card : null
   }
 
-  function slotsOf({ options }: Situation): readonly CardOption[] {
+  function slotsOf({ options }: Situation): readonly DecisionOption[] {
     const gone = vanished
     return gone !== null && options.length === gone.slotCount - 1 && options.every(({ id }) => id !== gone.option.id)
       ? options.toSpliced(gone.index, 0, gone.option)
@@ -165,7 +168,7 @@ export function createCardController({ now, actions, onActivity }: CardDependenc
     return mission.protocol.actions[action.kind]?.warning?.(self, completeAction(mission, self, action)) ?? null
   }
 
-  function stateOf(option: CardOption): OptionView['state'] {
+  function stateOf(option: DecisionOption): OptionView['state'] {
     if (option.choice === 'wait') return current !== null && isWaitedOn(current) ? 'spent' : 'rest'
     const offered = actionsOf([option])
     const isGone = detour === null && current?.options.every(({ id }) => id !== option.id) === true
@@ -175,7 +178,7 @@ export function createCardController({ now, actions, onActivity }: CardDependenc
     return offered.some(action => warned !== null && includesFields(warned.action, action)) ? 'warned' : 'rest'
   }
 
-  function visibleOptions(): readonly CardOption[] {
+  function visibleOptions(): readonly DecisionOption[] {
     if (detour === null) return current === null ? [] : slotsOf(current)
     return 'options' in detour ? detour.options : []
   }
@@ -252,7 +255,7 @@ export function createCardController({ now, actions, onActivity }: CardDependenc
   /**
    * Waiting hides the situation until its next change, so it must not apply to a change that the student has not seen.
    */
-  function wait({ id, label }: CardOption): void {
+  function wait({ id, label }: DecisionOption): void {
     if (current === null) return
     if (now() - revisedAtMs >= REREAD_MS) return send(waitActionFor(current), label, id)
     revisedAtMs = -Infinity

@@ -6,7 +6,7 @@ import type { ScriptedNode } from '#shared/analysis/scripted-node.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Board, BoardMark, Handle, PartialAction } from '#shared/sim/model/view/board.ts'
-import type { BoardContext, CardOption, CoachLesson, ScriptStep, Situation } from '#shared/sim/model/view/play.ts'
+import type { BoardContext, DecisionOption, CoachLesson, ScriptStep, Situation } from '#shared/sim/model/view/play.ts'
 
 /** How long the board shows a step that sends or delivers something, and any other step. */
 const MESSAGE_STEP_MS = 800
@@ -70,7 +70,7 @@ export function pickOption({ lesson }: PreparedLesson, progress: LessonProgress,
 }
 
 /** Returns the option that a handle's action is a shortcut for, if the card has one. */
-export const optionOf = ({ options }: Situation, action: PartialAction): CardOption | undefined =>
+export const optionOf = ({ options }: Situation, action: PartialAction): DecisionOption | undefined =>
   options.find(option => actionsOf([option]).some(offered => agreesWith(offered, action)))
 
 /** Returns a handle without the actions that are not offered, or undefined if nothing is left of it. */

@@ -14,7 +14,7 @@ import { replaceUrl } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
 type Screen =
-  | { kind: 'choose'; hasDealFailed?: true; pendingChoice?: SoloChoice; selectsNext?: true }
+  | { kind: 'choose'; hasSetupFailed?: true; pendingChoice?: SoloChoice; selectsNext?: true }
   | { kind: 'briefing'; choice: SoloChoice }
   | { kind: 'solo'; solo: SoloGame }
 
@@ -41,7 +41,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
     if (module === null) return setScreen({ kind: 'choose', pendingChoice: requested })
     const next = findPlayableChoice(requested)
     setChoice(next ?? requested)
-    if (next === null) return setScreen({ kind: 'choose', hasDealFailed: true })
+    if (next === null) return setScreen({ kind: 'choose', hasSetupFailed: true })
     replaceUrl(location.pathname + formatSoloChoice(next))
     const isBriefed = screen.kind === 'solo' && screen.solo.choice.position === next.position
     setScreen(isBriefed ? { kind: 'solo', solo: startSolo(next) } : { kind: 'briefing', choice: next })
@@ -65,7 +65,7 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
             selectsNext={screen.selectsNext === true}
             onStart={requested => play({ ...requested, previousStars: undefined })}
           />
-          {screen.hasDealFailed === true && (
+          {screen.hasSetupFailed === true && (
             <div class="play-banner">
               <Notice kind="error">{texts.botLogs.undealt}</Notice>
             </div>

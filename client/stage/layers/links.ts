@@ -1,5 +1,5 @@
 import type Phaser from 'phaser'
-import { isLinkTorn } from '../groups.ts'
+import { isLinkPartitioned } from '../groups.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
@@ -10,14 +10,14 @@ const pitchPx = 9
 const nodeGapPx = 12
 
 /**
- * Draws a dotted line between each pair of nodes that no tear separates. A student's view shows only the links of the
+ * Draws a dotted line between each pair of nodes that no partition line separates. A student's view shows only the links of the
  * student's node, and none if the mission's drawing fills the middle of the stage.
  */
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,
   palette: Palette,
   { nodes, viewport, hasDrawing }: StageScene,
-  { positions, tears }: SceneLayout,
+  { positions, partitionLines }: SceneLayout,
 ): void {
   dots.clear().fillStyle(colourNumber(palette.edge), 0.55)
   if (hasDrawing === true) return
@@ -25,7 +25,8 @@ export function drawLinks(
     for (const b of nodes.slice(index + 1)) {
       const from = positions[a.id]
       const to = positions[b.id]
-      if (!from || !to || isLinkTorn(tears, a.id, b.id) || (viewport === 'student' && !a.own && !b.own)) continue
+      if (!from || !to || isLinkPartitioned(partitionLines, a.id, b.id) || (viewport === 'student' && !a.own && !b.own))
+        continue
       const dx = to.x - from.x
       const dy = to.y - from.y
       const length = Math.hypot(dx, dy)

@@ -1,5 +1,5 @@
 import type Phaser from 'phaser'
-import type { Tear } from '../groups.ts'
+import type { PartitionLine } from '../groups.ts'
 import { boxesOfNode, labelWidthPx, placePacketLabels } from '../packet-labels.ts'
 import type { PacketLabel } from '../packet-labels.ts'
 import { packetPoseAt, offsetInQueue, fractionAtLine } from '../packet-motion.ts'
@@ -35,7 +35,7 @@ export function drawPackets(
   isReducedMotion: boolean,
 ): number {
   const { palette } = surface
-  const { positions, tears, packetPx } = layout
+  const { positions, partitionLines, packetPx } = layout
   const queueLengths = new Map<string, number>()
   const wanted: PacketLabel[] = []
   let visibleCount = 0
@@ -44,7 +44,8 @@ export function drawPackets(
     const from = positions[packet.from]
     const to = positions[packet.to]
     if (!from || !to) continue
-    const endFraction = packet.fate === 'lost' ? endAtTear(packet, from, to, tears, packetPx) : undefined
+    const endFraction =
+      packet.fate === 'lost' ? endAtPartitionLine(packet, from, to, partitionLines, packetPx) : undefined
     if (!packetPoseAt(packet, scene.nowMs, from, to, isReducedMotion, pose, endFraction)) continue
     const queueIndex = packet.heldAt === undefined ? null : nextQueueIndex(queueLengths, packet)
     if (queueIndex !== null) offsetInQueue(packet, queueIndex, pose)
@@ -108,14 +109,14 @@ function nextQueueIndex(queueLengths: Map<string, number>, { from, to, heldAt }:
  * Returns the fraction of its path at which a lost packet reaches the partition that drops it, or undefined if none
  * does.
  */
-function endAtTear(
+function endAtPartitionLine(
   packet: StagePacket,
   from: SceneLayout['positions'][string],
   to: SceneLayout['positions'][string],
-  tears: readonly Tear[],
+  partitionLines: readonly PartitionLine[],
   packetPx: number,
 ): number | undefined {
-  const fractions = tears
+  const fractions = partitionLines
     .filter(
       ({ sides: [sideA, sideB], oneWay }) =>
         (sideA.includes(packet.from) && sideB.includes(packet.to)) ||

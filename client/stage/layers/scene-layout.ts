@@ -1,5 +1,5 @@
-import { computeTears } from '../groups.ts'
-import type { Tear } from '../groups.ts'
+import { computePartitionLines } from '../groups.ts'
+import type { PartitionLine } from '../groups.ts'
 import { layoutNodes } from '../layout.ts'
 import type { NodePosition, StageScene } from '../scene.ts'
 
@@ -8,10 +8,10 @@ const packetPerRadius = 0.9
 const packetPxMin = 13
 const packetPxMax = 24
 
-/** The positions of a scene's nodes, its tears, and the size of its packets. */
+/** The positions of a scene's nodes, its partition lines, and the size of its packets. */
 export interface SceneLayout {
   positions: Record<string, NodePosition>
-  tears: readonly Tear[]
+  partitionLines: readonly PartitionLine[]
   packetPx: number
 }
 
@@ -20,7 +20,7 @@ export function layOutScene(scene: StageScene, size: { readonly width: number; r
   const smallestPx = Math.min(...Object.values(positions).map(position => position.r))
   return {
     positions,
-    tears: computeTears(scene.partitions, positions, size.width, size.height),
+    partitionLines: computePartitionLines(scene.partitions, positions, size.width, size.height),
     packetPx: Math.round(Math.min(packetPxMax, Math.max(packetPxMin, packetPerRadius * smallestPx))),
   }
 }

@@ -1,7 +1,7 @@
 import type Phaser from 'phaser'
 import { paintFaultPreview } from '../paint-fault-preview.ts'
 import type { StageScene } from '../scene.ts'
-import { drawTears, tearAnimationStep } from './partitions.ts'
+import { drawPartitionLines, partitionAnimationStep } from './partitions.ts'
 import { drawFog } from './fog.ts'
 import { drawLinks } from './links.ts'
 import { drawNodes } from './nodes.ts'
@@ -61,7 +61,7 @@ function staticCacheKey(
       ring: node.ring && Math.round(node.ring.fraction * 120),
     })),
     faultPreview,
-    partitions.map(cut => [cut.key, cut.sides, tearAnimationStep(cut.progress), cut.unknown === true]),
+    partitions.map(cut => [cut.key, cut.sides, partitionAnimationStep(cut.progress), cut.unknown === true]),
   ])
 }
 
@@ -74,7 +74,7 @@ export function drawStaticLayers(layers: StageLayers, scene: StageScene, layout:
     drawNodes(surface, nodes, scene, layout)
     drawLinks(links, surface.palette, scene, layout)
     drawRings(rings, surface.palette, scene, layout)
-    drawTears(surface, layout)
+    drawPartitionLines(surface, layout)
     drawFaultPreview(surface, scene, layout)
     layers.cacheKey = cacheKey
   }

@@ -96,7 +96,7 @@ export const texts: Translation<typeof english> = {
       open: 'ver esta historia',
       compose: 'otro cambio',
       back: 'volver',
-      parting: 'primera diferencia',
+      divergence: 'primera diferencia',
     },
   },
   below: { label: 'Bajo la escena', facts: 'Qué pasó', whatIf: '¿Y si...?' },

@@ -7,7 +7,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, MissionTypes, NodeEvent, Self } from '../../sim/model/types.ts'
 import type { PartialAction } from '../../sim/model/view/board.ts'
-import type { CardOption, Situation } from '../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../sim/model/view/play.ts'
 import { dueTimers } from './backlog.ts'
 import { messageOfferKey } from './offers.ts'
 import { pendingRules } from './pending-rules.ts'
@@ -17,7 +17,7 @@ import { hashOneOffText } from '../../sim/engine/hash.ts'
 type Action = MissionTypes['action']
 
 /** Returns the actions that the options offer, including those of nested options. */
-export const actionsOf = (options: readonly CardOption[]): PartialAction[] =>
+export const actionsOf = (options: readonly DecisionOption[]): PartialAction[] =>
   options.flatMap(({ choice }) => (choice === 'wait' ? [] : 'kind' in choice ? [choice] : actionsOf(choice.options)))
 
 /** Returns whether a button's action is of the same kind as `action`, and about the same request, message and peer. */

@@ -17,8 +17,8 @@ const CELLS = { left: 56, width: 276, gap: 4 }
 const MARGIN = { left: 362, width: 114 }
 const HEADER_HEIGHT = 26
 const FOOTER_HEIGHT = 36
-const TEAR_HEIGHT = 34
-const TEAR = { corners: 24, amplitude: 5, thickness: 13 }
+const PARTITION_LINE_HEIGHT = 34
+const PARTITION_LINE = { corners: 24, amplitude: 5, thickness: 13 }
 const ROW_HEIGHT_MAX = 64
 const NOTE_LINE_HEIGHT = 16
 const SMALL_PX = CAUSE_BOARD.fontPxMin
@@ -40,18 +40,18 @@ export interface ScenePicture extends Pick<CauseScene, 'title' | 'outcome' | 'no
 
 interface Layout {
   cellHeight: number
-  tearY: number
+  partitionY: number
   yOf(this: void, node: NodeId): number
 }
 
 function layoutOf({ upper, lower }: RowOrder): Layout {
   const nodes = [...upper, ...lower]
-  const gap = lower.length > 0 ? TEAR_HEIGHT : 0
+  const gap = lower.length > 0 ? PARTITION_LINE_HEIGHT : 0
   const space = CAUSE_BOARD.height - HEADER_HEIGHT - FOOTER_HEIGHT - gap
   const rowHeight = Math.min(ROW_HEIGHT_MAX, space / nodes.length)
   return {
     cellHeight: rowHeight - 6,
-    tearY: HEADER_HEIGHT + upper.length * rowHeight + gap / 2,
+    partitionY: HEADER_HEIGHT + upper.length * rowHeight + gap / 2,
     yOf: node => HEADER_HEIGHT + (nodes.indexOf(node) + 0.5) * rowHeight + (lower.includes(node) ? gap : 0),
   }
 }
@@ -144,10 +144,10 @@ function drawOutcome(outcome: NonNullable<CauseScene['outcome']>, { yOf, cellHei
 }
 
 /** Draws a message's path from a node to the partition, where a cross ends it. */
-function drawBlocked(node: NodeId, { yOf, tearY }: Layout): BoardMark {
+function drawBlocked(node: NodeId, { yOf, partitionY }: Layout): BoardMark {
   const left = CELLS.left + CELLS.width + 2
   const [x, y] = [left + 8, yOf(node)]
-  const endY = tearY + (y < tearY ? -18 : 18)
+  const endY = partitionY + (y < partitionY ? -18 : 18)
   const path: Point[] = [
     [left, y],
     [x, y],
@@ -178,13 +178,13 @@ const isSplit = ({ link }: GlobalState, { upper, lower }: RowOrder): boolean =>
   )
 
 /** Draws the partition as a solid zigzag band, which is visible from the back of a room. */
-function horizontalTear(): Shape[] {
+function horizontalPartitionLine(): Shape[] {
   const edge = (y: number): Point[] =>
-    Array.from({ length: TEAR.corners + 1 }, (_, n) => [
-      (n / TEAR.corners - 0.5) * CAUSE_BOARD.width,
-      y + (n % 2 === 0 ? -TEAR.amplitude : TEAR.amplitude),
+    Array.from({ length: PARTITION_LINE.corners + 1 }, (_, n) => [
+      (n / PARTITION_LINE.corners - 0.5) * CAUSE_BOARD.width,
+      y + (n % 2 === 0 ? -PARTITION_LINE.amplitude : PARTITION_LINE.amplitude),
     ])
-  const outline = [...edge(-TEAR.thickness / 2), ...edge(TEAR.thickness / 2).toReversed()]
+  const outline = [...edge(-PARTITION_LINE.thickness / 2), ...edge(PARTITION_LINE.thickness / 2).toReversed()]
   return [polygon(outline, { fill: 'ink', stroke: 'fault', strokeWidth: 2.5 })]
 }
 
@@ -220,7 +220,9 @@ export function drawScene(picture: ScenePicture, t: CauseText): Board {
     summary: summaryOf(picture, t),
     marks: [
       mark('columns', [0, HEADER_HEIGHT / 2], headings),
-      ...(isSplit(state, order) ? [mark('tear', [CAUSE_BOARD.width / 2, layout.tearY], horizontalTear())] : []),
+      ...(isSplit(state, order)
+        ? [mark('tear', [CAUSE_BOARD.width / 2, layout.partitionY], horizontalPartitionLine())]
+        : []),
       ...rowMarks,
       ...(outcome === undefined ? [] : drawOutcome(outcome, layout)),
       ...(blocked === undefined ? [] : [drawBlocked(blocked, layout)]),

@@ -88,7 +88,7 @@ export function buildCauseStory(mission: Mission, cause: TracedCause, language: 
     { step: 'decision' as const, ...explanation.decision },
     { step: 'effect' as const, ...explanation.effect },
   ].toSorted((a, b) => a.fact.n - b.fact.n)
-  // The fault comes first, so that the tear is where its sentence says.
+  // The fault comes first, so that the partition line is where its sentence says.
   const order = rowOrderOf(
     [...scenes.filter(({ step }) => step === 'fault'), ...scenes].map(({ fact }) => cause.stateAt(fact)),
     cause.node,

@@ -50,8 +50,8 @@ export type CardShape =
   | { kind: 'icon'; at: Point; name: 'clock' | 'disk' | 'cross'; size: number }
   | { kind: 'fog'; at: Point; width: number; height: number; clearings: readonly Clearing[] }
   | { kind: 'hatch'; at: Point; width: number; height: number }
-  | { kind: 'tear'; x: number; top: number; bottom: number }
-  | { kind: 'tear-ring'; at: Point; radius: number }
+  | { kind: 'partition-line'; x: number; top: number; bottom: number }
+  | { kind: 'partition-ring'; at: Point; radius: number }
 
 export const node = (at: Point, glyph: string, style: NodeStyle = {}): CardShape => ({
   kind: 'node',
@@ -97,13 +97,13 @@ export const hatch = (at: Point, width: number, height: number): CardShape => ({
 
 /** Draws a vertical partition, by default through the whole picture. */
 export const partitionLine = (x: number, top = 12, bottom = CANVAS.height + 10): CardShape => ({
-  kind: 'tear',
+  kind: 'partition-line',
   x,
   top,
   bottom,
 })
 
-export const partitionRing = (at: Point, radius: number): CardShape => ({ kind: 'tear-ring', at, radius })
+export const partitionRing = (at: Point, radius: number): CardShape => ({ kind: 'partition-ring', at, radius })
 
 /** Text in three levels of emphasis: `heading`, `label` and `note`. */
 export const heading = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>

@@ -105,7 +105,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view', () => {
     const partitionText = await page.locator('.stage-twin li', { hasText: 'Partition:' }).textContent()
     // Two nodes are left of the line and three are right of it.
     expect(partitionText).toMatch(/^Partition: (A E from B C D|B C D from A E), partition at \d:\d\d, heals in 0:\d\d$/)
-    await page.locator('.cluster-row .mini-tear').waitFor()
+    await page.locator('.cluster-row .mini-partition').waitFor()
     await page.getByRole('button', { name: 'Stop: Partition' }).click()
     await page.getByText('No fault is active').waitFor()
 

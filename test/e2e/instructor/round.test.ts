@@ -56,7 +56,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view during a round', () 
     const stop = page.getByRole('button', { name: 'Stop all faults' })
     expect(await stop.count()).toBe(0)
     for (const name of [/^Partition/, /^Crash/, /^Delay/]) await page.getByRole('button', { name }).click()
-    await expect.poll(() => page.locator('.cluster-row .mini-tear').count()).toBe(2)
+    await expect.poll(() => page.locator('.cluster-row .mini-partition').count()).toBe(2)
     for (const key of ['1', '2']) {
       await page.keyboard.press(key)
       await expect.poll(() => page.locator('.stage-fault b').allTextContents()).toEqual(['Delay', 'Crash'])

@@ -156,7 +156,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await instructorView.getByRole('button', { name: 'One more minute' }).click()
     await projector.locator('.projector-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
     await setSpeed(instructorView, 4)
-    await instructorView.locator('.mini-tear').waitFor()
+    await instructorView.locator('.mini-partition').waitFor()
     await instructorView.locator('.frame-step', { hasText: 'next: Debrief' }).waitFor()
     await shoot('round')
     await instructorView.locator('.stage-head', { hasText: /1:[45]\d/ }).waitFor()

@@ -137,8 +137,8 @@ describe.skipIf(isMissing('chromium'))('the replay in projector mode', () => {
     await page.locator('.replay-branch').waitFor()
     await keyboard.press('n')
     // A resumes in the fork but not in the original, so their next facts differ.
-    await expect.poll(() => page.locator('.fact-list .is-parting.is-current').innerText()).toContain('A')
-    expect(await page.locator('.fact-list .is-parting').count()).toBe(2)
+    await expect.poll(() => page.locator('.fact-list .is-divergence.is-current').innerText()).toContain('A')
+    expect(await page.locator('.fact-list .is-divergence').count()).toBe(2)
     expect(await page.locator('.replay-branch button.button:visible').count()).toBe(0)
     await fits(page)
     await keyboard.press('Escape')

@@ -58,9 +58,9 @@ describe.skipIf(isMissing('chromium'))('what-if and causal knowledge', () => {
     // The first difference is highlighted in both fact lists and on the timeline.
     await page.keyboard.press('n')
     await expect
-      .poll(() => page.locator('.fact-list .is-parting').getByRole('img', { name: 'First difference' }).count())
+      .poll(() => page.locator('.fact-list .is-divergence').getByRole('img', { name: 'First difference' }).count())
       .toBe(2)
-    const [original = '', forked = ''] = await page.locator('.fact-list .is-parting').allInnerTexts()
+    const [original = '', forked = ''] = await page.locator('.fact-list .is-divergence').allInnerTexts()
     expect(original).not.toBe(forked)
     expect(await page.locator('.timeline-parts').getAttribute('aria-label')).toMatch(/^They diverge at /)
     expect(await findAxeViolations(page)).toEqual([])

@@ -8,10 +8,10 @@ import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import type { CardOption, Situation } from '#shared/sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 
 /** Returns whether a correct node could choose this option, or one of the options that it leads to. */
-export function isOptionAllowed(mission: Mission, self: Self, { event }: Situation, option: CardOption): boolean {
+export function isOptionAllowed(mission: Mission, self: Self, { event }: Situation, option: DecisionOption): boolean {
   if (option.choice === 'wait') return mission.protocol.allows(self, event, 'nothing')
   return actionsOf([option]).some(action => mission.protocol.allows(self, event, completeAction(mission, self, action)))
 }

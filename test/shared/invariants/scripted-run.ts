@@ -176,7 +176,7 @@ function scriptedMission(
       describeMessage: () => '',
       describeRequest: () => '',
       describeReply: () => '',
-      badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
+      badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: '' }),
     },
     play: EMPTY_PLAY,
     faults: {

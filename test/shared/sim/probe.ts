@@ -179,7 +179,7 @@ export const probe: Mission<Probe> = {
     describeMessage: () => '',
     describeRequest: () => '',
     describeReply: () => '',
-    badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
+    badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: '' }),
   },
   play: EMPTY_PLAY,
   faults: {

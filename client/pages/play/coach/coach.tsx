@@ -18,7 +18,7 @@ import { createPacketAnimations } from '../../../model/student/packet-animations
 import { missionName } from '../../../localized/course.ts'
 import { texts } from '../../../texts/coach.ts'
 import { DecisionCard, EventGlyph } from '../round/decision-card.tsx'
-import type { DecisionOption } from '../round/decision-card.tsx'
+import type { DecisionButton } from '../round/decision-card.tsx'
 import { PlayLayout } from '../round/play-layout.tsx'
 import './coach.css'
 
@@ -42,8 +42,8 @@ function remarkOf(prepared: PreparedLesson, { undoneIds, frameIndex }: LessonPro
   return { ...(lesson.introduction ?? introduction), icon: 'down', prompt: texts.choose }
 }
 
-function optionsOf({ lesson, situation }: PreparedLesson, { undoneIds, frameIndex }: LessonProgress): DecisionOption[] {
-  const stateOf = (id: string): NonNullable<DecisionOption['state']> => {
+function optionsOf({ lesson, situation }: PreparedLesson, { undoneIds, frameIndex }: LessonProgress): DecisionButton[] {
+  const stateOf = (id: string): NonNullable<DecisionButton['state']> => {
     if (undoneIds.includes(id)) return lesson.otherOptions[id]?.isDetour ? 'spent' : 'crossed'
     return frameIndex !== null && id === lesson.rightOption ? 'spent' : 'rest'
   }

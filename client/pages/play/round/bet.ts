@@ -7,14 +7,14 @@ import { createBetScheduler } from '../../../model/student/bets.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
-import type { DecisionOption } from './decision-card.tsx'
+import type { DecisionButton } from './decision-card.tsx'
 
 /** A question that the student answers with a guess, and that is settled after the round. */
 interface OpenBet {
   key: string
   question: string
   note: string
-  options: DecisionOption[]
+  options: DecisionButton[]
   place(optionId: string): void
 }
 

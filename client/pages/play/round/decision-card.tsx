@@ -18,7 +18,7 @@ const PIPS_MAX = 40
 /** Longer facts, in characters, are set in smaller type so that the card keeps its size. */
 const LONG_FACTS_LENGTH = 64
 
-export interface DecisionOption {
+export interface DecisionButton {
   id: string
   label: string
   note?: string | undefined
@@ -46,7 +46,7 @@ export interface DecisionCardProps {
    */
   feedback?: { kind: 'alert' | 'done' | 'remark'; text: string; isSilent?: boolean } | null
   deadline?: { leftMs: number; totalMs: number } | null
-  options: readonly DecisionOption[]
+  options: readonly DecisionButton[]
   onPress: (id: string) => void
   /** Whether the number keys press the options. Default: true. */
   hasKeys?: boolean
@@ -87,7 +87,7 @@ function DeadlinePips({ deadline }: { deadline: { leftMs: number; totalMs: numbe
 const FEEDBACK_ICONS = { alert: 'halt', done: 'chosen', remark: 'speech' } as const
 const STATE_ICONS = { spent: 'chosen', crossed: 'cross' } as const
 
-const isPressable = ({ state = 'rest' }: DecisionOption): boolean => state === 'rest' || state === 'warned'
+const isPressable = ({ state = 'rest' }: DecisionButton): boolean => state === 'rest' || state === 'warned'
 
 /** Returns a guard against presses that were meant for earlier buttons, and whether it lets presses through by now. */
 function usePressGuard(buttons: string) {
@@ -106,7 +106,7 @@ function usePressGuard(buttons: string) {
 export function DecisionCard(props: DecisionCardProps) {
   const { cardKey, facts, rule, feedback = null, deadline = null, options, onPress, hasKeys = true } = props
   const { guard, isReady } = usePressGuard(JSON.stringify([cardKey, hasKeys, ...options.map(({ id }) => id)]))
-  const press = (option: DecisionOption, input: 'key' | 'touch'): void => {
+  const press = (option: DecisionButton, input: 'key' | 'touch'): void => {
     if (guard.accepts(input, performance.now()) && isPressable(option)) onPress(option.id)
   }
   useShortcutKeys(event => {

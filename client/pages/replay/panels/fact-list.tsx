@@ -55,7 +55,7 @@ export function FactList({
           return (
             <li
               key={n}
-              class={`${n === index ? 'is-current' : n > index ? 'is-ahead' : ''} ${fact.kind === 'violated' ? 'is-broken' : ''} ${n === divergingFact ? 'is-parting' : ''}`}
+              class={`${n === index ? 'is-current' : n > index ? 'is-ahead' : ''} ${fact.kind === 'violated' ? 'is-broken' : ''} ${n === divergingFact ? 'is-divergence' : ''}`}
               aria-current={n === index ? 'true' : undefined}
             >
               <button

@@ -37,7 +37,7 @@ const SHORTCUTS = {
     [null, 'play'],
     ['< >', 'speed'],
     ['← →', 'step'],
-    ['N', 'parting'],
+    ['N', 'divergence'],
     ['Esc', 'back'],
     ['P', 'leave'],
   ],

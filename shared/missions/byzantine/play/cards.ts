@@ -1,7 +1,7 @@
 // The decision cards of `byzantine`. A card says that a message has arrived, but only the board shows what it says.
 
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { draftOf, nextSuggestionOf, silentPlanOf } from '../lies.ts'
 import { allowedOrders, basisOf, canAccuse, canBetray, mustOrder, mustRelay, timers } from '../protocol.ts'
@@ -40,7 +40,7 @@ const orderOptions = (
   orders: readonly Order[],
   labels: Record<Order, string>,
   action: { kind: 'order' | 'relay' } | { kind: 'decide'; request: number },
-): CardOption<ByzantineTypes>[] =>
+): DecisionOption<ByzantineTypes>[] =>
   orders.map(order => ({ id: order, label: labels[order], choice: { ...action, order } }))
 
 const orderCard = (self: Self, t: Text): Card => ({
@@ -103,7 +103,7 @@ function mainSuspectOf(self: Self): NodeId | undefined {
 }
 
 function accuseCard(self: Self, t: Text): Card {
-  const option = (id: string, label: string, suspect: string): CardOption<ByzantineTypes> => ({
+  const option = (id: string, label: string, suspect: string): DecisionOption<ByzantineTypes> => ({
     id,
     label,
     choice: { kind: 'accuse', suspect },

@@ -30,7 +30,7 @@ function badge(self: Self, t: ViewText): NodeBadge {
   return {
     fill: decision === null ? 'empty' : 'full',
     isLeader: isCommander(self),
-    tab: '',
+    label: '',
     summary: t.summary(battle, decision),
   }
 }

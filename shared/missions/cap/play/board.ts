@@ -21,11 +21,11 @@ import {
   ellipse,
   mark,
   nodeMark,
+  partitionLine,
   polygon,
   polyline,
   rect,
   strong,
-  tear,
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
@@ -321,10 +321,10 @@ const NODE_STATE: { readonly [State in Share['state']]: NodeStyle['state'] } = {
   down: 'faulty',
 }
 
-/** Returns the tear of a partition, between `topY` and the bottom of the board. */
-function tearMarks({ left, columnWidth, bottomY }: Frame, { partitionAfter }: Picture, topY: number): BoardMark[] {
+/** Returns the partition line, between `topY` and the bottom of the board. */
+function partitionMarks({ left, columnWidth, bottomY }: Frame, { partitionAfter }: Picture, topY: number): BoardMark[] {
   if (partitionAfter === undefined) return []
-  return [mark('tear', [left + partitionAfter * columnWidth, (topY + bottomY) / 2], tear(bottomY - topY))]
+  return [mark('tear', [left + partitionAfter * columnWidth, (topY + bottomY) / 2], partitionLine(bottomY - topY))]
 }
 
 function summaryOf({ shares, balance, thread }: Picture, t: PlayText['board']): string {
@@ -365,7 +365,7 @@ export function drawPicture(
   return {
     summary: summaryOf(picture, t),
     marks: [
-      ...tearMarks(frame, picture, showsBank ? layout.zoneY : layout.amountY),
+      ...partitionMarks(frame, picture, showsBank ? layout.zoneY : layout.amountY),
       ...(showsBank ? bankMarks(frame, picture) : []),
       ...(showsChat ? chatMarks(frame, picture) : []),
       ...nodes,

@@ -1,7 +1,7 @@
 // The decision cards of `cap`: withdrawals, balances, reads of a thread with replies, and loans that are not automatic.
 
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import {
   balanceToReport,
@@ -26,7 +26,7 @@ import type { PlayText } from './en.ts'
 type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'rule' | 'options'>
 type CardText = PlayText['cards']
 
-const option = (kind: RequestStep, { n }: Request, label: string): CardOption<CapTypes> => ({
+const option = (kind: RequestStep, { n }: Request, label: string): DecisionOption<CapTypes> => ({
   id: kind,
   label,
   choice: { kind, request: n },

@@ -78,6 +78,6 @@ export const createView = ({ view: t, facts, stored, wrongMoves }: CapText): Vie
   describeWrongMove: (move: FactOf<'acted', CapFactTypes>) => describeWrongMove(move, wrongMoves),
   badge({ disk }, { id }) {
     const share = localShare({ id, disk })
-    return { fill: 'empty', isLeader: false, tab: String(share), summary: t.share(share) }
+    return { fill: 'empty', isLeader: false, label: String(share), summary: t.share(share) }
   },
 })

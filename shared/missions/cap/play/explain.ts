@@ -24,7 +24,7 @@ import {
 import type { Action, CapTypes, Request } from '../state.ts'
 import { drawPicture } from './board.ts'
 import type { PlayText } from './en.ts'
-import { chainTo, heldIdsOf, knownPicture, requestOnCard } from './picture.ts'
+import { chainTo, heldIdsOf, knownPicture, requestOnDecisionCard } from './picture.ts'
 import type { Picture, Share } from './picture.ts'
 import { offeredLender } from './cards.ts'
 
@@ -290,7 +290,7 @@ export function explainDecision(
   const request =
     action !== 'nothing' && 'request' in action
       ? self.requests.find(({ n }) => n === action.request)
-      : requestOnCard(situation)
+      : requestOnDecisionCard(situation)
   const decision = { ...reviewed, request }
   const draw = (picture: Picture) => drawPicture(picture, { size: COMPACT_BOARD, names }, t)
   const known = knownPicture(self, request, t)

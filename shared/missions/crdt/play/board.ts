@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, strong, tear, text } from '../../../sim/model/view/shapes.ts'
+import { mark, nodeMark, partitionLine, strong, text } from '../../../sim/model/view/shapes.ts'
 import { includesTag, isSameTag, maxVector, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import { earlierVerdict, openQuestion, questionsOf } from '../protocol.ts'
@@ -262,7 +262,7 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
       mark('title', [size.width / 2, 34 * scale], [text([0, 0], title, titleFont)]),
       ...(partitionAfter === undefined
         ? []
-        : [mark('partition', [xOf(partitionAfter), 180 * scale], tear(230 * scale))]),
+        : [mark('partition', [xOf(partitionAfter), 180 * scale], partitionLine(230 * scale))]),
       ...columns,
     ],
   }

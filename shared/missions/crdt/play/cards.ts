@@ -1,6 +1,6 @@
 // The decision cards of `crdt`: one for the open question of the merge, and one for each request that needs a decision.
 
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { tagName } from '../or-set.ts'
 import { isReadable, openQuestion, questionKey } from '../protocol.ts'
@@ -43,7 +43,7 @@ function mergeCards(self: Self, { cards: t }: PlayText): Situation<CrdtTypes>[] 
 
 function requestCards(self: Self, request: Request, { cards: t }: PlayText): Situation<CrdtTypes>[] {
   const { n, operation } = request
-  const option = (kind: Action['kind'], label: string): CardOption<CrdtTypes> => ({
+  const option = (kind: Action['kind'], label: string): DecisionOption<CrdtTypes> => ({
     id: kind,
     label,
     choice: { kind, request: n },

@@ -30,7 +30,7 @@ function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }
   return {
     fill: queued === 0 ? 'empty' : 'third',
     isLeader: false,
-    tab: queued === 0 ? '' : String(queued),
+    label: queued === 0 ? '' : String(queued),
     summary: t.list(itemsOf(disk).filter(item => stateOf(disk, item).tags.length > 0)),
   }
 }

@@ -1,7 +1,7 @@
 // The decision cards of `election`: a client's request, a RequestVote, the node's own candidacy, and a silent leader.
 
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
@@ -18,7 +18,7 @@ import type { ElectionTypes, Message, Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 
 type Card = Situation<ElectionTypes>
-type Option = CardOption<ElectionTypes>
+type Option = DecisionOption<ElectionTypes>
 type CardText = PlayText['cards']
 
 /** After this many heartbeat intervals of silence, a follower is asked whether to start an election. */

@@ -5,7 +5,16 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, nodeRadius, polyline, rect, strong, tear, text } from '../../../sim/model/view/shapes.ts'
+import {
+  mark,
+  nodeMark,
+  nodeRadius,
+  partitionLine,
+  polyline,
+  rect,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import type { PlayText } from './en.ts'
 import { pennant } from './pennant.ts'
 
@@ -116,11 +125,11 @@ export function drawCluster(
       ],
     )
   })
-  const tearHeight = baseY - 20
+  const partitionHeight = baseY - 20
   const partition =
     partitionAfter === undefined
       ? []
-      : [mark('partition', [xOf(partitionAfter - 0.5), baseY - tearHeight / 2], tear(tearHeight))]
+      : [mark('partition', [xOf(partitionAfter - 0.5), baseY - partitionHeight / 2], partitionLine(partitionHeight))]
   return {
     summary: [
       ...members.map(({ id, term, isLeader = false, fault }) =>

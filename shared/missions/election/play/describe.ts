@@ -95,7 +95,7 @@ function badge(
         : state.disk.votedFor === null
           ? t.follower
           : t.votedForBadge(state.disk.votedFor)
-  return { fill: ROLE_FILL[role], isLeader: role === 'leader', tab: `T${state.disk.term}`, summary }
+  return { fill: ROLE_FILL[role], isLeader: role === 'leader', label: `T${state.disk.term}`, summary }
 }
 
 export const createView = ({ view: t, facts, wrongMove }: ElectionText): ViewDefinition<ElectionTypes> => ({

@@ -3,7 +3,7 @@
 
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import {
   awaitsAdmission,
@@ -20,7 +20,7 @@ import type { Charge, ExactlyOnceTypes, Message, Self } from '../state.ts'
 import type { PlayText } from './en.ts'
 
 type Card = Situation<ExactlyOnceTypes>
-type Option = CardOption<ExactlyOnceTypes>
+type Option = DecisionOption<ExactlyOnceTypes>
 type CardText = PlayText['cards']
 
 const option = (label: string, choice: Extract<Option['choice'], { kind: string }>): Option => ({

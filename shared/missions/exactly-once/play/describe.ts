@@ -43,9 +43,9 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
 
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
 function badge(memory: Partial<ExactlyOnceTypes['memory']>, self: Self, t: ViewText): NodeBadge {
-  if (!isBank(self)) return { fill: 'empty', isLeader: false, tab: '', summary: t.peerRole.till }
+  if (!isBank(self)) return { fill: 'empty', isLeader: false, label: '', summary: t.peerRole.till }
   const queueLength = memory.queue?.length ?? 0
-  return { fill: 'full', isLeader: false, tab: String(queueLength), summary: t.bankBadge(queueLength) }
+  return { fill: 'full', isLeader: false, label: String(queueLength), summary: t.bankBadge(queueLength) }
 }
 
 /** Describes a fact together with what the bank's ledger held, or returns null if the ledger is irrelevant to it. */

@@ -10,11 +10,11 @@ import {
   mark,
   nodeMark,
   packet,
+  partitionLine,
   polygon,
   polyline,
   rect,
   strong,
-  tear,
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
@@ -287,7 +287,7 @@ export function drawStories(picture: StoryPicture, frame: Frame, t: PlayText): B
   const isLedgerNamed = (stories[0]?.entries?.length ?? ENTRY_COUNT_MAX) < ENTRY_COUNT_MAX
   const nameY = middle - ((stories.length - 1) / 2) * step + ledger.entryHeight * 0.6
   const ledgerName = text([0, 0], t.board.ledgerName, { sizePx: frame.size.fontPxMin })
-  const tearAt: Point = [rows.left + rows.padding + link.width * 0.88, middle + rows.titlePx * 0.7]
+  const partitionAt: Point = [rows.left + rows.padding + link.width * 0.88, middle + rows.titlePx * 0.7]
   const headlineX = frame.size.isCompact ? frame.size.width / 2 : rows.left
   const headlineFont = { ...strong(headline.px), ...(!frame.size.isCompact && { anchor: 'start' as const }) }
   const describe = ({ kind, entries }: Story): string =>
@@ -302,7 +302,7 @@ export function drawStories(picture: StoryPicture, frame: Frame, t: PlayText): B
       ...(isLedgerNamed
         ? [mark('ledger name', [rows.left + ledger.left + ledger.width / 2, nameY], [ledgerName])]
         : []),
-      ...(picture.faults?.isPartitioned === true ? [mark('partition', tearAt, tear(height * 0.38))] : []),
+      ...(picture.faults?.isPartitioned === true ? [mark('partition', partitionAt, partitionLine(height * 0.38))] : []),
       ...nodeMarks(picture, frame, t),
     ],
   }

@@ -95,7 +95,7 @@ function badge(memory: Partial<HeartbeatTypes['memory']>, t: ViewText): NodeBadg
   return {
     fill: suspected.length === 0 ? 'empty' : 'third',
     isLeader: false,
-    tab: suspected.length === 0 ? '' : `?${suspected.join('')}`,
+    label: suspected.length === 0 ? '' : `?${suspected.join('')}`,
     summary: summarize(suspected, t),
   }
 }

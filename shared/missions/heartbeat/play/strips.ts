@@ -9,11 +9,11 @@ import {
   mark,
   nodeMark,
   nodeRadius,
+  partitionLine,
   polyline,
   rect,
   strong,
   tag,
-  tear,
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
@@ -145,7 +145,7 @@ function drawPeer(self: Self, peer: NodeId, layout: Layout, options: StripOption
   const belief: NodeStyle['state'] = suspects(self, peer) ? 'suspected' : 'known'
   const state = cause === 'crashed' || cause === 'paused' ? 'faulty' : belief
   return [
-    ...(cause === 'cut' ? [mark(`partition ${peer}`, [layout.now, at[1]], tear(layout.pitch))] : []),
+    ...(cause === 'cut' ? [mark(`partition ${peer}`, [layout.now, at[1]], partitionLine(layout.pitch))] : []),
     ...(peer === focus ? [mark('focus', at, corners(nodeRadius(size) + (size.isCompact ? 2 : 3)))] : []),
     nodeMark(peer, at, options, { state, nameSide: 'right' }),
   ]

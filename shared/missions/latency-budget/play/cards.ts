@@ -2,7 +2,7 @@
 // queued nor rejected.
 
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import {
   BUSY_USEFUL_WITHIN_MS,
@@ -35,7 +35,7 @@ function needsDecision(self: Self, request: PageRequest): boolean {
 
 function pageCard(self: Self, request: PageRequest, t: CardText): Card {
   const { page, hedgeDelayMs, giveUpDelayMs } = request.operation
-  const option = (kind: Action['kind'], label: string): CardOption<LatencyBudgetTypes> => ({
+  const option = (kind: Action['kind'], label: string): DecisionOption<LatencyBudgetTypes> => ({
     id: kind,
     label,
     choice: { kind, request: request.n },

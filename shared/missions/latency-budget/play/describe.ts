@@ -56,7 +56,7 @@ function badge(memory: Partial<LatencyBudgetTypes['memory']>, self: Self, t: Vie
   return {
     fill: queueFill(length, queueLimit(self)),
     isLeader: false,
-    tab: length === 0 ? '' : String(length),
+    label: length === 0 ? '' : String(length),
     summary: t.queueStatus(isStalled(self), length, queueLimit(self)),
   }
 }

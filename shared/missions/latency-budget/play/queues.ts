@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arrow, mark, nodeMark, polyline, rect, strong, tear, text } from '../../../sim/model/view/shapes.ts'
+import { arrow, mark, nodeMark, partitionLine, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Self } from '../state.ts'
 import { labelWithin } from './axis.ts'
 import type { PlayText } from './en.ts'
@@ -117,7 +117,7 @@ export function drawQueues(picture: QueuesPicture, context: Pick<BoardContext, '
     ...columns,
   ]
   if (partitionAfter !== undefined)
-    marks.push(mark('partition', [xOf(partitionAfter - 0.5), size.height / 2], tear(size.height - 8)))
+    marks.push(mark('partition', [xOf(partitionAfter - 0.5), size.height / 2], partitionLine(size.height - 8)))
   if (rejected !== undefined) {
     const [fromX, toX] = [xOfNode(ownId), xOfNode(rejected)]
     const label = text([(fromX + toX) / 2, size.fontPxMin], 'BUSY', strong(size.fontPxMin, 'accent-ink'))

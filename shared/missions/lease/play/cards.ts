@@ -3,7 +3,7 @@
 
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import {
@@ -29,7 +29,7 @@ import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Se
 import type { PlayText } from './en.ts'
 
 type Card = Situation<LeaseTypes>
-type Option = CardOption<LeaseTypes>
+type Option = DecisionOption<LeaseTypes>
 type CardText = PlayText['cards']
 
 /** A worker that waits for the lock is asked whether to go on waiting after this long, and then at each interval. */

@@ -55,7 +55,7 @@ export const createView = ({ view: t, facts, describeWrongMove }: LeaseText): Vi
     return {
       fill: role !== 'worker' ? 'third' : token === 0 ? 'empty' : 'full',
       isLeader: false,
-      tab: token === 0 ? '' : String(token),
+      label: token === 0 ? '' : String(token),
       summary: token === 0 ? t.role[role] : t.roleWithToken[role](token),
     }
   },

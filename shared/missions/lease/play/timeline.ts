@@ -5,7 +5,17 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arrow, line, mark, nodeMark, packet, rect, strong, tear, text } from '../../../sim/model/view/shapes.ts'
+import {
+  arrow,
+  line,
+  mark,
+  nodeMark,
+  packet,
+  partitionLine,
+  rect,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import type { PlayText } from './en.ts'
 
 type Context = Pick<BoardContext, 'size' | 'names'>
@@ -85,7 +95,7 @@ export function drawTimeline({ ownId, lanes, write }: Timeline, context: Context
           ...(heading === undefined ? [] : [text([left, -barPx / 2 - 0.6 * fontPx], heading, headingFont)]),
         ],
       ),
-      ...(fault === 'partitioned' ? [mark(`tear ${id}`, [left - 8, y], tear(24))] : []),
+      ...(fault === 'partitioned' ? [mark(`tear ${id}`, [left - 8, y], partitionLine(24))] : []),
       nodeMark(id, [nodeX, y], context, {
         state: isDown ? 'faulty' : ownState,
         nameSide: 'left',

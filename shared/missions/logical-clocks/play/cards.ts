@@ -2,7 +2,7 @@
 
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { Level, PendingRequest } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
@@ -103,7 +103,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   const pair = pairToCompare(self)
   if (pair === null) return []
   const [left, right] = inSeatOrder(pair)
-  const before = (id: string, earlier: Entry, later: Entry): CardOption<LogicalClocksTypes> => ({
+  const before = (id: string, earlier: Entry, later: Entry): DecisionOption<LogicalClocksTypes> => ({
     id,
     label: t.before(earlier.id, later.id),
     choice: { kind: 'answer', request: n, relation: earlier === pair[0] ? 'before' : 'after' },

@@ -88,7 +88,7 @@ export const createView = ({
     return {
       fill: 'empty',
       isLeader: false,
-      tab: clock === 0 ? '' : `L${clock}`,
+      label: clock === 0 ? '' : `L${clock}`,
       summary: t.logLength(disk.log.length),
     }
   },

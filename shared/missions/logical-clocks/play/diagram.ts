@@ -5,7 +5,17 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { circle, mark, nodeMark, polyline, rect, strong, tag, tear, text } from '../../../sim/model/view/shapes.ts'
+import {
+  circle,
+  mark,
+  nodeMark,
+  partitionLine,
+  polyline,
+  rect,
+  strong,
+  tag,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import { compareVectors } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { CausalRelation, Delivery, Entry } from '../state.ts'
@@ -381,7 +391,7 @@ function answerMarks(scene: Scene): BoardMark[] {
 function partitionMarks({ diagram: { partitionAfter }, layout: { nodeX, size, yOf } }: Scene): BoardMark[] {
   if (partitionAfter === undefined) return []
   const left = nodeX + 20
-  const horizontal = tear(size.width - left - 4).map(shape =>
+  const horizontal = partitionLine(size.width - left - 4).map(shape =>
     shape.kind === 'path' ? { ...shape, points: shape.points.map(([x, y]): Point => [y, x / 2]) } : shape,
   )
   return [mark('partition', [(left + size.width) / 2, yOf(partitionAfter - 0.5)], horizontal)]

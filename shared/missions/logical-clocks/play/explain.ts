@@ -149,9 +149,10 @@ function explainOtherStep(decision: Decision, t: PlayText): Draft {
   const { debrief } = t
   const kind = kindOf(action)
   const event = situation?.event
-  const requestOnCard = event?.on === 'request' ? event.request : undefined
+  const requestOnDecisionCard = event?.on === 'request' ? event.request : undefined
   const request =
-    self.requests.find(({ n }) => action !== 'nothing' && 'request' in action && n === action.request) ?? requestOnCard
+    self.requests.find(({ n }) => action !== 'nothing' && 'request' in action && n === action.request) ??
+    requestOnDecisionCard
   const isPlacing = request?.operation.kind === 'place'
   const timestamp = isPlacing ? nextTimestamp(self, sessionOf(request.operation)?.timestamp) : self.disk.timestamp
   const picture = ownClockPicture(self, t)

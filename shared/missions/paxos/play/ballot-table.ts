@@ -7,7 +7,7 @@ import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { arrow, centredRect, grip, line, mark, nodeMark, packet, rect } from '../../../sim/model/view/shapes.ts'
-import { strong, tag, tear, text } from '../../../sim/model/view/shapes.ts'
+import { partitionLine, strong, tag, text } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { proposerOf } from '../protocol.ts'
 import type { Gate, Proposal, ProposerRequest } from '../state.ts'
@@ -246,7 +246,9 @@ function dividerMarks({ majority, partitionAfter }: BallotTable, layout: Layout,
     marks.push(mark('majority', [left + pitch * majority, labelY], [divider, label]))
   }
   if (partitionAfter !== undefined)
-    marks.push(mark('partition', [left + pitch * partitionAfter, (top + setBottom) / 2], tear(setBottom - top)))
+    marks.push(
+      mark('partition', [left + pitch * partitionAfter, (top + setBottom) / 2], partitionLine(setBottom - top)),
+    )
   return marks
 }
 

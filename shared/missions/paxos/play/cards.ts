@@ -2,7 +2,7 @@
 // response. As a proposer, they get one for each client: which value to propose, whether to retry, or whether to reply.
 
 import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
@@ -47,7 +47,7 @@ function acceptorCard(self: Self, { n, from }: InboxMessage<Message>, request: P
 
 function proposeCard(self: Self, { n, operation }: ClientRequest, attempt: BallotAttempt, t: CardText): Card {
   const promiseCount = Object.keys(attempt.promises).length
-  const proposeOption = (value: Gate): CardOption<PaxosTypes> => ({
+  const proposeOption = (value: Gate): DecisionOption<PaxosTypes> => ({
     id: value,
     label: t.propose(value),
     choice: { kind: 'propose', request: n, value },

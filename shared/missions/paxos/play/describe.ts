@@ -21,7 +21,7 @@ function badge({ acceptorStates }: Disk, self: Self, t: ViewText): NodeBadge {
   return {
     fill: latest === undefined ? 'empty' : latest.accepted === null ? 'third' : 'full',
     isLeader: false,
-    tab: latest === undefined ? '' : String(latest.promisedBallot),
+    label: latest === undefined ? '' : String(latest.promisedBallot),
     summary: t.badge(latest ?? null),
     quorumSize: majority(self),
     recentItems: acceptorStates

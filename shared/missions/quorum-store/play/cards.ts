@@ -1,6 +1,6 @@
 // The decision cards of `quorum-store`: one for each request that the node coordinates.
 
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import {
   activeRequests,
@@ -18,7 +18,7 @@ type Card = Pick<Situation<QuorumStoreTypes>, 'facts' | 'rule' | 'options'>
 function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
   const { operation } = request
   const { key, readQuorum, writeQuorum } = operation
-  const option = (kind: Action['kind'], label: string): CardOption<QuorumStoreTypes> => ({
+  const option = (kind: Action['kind'], label: string): DecisionOption<QuorumStoreTypes> => ({
     id: kind,
     label,
     choice: { kind, request: request.n },

@@ -59,7 +59,7 @@ function badge(
   return {
     fill: count === 0 ? 'empty' : 'third',
     isLeader: false,
-    tab: count === 0 ? '' : String(count),
+    label: count === 0 ? '' : String(count),
     summary: t.holds(key, value, version[0]),
     quorumSize: Math.max(readQuorum, writeQuorum),
   }

@@ -11,12 +11,12 @@ import {
   grip,
   mark,
   nodeMark,
+  partitionLine,
   polygon,
   polyline,
   rect,
   strong,
   tag,
-  tear,
   text,
 } from '../../../sim/model/view/shapes.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
@@ -219,7 +219,7 @@ function overlapMarks([a, b]: readonly Quorum[], layout: Layout, t: PlayText): B
 
 function partitionMarks({ partitionAfter }: QuorumPicture, { xOf, edges: [top, bottom] }: Layout): BoardMark[] {
   if (partitionAfter === undefined) return []
-  return [mark('partition', [xOf(partitionAfter - 0.5), (top + bottom) / 2 + 10], tear(bottom - top - 30))]
+  return [mark('partition', [xOf(partitionAfter - 0.5), (top + bottom) / 2 + 10], partitionLine(bottom - top - 30))]
 }
 
 function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {

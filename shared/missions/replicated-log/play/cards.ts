@@ -2,7 +2,7 @@
 // help level L2, client requests have cards too.
 
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
 import { waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
@@ -27,7 +27,7 @@ import type { Action, AppendMessage, Operation, ReplicatedLogTypes, RequestVote,
 import type { PlayText } from './en.ts'
 
 type LogSituation = Situation<ReplicatedLogTypes>
-type Option = CardOption<ReplicatedLogTypes>
+type Option = DecisionOption<ReplicatedLogTypes>
 type Card = Pick<LogSituation, 'facts' | 'rule' | 'options'>
 type CardText = PlayText['cards']
 

@@ -71,7 +71,7 @@ function badge({ disk, memory }: { disk: Disk; memory: Partial<Memory> }, t: Vie
   return {
     fill: ROLE_FILL[role],
     isLeader: role === 'leader',
-    tab: `T${disk.term}`,
+    label: `T${disk.term}`,
     summary: t.badge(role, disk.log.length),
     recentItems: disk.log.slice(omitted).map(({ term }, offset) => {
       const index = omitted + offset + 1

@@ -12,12 +12,12 @@ import {
   mark,
   nodeMark,
   nodeRadius,
+  partitionLine,
   polygon,
   polyline,
   rect,
   strong,
   tag,
-  tear,
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
@@ -277,8 +277,8 @@ function highlightMarks({ highlight }: LogGrid, layout: Layout): BoardMark[] {
 function partitionMarks({ partitionAfter }: LogGrid, { size, yOf, gapY }: Layout): BoardMark[] {
   if (partitionAfter === undefined) return []
   const y = partitionAfter === 1 ? gapY : (yOf(partitionAfter - 1) + yOf(partitionAfter)) / 2
-  // The tear is turned on its side and narrowed, to fit between two rows.
-  const shapes = tear(size.width - 8).map(shape =>
+  // The partition line is turned on its side and narrowed, to fit between two rows.
+  const shapes = partitionLine(size.width - 8).map(shape =>
     shape.kind === 'path'
       ? { ...shape, points: shape.points.map(([across, along]) => [along, across / 2] as const) }
       : shape,

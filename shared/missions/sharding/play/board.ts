@@ -12,10 +12,10 @@ import {
   client,
   mark,
   nodeMark,
+  partitionLine,
   polyline,
   rect,
   strong,
-  tear,
   text,
 } from '../../../sim/model/view/shapes.ts'
 import { LOAD_WINDOW_MS } from '../protocol.ts'
@@ -163,12 +163,12 @@ function peerMarks(scene: Scene, peer: PeerPicture): BoardMark[] {
   ].concat(peerShardMarks(scene, peer, boxWidth))
 }
 
-function tearMarks(scene: Scene): BoardMark[] {
+function partitionMarks(scene: Scene): BoardMark[] {
   const { partitionAfter } = scene.picture
   if (partitionAfter === undefined) return []
   const { left, statusY } = scene.layout.peers
   const x = Math.max(10, left + partitionAfter * columnWidth(scene))
-  return [mark('partition', [x, statusY / 2 + 4], tear(statusY))]
+  return [mark('partition', [x, statusY / 2 + 4], partitionLine(statusY))]
 }
 
 // The key space
@@ -443,7 +443,7 @@ function drawMarks(picture: ShardPicture, context: Scene['context'], t: BoardTex
     ...picture.slots.flatMap(slot => slotMarks(scene, slot)),
     ...picture.peers.flatMap(peer => peerMarks(scene, peer)),
     ...highlightMarks(scene),
-    ...tearMarks(scene),
+    ...partitionMarks(scene),
     ...picture.slots.flatMap(slot => transferMarks(scene, slot)),
     ...queueMarks(scene),
     ownNodeMark(scene),

@@ -1,7 +1,7 @@
 // The decision cards of `sharding`: an incoming shard, an outgoing one, whether to move a shard, and whom to help.
 
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import {
   acknowledgesMove,
@@ -26,7 +26,7 @@ import type { PlayText } from './en.ts'
 import { pendingMoves } from './picture.ts'
 
 type Card = Situation<ShardingTypes>
-type Option = CardOption<ShardingTypes>
+type Option = DecisionOption<ShardingTypes>
 type CardText = PlayText['cards']
 
 /** The load keeps changing, so a student who has chosen to wait is asked again after this long. */

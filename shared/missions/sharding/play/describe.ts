@@ -85,7 +85,7 @@ export const createView = ({ view: t, facts, evidence, wrongMoves }: ShardingTex
   badge: ({ disk: { shards } }) => ({
     fill: shards.length === 0 ? 'empty' : 'third',
     isLeader: false,
-    tab: shards.length === 0 ? '' : String(shards.length),
+    label: shards.length === 0 ? '' : String(shards.length),
     summary: t.shardList(shards.map(({ shardId }) => shardId)),
   }),
 })

@@ -1,7 +1,7 @@
 // The decision cards of `truetime`: a write's timestamp, its commit, and the answer to a read. A card names the
 // request, and leaves it to the board to show what decides it.
 
-import type { CardOption, Situation } from '../../../sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { answerWith, eventOf, isDue, tasksOf, versionAt, versionsOf } from '../queries.ts'
 import type { KnownVersion, OpenRead, Task } from '../queries.ts'
@@ -46,7 +46,7 @@ function cardFor(self: Self, task: Task, t: PlayText['cards']): Card {
       }
     case 'answer': {
       const { event, timestamp } = task
-      const answers = candidatesFor(self, task).map((version, index): CardOption<TrueTimeTypes> => ({
+      const answers = candidatesFor(self, task).map((version, index): DecisionOption<TrueTimeTypes> => ({
         id: index === 0 ? 'older' : 'newer',
         label: t.returnValue(key, version.value),
         choice: answerWith(task, version),

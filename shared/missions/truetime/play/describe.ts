@@ -50,13 +50,13 @@ function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): st
 
 /** Shows the node's uncertainty, so that a class can watch it grow. */
 function badge({ memory }: { memory: Partial<Self['memory']> }, self: Self, t: ViewText): NodeBadge {
-  if (isMaster(self)) return { fill: 'full', isLeader: false, tab: '', summary: t.master }
+  if (isMaster(self)) return { fill: 'full', isLeader: false, label: '', summary: t.master }
   // A crashed node's memory is an empty object.
   const interval = memory.bounds === undefined ? null : intervalNow(self)
   return {
     fill: interval === null || uncommittedWrites(self).length === 0 ? 'empty' : 'third',
     isLeader: false,
-    tab: '',
+    label: '',
     summary: interval === null ? t.unknown : `± ${uncertaintyOf(interval)} s`,
   }
 }

@@ -8,7 +8,7 @@ import type { CauseExplanation, TracedCause } from './cause.ts'
 import type { GlobalState } from './screen.ts'
 
 /** A button on a decision card. */
-export interface CardOption<S extends MissionTypes = MissionTypes> {
+export interface DecisionOption<S extends MissionTypes = MissionTypes> {
   /** Unique on its card, and the same in every language. */
   id: string
   label: string
@@ -18,7 +18,7 @@ export interface CardOption<S extends MissionTypes = MissionTypes> {
    * The action, a decision to wait, or further options that replace the card's, such as one per peer. If an action
    * lacks a field that is not filled in automatically, the page asks for it.
    */
-  choice: PartialAction<S> | 'wait' | { options: readonly CardOption<S>[] }
+  choice: PartialAction<S> | 'wait' | { options: readonly DecisionOption<S>[] }
 }
 
 /**
@@ -46,7 +46,7 @@ export interface Situation<S extends MissionTypes = MissionTypes> {
   /** The one rule that applies. */
   rule: string
   /** Two to four, or one for a routine step. Waiting comes last. */
-  options: readonly CardOption<S>[]
+  options: readonly DecisionOption<S>[]
 }
 
 /** What the card says while there is no decision. It has the same limits of length as `facts` and `rule`. */

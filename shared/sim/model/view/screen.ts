@@ -32,7 +32,7 @@ export interface StudentView {
 export interface NodeBadge {
   fill: 'empty' | 'third' | 'full'
   isLeader: boolean
-  tab: string
+  label: string
   summary: string
   /** How many nodes, including this one, it needs to serve a client. Absent in a mission without quorums. */
   quorumSize?: number

@@ -220,8 +220,8 @@ export function nodeMark(
   return { key: `node ${id}`, at, node: id, shapes: name === '' ? shapes : [...shapes, nameText] }
 }
 
-/** Returns a vertical tear, the sign for a partition, centred on the origin. */
-export function tear(height: number): Shape[] {
+/** Returns a vertical, jagged partition line, centred on the origin. */
+export function partitionLine(height: number): Shape[] {
   const count = Math.round(height / 12)
   const edge = (x: number): Point[] =>
     Array.from({ length: count + 1 }, (_, n) => [x + (n % 2 === 0 ? -4 : 4), (n / count - 0.5) * height])

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { describeFaultStats, describeFaultState } from '#client/model/cluster/fault-effects.ts'
 import { packetPoseAt, offsetInQueue } from '#client/stage/packet-motion.ts'
-import { computeTears } from '#client/stage/groups.ts'
+import { computePartitionLines } from '#client/stage/groups.ts'
 import { layoutNodes } from '#client/stage/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -412,10 +412,10 @@ describe('partial partitions', () => {
         )
         .map((to): [string, string] => [from, to]),
     )
-  test('a ring has one tear in the middle of each blocked link and none elsewhere', () => {
+  test('a ring has one partition line in the middle of each blocked link and none elsewhere', () => {
     const links = linksOf('ring', {})
     const { partitions } = observe(started(0, 'ring', {}, links)).sceneAt(1_000, [], {})
-    const pairs = computeTears(partitions, spots, 800, 500).map(({ sides, line }) => ({
+    const pairs = computePartitionLines(partitions, spots, 800, 500).map(({ sides, line }) => ({
       name: sides.flat().toSorted().join(''),
       line,
     }))
@@ -434,9 +434,11 @@ describe('partial partitions', () => {
     }
     expect(partitions.filter(partition => partition.label !== '')).toHaveLength(1)
   })
-  test('a bridge has one tear between its sides', () => {
+  test('a bridge has one partition line between its sides', () => {
     const params = { bridge: 'A', side: ['B', 'C'] }
     const { partitions } = observe(started(0, 'bridge', params, linksOf('bridge', params))).sceneAt(1_000, [], {})
-    expect(computeTears(partitions, spots, 800, 500).map(({ sides }) => sides.join(' | '))).toEqual(['B,C | D,E'])
+    expect(computePartitionLines(partitions, spots, 800, 500).map(({ sides }) => sides.join(' | '))).toEqual([
+      'B,C | D,E',
+    ])
   })
 })

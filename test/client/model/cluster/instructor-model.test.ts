@@ -30,8 +30,8 @@ import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badge: NodeBadge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
-const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
+const badge: NodeBadge = { fill: 'empty', isLeader: false, label: 'T0', summary: 'follows' }
+const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, label: 'T2', summary: 'leads term 2' }
 
 function simulate(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []

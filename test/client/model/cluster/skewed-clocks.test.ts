@@ -62,7 +62,7 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
           clockOffsetsMs: [...settings.clockOffsetsMs],
           nowMs: 60_000,
           facts,
-          badges: nodes.map(() => ({ fill: 'empty', isLeader: false, tab: '', summary: '' })),
+          badges: nodes.map(() => ({ fill: 'empty', isLeader: false, label: '', summary: '' })),
           plans: [],
           bookmarks: [],
           result: INITIAL_RESULT,

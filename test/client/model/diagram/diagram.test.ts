@@ -262,7 +262,7 @@ describe('message lines', () => {
       parts: [{ sides: [[...left], [...right]] as const, oneWay: false }],
     })
     const lanes = (left: string, right: string) =>
-      placePartitions([part(left, right)], ['A', 'B', 'C', 'D', 'E'], 99).map(tear => tear.lane)
+      placePartitions([part(left, right)], ['A', 'B', 'C', 'D', 'E'], 99).map(partitionLine => partitionLine.lane)
     expect(lanes('AB', 'CDE')).toEqual([1])
     expect(lanes('AD', 'BCE')).toEqual([0, 2, 3])
     expect(lanes('B', 'E')).toEqual([1])

@@ -1,6 +1,6 @@
 import { axisTicks } from '../../../../model/diagram/axis-range.ts'
 import { paintNode } from '../../../../stage/paint-node.ts'
-import { paintTear } from '../../../../stage/paint-partition-line.ts'
+import { paintPartitionLine } from '../../../../stage/paint-partition-line.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { DiagramGeometry } from '../geometry.ts'
 import { horizonPosition } from '../diagram-scene.ts'
@@ -9,14 +9,14 @@ import { dotPattern, hatchPattern } from './textures.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const TICK_SPACING_PX_MIN = 92
-/** A partition is drawn as a tear whose zigzag repeats every `TEAR_STEPS` steps, so whole periods can be skipped. */
-const TEAR_STEP_PX = 17
-const TEAR_STEPS = 26
-const TEAR_HEIGHT_PX = 46
-/** How far the tear is open, as on the stage. */
-const TEAR_OPENING = 0.5
+/** A partition is drawn as a line whose zigzag repeats every `ZIGZAG_STEPS` steps, so whole periods can be skipped. */
+const ZIGZAG_STEP_PX = 17
+const ZIGZAG_STEPS = 26
+const PARTITION_LINE_HEIGHT_PX = 46
+/** How far the partition line is open, as on the stage. */
+const PARTITION_LINE_OPENING = 0.5
 /** A narrower partition is hatched instead of torn, because there may be a hundred of them. */
-const TEAR_WIDTH_PX_MIN = 40
+const PARTITION_LINE_WIDTH_PX_MIN = 40
 const DOWNTIME_HEIGHT_PX = 16
 const HATCH_HEIGHT_PX = 7
 
@@ -151,7 +151,7 @@ export function paintFaults(
     const from = x(partition.fromMs)
     const to = x(partition.toMs)
     if (to < left || from > right) continue
-    if (to - from < TEAR_WIDTH_PX_MIN) {
+    if (to - from < PARTITION_LINE_WIDTH_PX_MIN) {
       context.fillStyle = hatchPattern(context, palette.fault)
       context.fillRect(
         from,
@@ -165,12 +165,12 @@ export function paintFaults(
     context.beginPath()
     context.rect(Math.max(left, from), top - 20, Math.min(right, to) - Math.max(left, from), bottom - top + 40)
     context.clip()
-    const period = TEAR_STEP_PX * TEAR_STEPS
+    const period = ZIGZAG_STEP_PX * ZIGZAG_STEPS
     const begin = from + Math.max(0, Math.floor((left - from) / period)) * period
     context.translate(begin, y(partition.lane) + lanePx / 2)
-    context.scale(1, Math.min(1, (lanePx * 0.6) / TEAR_HEIGHT_PX))
-    const length = Math.max(TEAR_STEP_PX, Math.ceil((Math.min(right, to) - begin) / TEAR_STEP_PX) * TEAR_STEP_PX)
-    paintTear(context, { x: 0, y: 0 }, { x: length, y: 0 }, TEAR_OPENING, partition.oneWay, palette)
+    context.scale(1, Math.min(1, (lanePx * 0.6) / PARTITION_LINE_HEIGHT_PX))
+    const length = Math.max(ZIGZAG_STEP_PX, Math.ceil((Math.min(right, to) - begin) / ZIGZAG_STEP_PX) * ZIGZAG_STEP_PX)
+    paintPartitionLine(context, { x: 0, y: 0 }, { x: length, y: 0 }, PARTITION_LINE_OPENING, partition.oneWay, palette)
     context.restore()
   }
   for (const downtime of chart.downtimes) {
