@@ -17,7 +17,7 @@ const PARTITION_LINE_CLEARANCE_PX = 44
 const PARTITION_LINE_WIDTH_PX = 32
 /** On a wide stage a group stays this close to its partition line. */
 const GROUP_WIDTH_PX_MAX = 480
-/** Upper limits on half the length of a partition line across one link: in px, and as a fraction of the link's length. */
+/** Upper limits on half the length of a line across one link: in px, and as a fraction of the link's length. */
 const LINK_PARTITION_LINE_PX = 30
 const LINK_PARTITION_LINE_FRACTION = 0.16
 
@@ -125,7 +125,7 @@ function layOutGroup(
   ]
 }
 
-/** Computes the partition lines of a scene: one between neighbouring groups, and one across every other blocked link. */
+/** Computes the partition lines of a scene: one between neighbouring groups, one across every other blocked link. */
 export function computePartitionLines(
   partitions: readonly StagePartition[],
   positions: Positions,
@@ -181,7 +181,7 @@ function lineAcrossLink(partition: StagePartition, a: string, b: string, positio
   }
 }
 
-/** Whether a group has enough running nodes for a quorum. `x` is its middle, and `width` is clear of partition lines. */
+/** Whether a group has enough running nodes for a quorum. `x` is its middle, and `width` is clear of the lines. */
 export interface GroupQuorum {
   ids: readonly string[]
   x: number

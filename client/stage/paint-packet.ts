@@ -26,7 +26,7 @@ export function paintPacket(
   context.restore()
 }
 
-/** Paints a packet's label centred on the origin, with a halo that keeps it legible on top of links and partition lines. */
+/** Paints a packet's label centred on the origin, with a halo that keeps it legible over links and partition lines. */
 export function paintPacketLabel(context: CanvasRenderingContext2D, label: string, palette: Palette): void {
   const baselineY = PACKET_LABEL_FONT_PX * 0.35
   context.font = `500 ${PACKET_LABEL_FONT_PX}px ${palette.font}`

@@ -10,8 +10,8 @@ const pitchPx = 9
 const nodeGapPx = 12
 
 /**
- * Draws a dotted line between each pair of nodes that no partition line separates. A student's view shows only the links of the
- * student's node, and none if the mission's drawing fills the middle of the stage.
+ * Draws a dotted line between each pair of nodes that no partition line separates. A student's view shows only the
+ * links of the student's node, and none if the mission's drawing fills the middle of the stage.
  */
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,

@@ -5,7 +5,6 @@ import { exercisedByEach } from '../../invariants/common/coverage.ts'
 import { sortWitness } from '../../invariants/common/witness.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
-import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'
 import { DRIFT_PERCENT_MAX } from './clock.ts'
@@ -15,18 +14,6 @@ import type { Key, Reply, TrueTimeTypes, Version } from './state.ts'
 import { DEADLINE_MS } from './workload.ts'
 
 type ReplyFact = FactOf<'replied', TrueTimeTypes>
-
-/** Models each key as a register. A read at a timestamp of the client's choice asks for an old value on purpose. */
-export const historySpec: HistorySpec<TrueTimeTypes> = {
-  model: 'register',
-  init: INITIAL_VERSIONS[1].value,
-  includes: operation => operation.kind !== 'read-at',
-  call: operation =>
-    operation.kind === 'write'
-      ? { f: 'write', key: operation.key, arg: operation.value }
-      : { f: 'read', key: operation.key, arg: null },
-  response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.version.value : undefined }),
-}
 
 const exercisedBy = (kind: Reply['kind']) =>
   exercisedByEach<NodeId>({ replied: ({ node, reply }) => (reply.kind === kind ? node : null) })

@@ -3,10 +3,9 @@
 // - A racer reads the key just before or after the write arrives. If it sees the write, it checks at the next node.
 // - An auditor reads the key half a period later, mostly at a timestamp in the past.
 
-import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
+import type { HistorySpec, ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 import { approximateTime } from './clock.ts'
-import { historySpec } from './invariants.ts'
 import { INITIAL_VERSIONS, keyOf, MASTER_COUNT, mastersAmong, ownersAmong } from './state.ts'
 import type { TrueTimeTypes } from './state.ts'
 
@@ -118,6 +117,18 @@ function script(context: ScriptContext<TrueTimeTypes>): NextRequest {
   const part = PARTS[Math.floor(context.client / owners.length)]
   if (part === 'racer') return nextForRacer(client)
   return part === 'auditor' ? nextForAuditor(client) : nextForWriter(client, part === 'even-writer' ? 0 : 1)
+}
+
+/** Models each key as a register. A read at a timestamp of the client's choice asks for an old value on purpose. */
+const historySpec: HistorySpec<TrueTimeTypes> = {
+  model: 'register',
+  init: INITIAL_VERSIONS[1].value,
+  includes: operation => operation.kind !== 'read-at',
+  call: operation =>
+    operation.kind === 'write'
+      ? { f: 'write', key: operation.key, arg: operation.value }
+      : { f: 'read', key: operation.key, arg: null },
+  response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.version.value : undefined }),
 }
 
 export const workload: Workload<TrueTimeTypes> = {

@@ -60,8 +60,8 @@ const GRAPHIC_PAIRS: readonly (readonly [string, readonly string[]])[] = [
   ['order', ['ground', 'stage', 'panel']],
 ]
 /**
- * Tokens that convey nothing alone: separators, dots, the gap in a partition line, the light theme's packet outline, a yellow
- * button's side, and fills that have that outline.
+ * Tokens that convey nothing alone: separators, dots, the gap in a partition line, the light theme's packet outline,
+ * a yellow button's side, and fills that have that outline.
  */
 const DECORATIVE_TOKENS = [
   'line',

@@ -1,12 +1,12 @@
 import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { ByzantineTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { illustrateLimits } from './limits.ts'
-import { listSituations } from './cards.ts'
 import { describeStatus } from './status.ts'
 import { unmask } from './unmask.ts'
 

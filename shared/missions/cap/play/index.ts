@@ -1,12 +1,12 @@
 import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { CapTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { livePicture } from './picture.ts'
-import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<CapTypes> => ({
   goal: t.goal,

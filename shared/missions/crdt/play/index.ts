@@ -1,12 +1,12 @@
 import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { CrdtTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { describeIdleStatus } from './idle-status.ts'
-import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<CrdtTypes> => ({
   goal: t.goal,

@@ -1,8 +1,8 @@
 // Compares what a node knew with the global state, for the debrief and for bets. Also writes the bot log.
 
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { fail } from '../../../sim/model/assert.ts'
+import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'
 import { settleYesNoBet } from '../../kit/debrief.ts'

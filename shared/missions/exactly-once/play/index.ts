@@ -2,11 +2,11 @@ import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import { isBank } from '../protocol.ts'
 import type { ExactlyOnceTypes } from '../state.ts'
 import { drawBank } from './bank-board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createBankLessons, createTillLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './cards.ts'
 import { drawTill } from './till-board.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<ExactlyOnceTypes> => ({

@@ -1,7 +1,7 @@
 // Compares a node's suspicions with the global state, for bets and the debrief. Also writes the bot log.
 
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'

@@ -2,11 +2,11 @@ import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { DebriefText } from '../en.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { costOf, explainDecision } from './explain.ts'
-import { listSituations } from './cards.ts'
 
 /** Creates the student's screens. `actual` describes the causes of a silence. */
 export const createPlay = (t: PlayText, actual: DebriefText['actual']): MissionPlay<HeartbeatTypes> => ({

@@ -1,7 +1,7 @@
 // Compares what a node knew with the true state of the cluster: surprises, bets and the bot log.
 
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'

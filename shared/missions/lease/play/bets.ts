@@ -1,9 +1,9 @@
 // Compares what a node believed with the global state, for the students' predictions (bets) and for the
 // surprises shown after a round. Also writes the bot log, in which a bot explains its decisions.
 
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { fail } from '../../../sim/model/assert.ts'
+import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, BotLogLine, GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'

@@ -3,11 +3,11 @@ import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseFactTypes, LeaseTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<LeaseTypes> => ({
   goal: t.goal,

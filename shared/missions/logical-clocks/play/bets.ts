@@ -1,5 +1,5 @@
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
+import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, BotLogLine } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, settleYesNoBet } from '../../kit/debrief.ts'

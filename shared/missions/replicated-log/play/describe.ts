@@ -1,7 +1,7 @@
 // What the screens show during a round: a student's node, its inbox cards, and its badge in the instructor view.
 
-import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'

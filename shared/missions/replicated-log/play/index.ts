@@ -2,11 +2,11 @@ import type { TracedCause } from '../../../sim/model/view/cause.ts'
 import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<ReplicatedLogTypes> => ({
   goal: t.goal,

@@ -1,11 +1,11 @@
 import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { ShardingTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<ShardingTypes> => ({
   goal: t.goal,

@@ -2,11 +2,11 @@ import type { MissionPlay } from '../../../sim/model/view/play.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { explainBadClock } from './bad-clock.ts'
 import { drawBoard, drawBriefing } from './board.ts'
+import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
 import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
-import { listSituations } from './cards.ts'
 
 export const createPlay = (t: PlayText): MissionPlay<TrueTimeTypes> => ({
   goal: t.goal,
