@@ -99,7 +99,7 @@ function restrictImports(directory: string, depth: number): OxlintOverride {
       message: 'Import from another top-level directory as #shared/PATH.',
     })
   if (PURE.some(pure => isWithin(directory, pure)))
-    patterns.push({ regex: '^[^.]', message: 'The deterministic core may not import packages or Node modules.' })
+    patterns.push({ regex: '^([^.#]|#[^t])', message: 'The deterministic core may not import packages or Node modules.' })
   else if (!isWithin(directory, 'server'))
     patterns.push({ regex: '^node:', message: 'This code runs in the browser, which has no Node modules.' })
   else if (PORTABLE.some(portable => isWithin(directory, portable)))

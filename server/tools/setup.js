@@ -9,14 +9,15 @@ import { join } from 'node:path'
 
 const MANIFESTS = ['package.json', 'package-lock.json']
 const SOURCES = [...MANIFESTS, 'client', 'server', 'shared', 'tsconfig.json', 'vite.config.ts', 'rolldown.config.ts']
+const GENERATED = join('shared', 'i18n', 'generated')
 
 /**
- * Lists the files at or below a path, without hidden ones such as those of editors.
+ * Lists the files at or below a path, without generated ones and hidden ones such as those of editors.
  * @param {string} path
  * @returns {string[]}
  */
 function listFiles(path) {
-  if (!fs.existsSync(path)) return []
+  if (!fs.existsSync(path) || path === GENERATED) return []
   if (!fs.statSync(path).isDirectory()) return [path]
   return fs
     .readdirSync(path, { withFileTypes: true })
@@ -53,4 +54,9 @@ if (!['node_modules/.pnpm', 'yarn.lock'].some(path => fs.existsSync(path)))
     inputs: MANIFESTS,
     outputs: ['node_modules'],
   })
-runIfChanged({ title: 'Building', command: 'npm run --silent build', inputs: SOURCES, outputs: ['dist', 'lib'] })
+runIfChanged({
+  title: 'Building',
+  command: 'npm run --silent build',
+  inputs: SOURCES,
+  outputs: ['dist', 'lib', GENERATED],
+})

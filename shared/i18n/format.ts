@@ -9,7 +9,8 @@ export const formatList = (names: readonly string[], conjunction: 'and' | 'or' |
 export const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 
 /** Formats such as `1:10`, `01:10`, `01:10.3` and `01:10.345`, respectively. */
-export type ClockStyle = 'm:ss' | 'mm:ss' | 'mm:ss.t' | 'mm:ss.ttt'
+export const CLOCK_STYLES = ['m:ss', 'mm:ss', 'mm:ss.t', 'mm:ss.ttt'] as const
+export type ClockStyle = (typeof CLOCK_STYLES)[number]
 
 /** Formats a time within a round. Rounds down, so that a time is never shown before it is reached. */
 export function formatClock(ms: number, style: ClockStyle = 'mm:ss.t'): string {
@@ -33,7 +34,8 @@ export const formatDuration = (ms: number): string => formatClock(Math.ceil(ms /
  * - `hundredths`: up to two decimals (`2.55`).
  * - `exact`: up to three decimals (`12.345`).
  */
-export type SecondsStyle = 'short' | 'tenths' | 'whole' | 'left' | 'running' | 'hundredths' | 'exact'
+export const SECONDS_STYLES = ['short', 'tenths', 'whole', 'left', 'running', 'hundredths', 'exact'] as const
+export type SecondsStyle = (typeof SECONDS_STYLES)[number]
 
 /** Formats milliseconds as a number of seconds, without the unit. `decimalMark` is a comma in Spanish. */
 export function formatSeconds(ms: number, style: SecondsStyle = 'short', decimalMark: '.' | ',' = '.'): string {

@@ -1,0 +1,119 @@
+// Compiles a catalogue: a JSON file of ICU messages, in groups and lists. English defines the keys and the arguments.
+// A message without arguments becomes a string, and any other a function of one object. A key that starts with `@`
+// describes its namesake to translators, as in the ARB format.
+
+import { ARGUMENT_TYPES, compileMessage } from './compile-message.ts'
+import type { Argument, CompiledMessage } from './compile-message.ts'
+
+/** A message, a list or a group. */
+export type Entry = string | Entry[] | { [key: string]: Entry }
+
+export interface CompiledCatalogue {
+  /** A function expression that takes a language's formatters and returns the messages. It refers to nothing else. */
+  code: string
+  messageCount: number
+  /** The keys of the messages that fall back to English, such as `cards.wait`. */
+  missing: string[]
+  /** Each names a key and says what was expected. The code is usable only if there are none. */
+  errors: string[]
+}
+
+const pluralCategoriesOf = (language: string) => new Intl.PluralRules(language).resolvedOptions().pluralCategories
+const ENGLISH_PLURALS = pluralCategoriesOf('en')
+
+/** Returns the members of a group or a list, without the descriptions. */
+export const membersOf = (entry: Exclude<Entry, string>): [string, Entry][] =>
+  Object.entries(entry).filter(([key]) => !key.startsWith('@'))
+
+const formatKey = (key: string): string => (/^[a-z]\w*$/i.test(key) ? key : JSON.stringify(key))
+
+function describeShape(entry: unknown): string {
+  if (typeof entry === 'string') return 'a message'
+  if (Array.isArray(entry)) return `a list of ${entry.length}`
+  return typeof entry === 'object' && entry !== null ? 'a group' : String(entry)
+}
+
+/** Throws if a translation needs anything that the callers of the English message do not pass. */
+function checkArguments(english: CompiledMessage, translation: CompiledMessage): void {
+  for (const [name, { kind, cases }] of translation.args) {
+    const passed = english.args.get(name)
+    if (passed === undefined) {
+      const names = [...english.args.keys()].map(known => `{${known}}`).join(', ')
+      throw new Error(`Expected ${names === '' ? 'no arguments' : `only ${names}`}, but got {${name}}.`)
+    }
+    const isOnlyChosenBy = passed.kind === 'choice' || passed.kind === 'boolean'
+    if ((kind === 'list') !== (passed.kind === 'list') || (passed.kind === 'boolean' && kind === 'number'))
+      throw new Error(`Expected {${name}} to be used as a ${passed.kind}, but it is used as a ${kind}.`)
+    const known = passed.kind === 'boolean' ? ['true', 'false'] : [...passed.cases]
+    const unknown = [...cases].find(key => !known.includes(key))
+    if (isOnlyChosenBy && known.length > 0 && unknown !== undefined)
+      throw new Error(`Expected the cases ${known.join(', ')} or other for {${name}}, but got "${unknown}".`)
+  }
+}
+
+/** Compiles a translation of the catalogue `english`. For English itself, pass it twice. */
+export function compileCatalogue(english: Entry, translation: Entry | undefined, language: string): CompiledCatalogue {
+  const plurals = pluralCategoriesOf(language)
+  const missing: string[] = []
+  const errors: string[] = []
+  let messageCount = 0
+
+  function compileLeaf(source: string, translated: string | undefined, key: string): string {
+    messageCount++
+    // Translation tools write an empty string for a message that is not translated yet.
+    const isMissing = translated === undefined || (translated === '' && source !== '')
+    if (isMissing) missing.push(key)
+    const original = compileMessage(source, ENGLISH_PLURALS)
+    const message = isMissing || translated === source ? original : compileMessage(translated, plurals)
+    checkArguments(original, message)
+    if (original.args.size === 0) return message.code
+    // English words need English plurals.
+    return isMissing ? `(f=>a=>${message.code})(f.english())` : `a=>${message.code}`
+  }
+
+  function compileEntry(source: Entry, translated: Entry | undefined, path: readonly string[]): string {
+    if (translated !== undefined && describeShape(translated) !== describeShape(source))
+      throw new Error(`Expected ${describeShape(source)}, but got ${describeShape(translated)}.`)
+    if (typeof source === 'string') return compileLeaf(source, translated?.toString(), path.join('.'))
+    if (typeof source !== 'object' || source === null) throw new Error(`Expected a message, but got ${source}.`)
+    const translations = new Map(typeof translated === 'object' ? membersOf(translated) : [])
+    for (const key of translations.keys())
+      if (!Object.hasOwn(source, key)) errors.push(`${[...path, key].join('.')}: Expected a key that English has.`)
+    const members = membersOf(source).map(([key, member]) => {
+      const code = compileOrReport(member, translations.get(key), [...path, key])
+      return Array.isArray(source) ? code : `${formatKey(key)}:${code}`
+    })
+    return Array.isArray(source) ? `[${members.join()}]` : `{${members.join()}}`
+  }
+
+  function compileOrReport(source: Entry, translated: Entry | undefined, path: readonly string[]): string {
+    try {
+      return compileEntry(source, translated, path)
+    } catch (error) {
+      errors.push(`${path.join('.')}: ${error instanceof Error ? error.message : error}`)
+      return ''
+    }
+  }
+
+  const code = `f=>(${compileOrReport(english, translation, [])})`
+  return { code, messageCount, missing, errors }
+}
+
+function declareArgument([name, { kind, cases }]: [string, Argument]): string {
+  const isNullable = kind !== 'choice' && cases.has('null')
+  return `${name}: ${ARGUMENT_TYPES[kind]}${isNullable ? ' | null' : ''}`
+}
+
+/** Returns the TypeScript type of a valid English entry, with the descriptions and messages as doc comments. */
+export function declareEntry(entry: Entry): string {
+  if (Array.isArray(entry)) return `readonly [${entry.map(declareEntry).join(', ')}]`
+  if (typeof entry === 'string') {
+    const { args } = compileMessage(entry, ENGLISH_PLURALS)
+    return args.size === 0 ? 'string' : `(values: { ${[...args].map(declareArgument).join('; ')} }) => string`
+  }
+  const members = membersOf(entry).map(([key, member]) => {
+    const comment = [entry[`@${key}`], member].filter(part => typeof part === 'string').join('\n\n')
+    return `/** ${comment.replaceAll('*/', '* /')} */\nreadonly ${formatKey(key)}: ${declareEntry(member)}`
+  })
+  return `{\n${members.join('\n')}\n}`
+}

@@ -1,0 +1,101 @@
+// Compiles one ICU message (https://unicode-org.github.io/icu/userguide/format_parse/messages/) to JavaScript. The
+// code reads its arguments from `a`, and calls the functions of `shared/i18n/formatters.ts` on `f`.
+
+import { parse } from '@messageformat/parser'
+import type { FunctionArg, PluralCategory, Select } from '@messageformat/parser'
+import { CLOCK_STYLES, SECONDS_STYLES } from '#shared/i18n/format.ts'
+import { LIST_STYLES, NUMBER_STYLES } from '#shared/i18n/formatters.ts'
+
+type Token = Select['cases'][number]['tokens'][number]
+
+/** What a message needs an argument to be, as a TypeScript type. A later kind is more specific than an earlier one. */
+export const ARGUMENT_TYPES = {
+  choice: 'string | number | boolean | null',
+  boolean: 'boolean',
+  text: 'string | number',
+  number: 'number',
+  list: 'readonly (string | number)[]',
+} as const
+type ArgumentKind = keyof typeof ARGUMENT_TYPES
+
+export interface Argument {
+  kind: ArgumentKind
+  /** The cases that a `select` names, apart from `other`. */
+  cases: Set<string>
+}
+
+export interface CompiledMessage {
+  /** An expression whose value is the text. */
+  code: string
+  args: Map<string, Argument>
+}
+
+const FORMATS: { readonly [format: string]: { kind: ArgumentKind; styles: readonly string[] } } = {
+  number: { kind: 'number', styles: Object.keys(NUMBER_STYLES) },
+  seconds: { kind: 'number', styles: SECONDS_STYLES },
+  clock: { kind: 'number', styles: CLOCK_STYLES },
+  list: { kind: 'list', styles: LIST_STYLES },
+}
+
+const specificity = (kind: ArgumentKind): number => Object.keys(ARGUMENT_TYPES).indexOf(kind)
+
+/**
+ * Compiles a message. `pluralCategories` are those of its language. Throws an error that says what was expected if the
+ * message is not valid.
+ */
+export function compileMessage(source: string, pluralCategories: PluralCategory[]): CompiledMessage {
+  const args = new Map<string, Argument>()
+
+  function useArgument(name: string, kind: ArgumentKind, cases: readonly string[] = []): string {
+    if (!/^[a-z]\w*$/i.test(name)) throw new Error(`Expected an argument name such as {node}, but got {${name}}.`)
+    const known = args.get(name) ?? { kind, cases: [] }
+    args.set(name, {
+      kind: specificity(kind) > specificity(known.kind) ? kind : known.kind,
+      cases: new Set([...known.cases, ...cases]),
+    })
+    return `a.${name}`
+  }
+
+  function compileFormat({ arg, key, param }: FunctionArg): string {
+    const format = Object.hasOwn(FORMATS, key) ? FORMATS[key] : undefined
+    if (format === undefined)
+      throw new Error(`Expected one of ${Object.keys(FORMATS).join(', ')}, plural or select, but got "${key}".`)
+    const value = useArgument(arg, format.kind)
+    if (param === undefined) return `f.${key}(${value})`
+    const style = param.map(({ ctx }) => ctx.text.trim()).join('')
+    if (!format.styles.includes(style))
+      throw new Error(`Expected one of the styles ${format.styles.join(', ')} for ${key}, but got "${style}".`)
+    return `f.${key}(${value},"${style}")`
+  }
+
+  function compileChoice({ type, arg, cases, pluralOffset }: Select, outerCount: string): string {
+    if (type === 'selectordinal' || pluralOffset !== undefined)
+      throw new Error(`Expected a select, or a plural without an offset, for {${arg}}.`)
+    const other = cases.find(({ key }) => key === 'other')
+    if (other === undefined) throw new Error(`Expected the case "other" for {${arg}}.`)
+    const isExact = (key: string): boolean => key.startsWith('=')
+    // An exact number takes precedence over its plural category.
+    const named = cases.filter(one => one !== other).toSorted((a, b) => Number(isExact(b.key)) - Number(isExact(a.key)))
+    const keys = named.map(({ key }) => key)
+    const isBoolean = keys.includes('true') || keys.includes('false')
+    const value =
+      type === 'plural' ? useArgument(arg, 'number') : useArgument(arg, isBoolean ? 'boolean' : 'choice', keys)
+    const count = type === 'plural' ? value : outerCount
+    const test = (key: string): string => (isExact(key) ? `${value}=${key}` : `f.${type}(${value})=="${key}"`)
+    const branches = named.map(({ key, tokens }) => `${test(key)}?${compileTokens(tokens, count)}:`)
+    return branches.join('') + compileTokens(other.tokens, count)
+  }
+
+  /** `count` is the value for which `#` stands. */
+  function compileTokens(tokens: readonly Token[], count: string): string {
+    const parts = tokens.map(token => {
+      if (token.type === 'content') return token.value.replaceAll(/[`\\$]/g, '\\$&')
+      if (token.type === 'octothorpe') return `\${f.count(${count})}`
+      if (token.type === 'argument') return `\${${useArgument(token.arg, 'text')}}`
+      return `\${${token.type === 'function' ? compileFormat(token) : compileChoice(token, count)}}`
+    })
+    return `\`${parts.join('')}\``
+  }
+
+  return { code: compileTokens(parse(source, { cardinal: pluralCategories }), ''), args }
+}

@@ -1,0 +1,69 @@
+// The functions that compiled messages call. `Intl` differs between engines, so their results are for display only.
+
+import { formatClock, formatSeconds } from './format.ts'
+import type { ClockStyle, SecondsStyle } from './format.ts'
+
+/** The styles of `{value, number, STYLE}`, as ICU names them. */
+export const NUMBER_STYLES = {
+  integer: { maximumFractionDigits: 0 },
+  '::.#': { maximumFractionDigits: 1 },
+  '::.0': { minimumFractionDigits: 1, maximumFractionDigits: 1 },
+  '::.##': { maximumFractionDigits: 2 },
+} as const
+
+/** The styles of `{items, list, STYLE}`: `A, B and C`; `A, B or C`; `A, B, C`. */
+export const LIST_STYLES = ['and', 'or', 'commas'] as const
+
+interface Formatters {
+  /** Returns a number's plural category, such as `one`. */
+  plural(count: number): string
+  /** Returns the case that a value selects. A case cannot contain a hyphen, so it has an underscore instead. */
+  select(value: unknown): string
+  /** Formats the `#` of a plural. */
+  count(count: number): string
+  number(value: number, style?: keyof typeof NUMBER_STYLES): string
+  /** Formats milliseconds as a number of seconds, without the unit. */
+  seconds(ms: number, style?: SecondsStyle): string
+  /** Formats milliseconds as a time within a round. */
+  clock(ms: number, style?: ClockStyle): string
+  list(items: readonly (string | number)[], style?: (typeof LIST_STYLES)[number]): string
+  /** Returns the formatters for a message that falls back to English. */
+  english(): Formatters
+}
+
+/** Creating an `Intl` object takes far longer than using it. */
+function memoize<Key, Value>(create: (key: Key) => Value): (key: Key) => Value {
+  const cached = new Map<Key, Value>()
+  return key => {
+    const value = cached.get(key) ?? create(key)
+    cached.set(key, value)
+    return value
+  }
+}
+
+/** The English catalogues are British, and have no comma before "and". */
+const REGIONAL_LOCALES: { readonly [language: string]: string } = { en: 'en-GB' }
+
+const pluralRules = memoize((locale: string) => new Intl.PluralRules(locale))
+const decimalMark = memoize((locale: string) => (0.5).toLocaleString(locale, { numberingSystem: 'latn' }).charAt(1))
+
+/** Returns the formatters of a language, given its BCP 47 tag. */
+export const formattersFor = memoize((language: string): Formatters => {
+  const locale = REGIONAL_LOCALES[language] ?? language
+  const numberFormat = memoize((options?: Intl.NumberFormatOptions) => new Intl.NumberFormat(locale, options))
+  const listFormat = memoize((type: Intl.ListFormatType) => new Intl.ListFormat(locale, { type }))
+  const withDecimalMark = (digits: string): string => digits.replace('.', () => decimalMark(locale))
+  return {
+    plural: count => pluralRules(locale).select(count),
+    select: value => String(value).replaceAll('-', '_'),
+    count: count => withDecimalMark(String(count)),
+    number: (value, style) => numberFormat(style && NUMBER_STYLES[style]).format(value),
+    seconds: (ms, style) => withDecimalMark(formatSeconds(ms, style)),
+    clock: (ms, style = 'm:ss') => formatClock(ms, style),
+    list(items, style) {
+      if (style === 'commas') return items.join(', ')
+      return listFormat(style === 'or' ? 'disjunction' : 'conjunction').format(items.map(String))
+    },
+    english: () => formattersFor('en'),
+  }
+})
