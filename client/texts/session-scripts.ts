@@ -1,4 +1,4 @@
-import type { CardId } from '#shared/lesson/cards/ids.ts'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ScriptId } from '#shared/lesson/sessions/scripts.ts'
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
@@ -77,7 +77,7 @@ export const english = {
     'or-set': 'A remove deletes only the adds that it has seen, so a concurrent add wins.',
     kafka: 'Exactly once means retrying, and discarding the duplicates.',
     dynamo: 'Dynamo keeps concurrent versions and lets the application merge them.',
-  } satisfies { [Id in CardId]: string },
+  } satisfies { [Id in ConceptCardId]: string },
 }
 
 export const texts: Translation<typeof english> =

@@ -8,7 +8,7 @@ import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { answerCarelessly, playCards } from '../shared/missions/card-students.ts'
+import { answerCarelessly, playDecisionCards } from '../shared/missions/card-students.ts'
 import { median, printReport, runInterleaved } from './measure.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
 
@@ -17,7 +17,7 @@ const WARM_UPS = 3
 const FORK_AT_MS = 100_000
 
 function measure(mission: Mission) {
-  const recording = playCards(mission, { seed: 1, level: 'L2', strategy: answerCarelessly(10) })
+  const recording = playDecisionCards(mission, { seed: 1, level: 'L2', strategy: answerCarelessly(10) })
   const text = encodeRecording(recording)
   const origin = forkOriginOf(mission, replay(recording), FORK_AT_MS)
   const runFuture = createFutureRunner(origin, { atMs: FORK_AT_MS, changes: [] })

@@ -6,7 +6,7 @@ import { setUpApp } from './browser.ts'
 import type { TestApp } from './browser.ts'
 import { newStrictPage } from './page-pool.ts'
 import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
-import { cardOption, waitForBoard, waitForDebrief, waitForRound } from './student/steps.ts'
+import { decisionOption, waitForBoard, waitForDebrief, waitForRound } from './student/steps.ts'
 
 /** With this seed, a client reaches node A after a second. */
 const SEED = 168
@@ -67,7 +67,7 @@ async function chooseByKey(page: Page, id: string): Promise<void> {
     if (await option.isVisible()) break
     await queue.press('Enter')
   }
-  await page.keyboard.press((await cardOption(page, id).getAttribute('aria-keyshortcuts')) ?? '')
+  await page.keyboard.press((await decisionOption(page, id).getAttribute('aria-keyshortcuts')) ?? '')
 }
 
 const clicked = (page: Page): Promise<string | undefined> =>
@@ -117,7 +117,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
         instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
       )
       await page.getByText('You have crashed.').first().waitFor()
-      await cardOption(page, 'Term').waitFor()
+      await decisionOption(page, 'Term').waitFor()
       await tabTo(page, 'Term')
       await page.keyboard.press('Enter')
       await page.locator('.decision-rule').getByText('You will see.').waitFor()

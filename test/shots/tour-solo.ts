@@ -1,4 +1,4 @@
-import { cardOption, chooseMenuItem, pressUntil, startSoloRound, waitForDebrief } from '../e2e/student/steps.ts'
+import { decisionOption, chooseMenuItem, pressUntil, startSoloRound, waitForDebrief } from '../e2e/student/steps.ts'
 import type { TourContext } from './tour-context.ts'
 
 /** Tours solo practice: the map, the briefing, the coach, the round's menu, and the screens after the round. */
@@ -13,12 +13,12 @@ export async function tourSolo({ capture, visit }: TourContext): Promise<void> {
   await page.locator('.solo-briefing').waitFor()
   await capture('solo-briefing', page, true)
   await press('Go')
-  await cardOption(page, 'wait').waitFor()
+  await decisionOption(page, 'wait').waitFor()
   await capture('coach-situation', page, true)
-  await cardOption(page, 'reply-value').click()
+  await decisionOption(page, 'reply-value').click()
   await capture('coach-wrong-pick', page, true)
-  await cardOption(page, 'wait').click()
-  await cardOption(page, 'next').waitFor()
+  await decisionOption(page, 'wait').click()
+  await decisionOption(page, 'next').waitFor()
   await capture('coach-right-pick', page, true)
   await page.locator('.coach-skip').click()
   await pressUntil(page, '[data-option="skip"]', '[data-option="reply-fail"]')

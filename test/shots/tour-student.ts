@@ -1,6 +1,6 @@
 import { expectOk, factsOf, until } from '../server/harness/classroom.ts'
 import type { ClassTourContext } from './tour-context.ts'
-import { advanceToOption, cardOption, chooseOption } from '../e2e/student/steps.ts'
+import { advanceToOption, decisionOption, chooseOption } from '../e2e/student/steps.ts'
 import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 
 /**
@@ -9,7 +9,7 @@ import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
  */
 export async function tourStudentVotes({ student, others, instructor, capture }: ClassTourContext): Promise<void> {
   for (const peer of others) await expectOk(peer.act({ kind: 'start-election' }))
-  await cardOption(student, 'grant-vote').waitFor()
+  await decisionOption(student, 'grant-vote').waitFor()
   await student.locator('.queue-stack:enabled').waitFor()
   // Run slowly, so that both candidates stay in their term during the captures.
   await expectOk(instructor.command({ kind: 'speed', speed: 0.25 }))
@@ -24,7 +24,7 @@ export async function tourStudentVotes({ student, others, instructor, capture }:
   await chooseOption(student, 'grant-vote')
   await student.locator(`[data-card="${firstCard}"]`).waitFor({ state: 'detached' })
   await advanceToOption(student, 'grant-vote')
-  await cardOption(student, 'grant-vote').click()
+  await decisionOption(student, 'grant-vote').click()
   await student.locator('.decision-option.is-warned').waitFor()
   await capture('round-warned', student, true)
   // The warning may have expired during the capture, so start again without it.

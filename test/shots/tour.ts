@@ -6,7 +6,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { tourStandalonePages } from './tour-standalone.ts'
-import { tourCards } from './lesson/tour-cards.ts'
+import { tourConceptCards } from './lesson/tour-cards.ts'
 import { tourQuestions } from './lesson/tour-questions.ts'
 import { tourCourse } from './tour-course.ts'
 import { tourDemo } from './tour-demo.ts'
@@ -57,7 +57,7 @@ const PARTS = {
   demo: tourDemo,
   positions: tourPositions,
   course: tourCourse,
-  cards: tourCards,
+  cards: tourConceptCards,
   sheets: tourSheets,
   term: tourTerm,
   grades: tourGrading,

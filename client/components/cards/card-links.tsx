@@ -1,19 +1,19 @@
-import type { CardId } from '#shared/lesson/cards/ids.ts'
-import { cardRegistry, cardsOfMission, cardsOfTerm } from '#shared/lesson/cards/registry.ts'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
+import { conceptCardRegistry, conceptCardsOfMission, conceptCardsOfTerm } from '#shared/lesson/cards/registry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '../../texts/card-links.ts'
 import { language } from '../../texts/language.ts'
 import './card-links.css'
 
-interface CardLinksProps {
-  ids: readonly CardId[]
+interface ConceptCardLinksProps {
+  ids: readonly ConceptCardId[]
   /** True on the cards page itself. Elsewhere a card opens in a new tab, so that the round or class continues. */
   isOnCardsPage?: boolean
   hasGlossary?: boolean
 }
 
 /** Renders a row of links to concept cards, or nothing if `ids` is empty. Does not load the cards. */
-export function CardLinks({ ids, isOnCardsPage = false, hasGlossary = false }: CardLinksProps) {
+export function ConceptCardLinks({ ids, isOnCardsPage = false, hasGlossary = false }: ConceptCardLinksProps) {
   if (ids.length === 0) return null
   return (
     <p class="card-links">
@@ -25,7 +25,7 @@ export function CardLinks({ ids, isOnCardsPage = false, hasGlossary = false }: C
             ? { href: `#${id}` }
             : { href: pathTo(`/cards#${id}`), target: '_blank', rel: 'noopener' })}
         >
-          {cardRegistry[id][language].title}
+          {conceptCardRegistry[id][language].title}
         </a>
       ))}
       {hasGlossary && (
@@ -38,9 +38,11 @@ export function CardLinks({ ids, isOnCardsPage = false, hasGlossary = false }: C
 }
 
 /** Links to a mission's concept cards and to the glossary. `mission` is the mission's id. */
-export const MissionCardLinks = ({ mission }: { mission: string }) => (
-  <CardLinks ids={cardsOfMission(mission)} hasGlossary />
+export const MissionConceptCardLinks = ({ mission }: { mission: string }) => (
+  <ConceptCardLinks ids={conceptCardsOfMission(mission)} hasGlossary />
 )
 
 /** Links to the concept cards that explain a glossary term. */
-export const TermCardLinks = ({ term }: { term: string }) => <CardLinks ids={cardsOfTerm(term, language)} />
+export const TermConceptCardLinks = ({ term }: { term: string }) => (
+  <ConceptCardLinks ids={conceptCardsOfTerm(term, language)} />
+)

@@ -1,14 +1,14 @@
-import type { CardId } from '#shared/lesson/cards/ids.ts'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSourceId } from '#shared/lesson/reading/sources.ts'
-import { getCard } from '../../localized/cards.ts'
+import { getConceptCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { Icon } from '../icon.tsx'
 import { Citation } from './citation.tsx'
 import './card-notes.css'
 
 /** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */
-export function CardNotes({ id }: { id: CardId }) {
-  const { speakerNotes, question, answer, commonResponses } = getCard(id)
+export function ConceptCardNotes({ id }: { id: ConceptCardId }) {
+  const { speakerNotes, question, answer, commonResponses } = getConceptCard(id)
   return (
     <div class="card-notes" key={id}>
       <section>
@@ -34,18 +34,18 @@ export function CardNotes({ id }: { id: CardId }) {
           ))}
         </dl>
       </section>
-      <CardSources id={id} />
+      <ConceptCardSources id={id} />
     </div>
   )
 }
 
 /** Cites the sources of a card. Place it inside `.card-notes`. */
-export function CardSources({ id }: { id: CardId }) {
+export function ConceptCardSources({ id }: { id: ConceptCardId }) {
   return (
     <section>
       <h3>{texts.notes.sources}</h3>
       <ul>
-        {Object.entries(getCard(id).sources).map(
+        {Object.entries(getConceptCard(id).sources).map(
           ([source, where]) =>
             isSourceId(source) && (
               <li>

@@ -1,9 +1,9 @@
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
-import type { CardId } from '#shared/lesson/cards/ids.ts'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { CANVAS } from '#shared/lesson/cards/picture.ts'
 import { normalizeCell, TABLE_LAYOUT } from '#shared/lesson/cards/table.ts'
-import { cardTexts, getCard } from '../../localized/cards.ts'
-import type { CardTable } from '#shared/lesson/cards/table.ts'
+import { conceptCardTexts, getConceptCard } from '../../localized/cards.ts'
+import type { ConceptCardTable } from '#shared/lesson/cards/table.ts'
 import { PictureShape } from './picture-shape.tsx'
 import './concept-card.css'
 
@@ -11,7 +11,7 @@ import './concept-card.css'
 const toContainerWidth = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
 
 /** The table of a comparison card. The picture above it provides the visible column headings. */
-function ComparisonTable({ columns, groups }: CardTable) {
+function ComparisonTable({ columns, groups }: ConceptCardTable) {
   const widths = [TABLE_LAYOUT.group, TABLE_LAYOUT.row, ...columns.map(() => TABLE_LAYOUT.column)]
   return (
     <table
@@ -61,8 +61,8 @@ function ComparisonTable({ columns, groups }: CardTable) {
  * A concept card: one idea, one picture and one question. It fills its container's width at 16:9 and inherits the
  * theme. Wrap it in `data-theme="light"` to match the projector view.
  */
-export function ConceptCard({ id }: { id: CardId }) {
-  const { idea, question, summary, table } = getCard(id)
+export function ConceptCard({ id }: { id: ConceptCardId }) {
+  const { idea, question, summary, table } = getConceptCard(id)
   return (
     <div class={table === undefined ? 'concept-card' : 'concept-card has-table'} data-card={id}>
       <h2 class="concept-idea">
@@ -75,7 +75,7 @@ export function ConceptCard({ id }: { id: CardId }) {
         role="img"
         aria-label={summary}
       >
-        {pictureOf(id, cardTexts).map(mark => (
+        {pictureOf(id, conceptCardTexts).map(mark => (
           <PictureShape mark={mark} />
         ))}
       </svg>

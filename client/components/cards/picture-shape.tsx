@@ -1,5 +1,5 @@
 import { unreachable } from '#shared/sim/model/assert.ts'
-import type { CardShape } from '#shared/lesson/cards/picture.ts'
+import type { ConceptCardShape } from '#shared/lesson/cards/picture.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
@@ -18,7 +18,7 @@ const PARTITION_LINE_SCALE = 1.5
  * Draws fog, which stands for what a node cannot know, as a dot pattern that thins out towards its edges and around its
  * clear areas. Vector dots stay sharp in a PDF.
  */
-function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, { kind: 'fog' }>) {
+function Fog({ at: [left, top], width, height, clearings }: Extract<ConceptCardShape, { kind: 'fog' }>) {
   const paths = DOT_WIDTHS.map(() => '')
   for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
     for (let x = left + 2 + ((row % 2) * DOT_STEP) / 2; x < left + width; x += DOT_STEP) {
@@ -41,7 +41,7 @@ function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, {
 }
 
 /** Draws a hatched rectangle, which marks the duration of a fault. */
-function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch' }>) {
+function Hatch({ at: [x, y], width, height }: Extract<ConceptCardShape, { kind: 'hatch' }>) {
   const strokes = Array.from(
     { length: Math.ceil((width + height) / HATCH_STEP) },
     (_, n) => `M${n * HATCH_STEP} 0l${-height} ${height}`,
@@ -57,7 +57,7 @@ function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch'
 }
 
 /** Draws a partition as two matching torn edges with a hatched gap. */
-function PartitionLine({ mark }: { mark: Extract<CardShape, { kind: 'partition-line' | 'partition-ring' }> }) {
+function PartitionLine({ mark }: { mark: Extract<ConceptCardShape, { kind: 'partition-line' | 'partition-ring' }> }) {
   const patternId = useId()
   const toPoint = (x: number, y: number) => ({ x: x / PARTITION_LINE_SCALE, y: y / PARTITION_LINE_SCALE })
   const path =
@@ -76,10 +76,10 @@ function PartitionLine({ mark }: { mark: Extract<CardShape, { kind: 'partition-l
   )
 }
 
-type ShapeOfKind<Kind> = Extract<CardShape, { kind: Kind }>
+type ShapeOfKind<Kind> = Extract<ConceptCardShape, { kind: Kind }>
 
 /** Renders one shape of a card's picture, with the same components that the game uses. */
-export function PictureShape({ mark }: { mark: CardShape }) {
+export function PictureShape({ mark }: { mark: ConceptCardShape }) {
   switch (mark.kind) {
     case 'box':
     case 'text':

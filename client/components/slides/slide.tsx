@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import type { Slide } from '#shared/classroom/session/slides.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
-import { isCardId } from '#shared/lesson/cards/ids.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { getPublicUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
 import { language } from '../../texts/language.ts'
@@ -70,7 +70,7 @@ export function SlideBox({ children }: { children: ComponentChildren }) {
 export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideViewProps) {
   switch (slide.kind) {
     case 'card':
-      return isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null
+      return isConceptCardId(slide.card) ? <ConceptCard id={slide.card} /> : null
     case 'blank':
       return <div class="slide slide-blank" role="img" aria-label={texts.blank} />
     case 'code':

@@ -45,7 +45,7 @@ export interface ActionForm {
   fields: readonly StudentFilledField[]
 }
 
-export interface CardView {
+export interface DecisionCardView {
   /** Null if nothing awaits the student. */
   situation: Situation | null
   /** The situation that the board should draw. It is null while the card still shows one that is settled. */
@@ -62,9 +62,9 @@ export interface CardView {
   isQuiet: boolean
 }
 
-export interface CardController {
+export interface DecisionCardController {
   /** Returns the card for the node's current state. The other methods act on the card that this returned last. */
-  update(seat: SeatState, isCrashed?: boolean): CardView
+  update(seat: SeatState, isCrashed?: boolean): DecisionCardView
   press(optionId: string): void
   /** Handles a shortcut on the board, with the same checks as a press. */
   act(action: PartialAction): void
@@ -79,7 +79,7 @@ export interface CardController {
   handleOutcome(outcome: ActionOutcome): void
 }
 
-export interface CardDependencies {
+export interface DecisionCardDependencies {
   now(): number
   actions: Pick<ActionQueue, 'perform' | 'queuedActions' | 'queued'>
   /** Called for a press that sends no action, such as one that opens a form. */
@@ -104,7 +104,11 @@ interface Press {
 const waitIdOf = (situation: Situation): Json | undefined => waitActionFor(situation)['situation']
 
 /** Creates the controller of one student's card. */
-export function createCardController({ now, actions, onActivity }: CardDependencies): CardController {
+export function createDecisionCardController({
+  now,
+  actions,
+  onActivity,
+}: DecisionCardDependencies): DecisionCardController {
   /** Re-renders the card after a press. */
   const version = signal(0)
   let seat: SeatState | null = null
@@ -183,7 +187,7 @@ export function createCardController({ now, actions, onActivity }: CardDependenc
     return 'options' in detour ? detour.options : []
   }
 
-  function feedback(): CardView['feedback'] {
+  function feedback(): DecisionCardView['feedback'] {
     const warning = warned === null ? null : warningFor(warned.action)
     if (warning !== null) return { kind: 'alert', text: warning }
     if (refusal !== null && now() - refusal.atMs < REFUSAL_MS) return { kind: 'alert', text: refusal.text }

@@ -25,8 +25,8 @@ import { createSliderController } from './sliders.ts'
 import type { SliderController } from './sliders.ts'
 import { createActionQueue } from './action-queue.ts'
 import type { ActionQueue } from './action-queue.ts'
-import { createCardController } from './card-controller.ts'
-import type { CardController } from './card-controller.ts'
+import { createDecisionCardController } from './card-controller.ts'
+import type { DecisionCardController } from './card-controller.ts'
 import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student-types.ts'
 import { texts } from '../../texts/play.ts'
@@ -47,7 +47,7 @@ export interface StudentSession {
   readonly link: RoomConnection
   readonly student: StudentModel
   readonly actions: ActionQueue
-  readonly cards: CardController
+  readonly cards: DecisionCardController
   readonly sliders: SliderController
   /**
    * Answers an open question, or the crash prediction if `question` is null. Resolves to null, or to the reason for a
@@ -119,7 +119,11 @@ export function createStudentSession({
   const warn = (text: string): void => student.notify(text, 'warning')
   const actions: ActionQueue = createActionQueue({ isLive, warn, act: action => link.request('act', { action }) })
   // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
-  const cards: CardController = createCardController({ now, actions, onActivity: () => void link.request('play', {}) })
+  const cards: DecisionCardController = createDecisionCardController({
+    now,
+    actions,
+    onActivity: () => void link.request('play', {}),
+  })
   const sliders = createSliderController({ actions, isLive, warn, metrics: () => student.recentMetrics.value })
   const theme = signal(loadTheme())
   const seating = computed<OwnSeating | null>(() => {

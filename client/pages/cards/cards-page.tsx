@@ -1,19 +1,19 @@
 import { useLayoutEffect } from 'preact/hooks'
-import { CARD_IDS, isCardId } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { getCard } from '../../localized/cards.ts'
+import { getConceptCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
-import type { CardId } from '#shared/lesson/cards/ids.ts'
-import { CARD_PARTS, cardsOfPart } from '#shared/lesson/cards/registry.ts'
-import { CardNotes } from '../../components/cards/card-notes.tsx'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_PARTS, conceptCardsOfPart } from '#shared/lesson/cards/registry.ts'
+import { ConceptCardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { lessonPartName, ReadingList, PartReadings } from './reading.tsx'
-import { printCards, theme, toggleTheme, urlFragment } from './state.ts'
+import { printConceptCards, theme, toggleTheme, urlFragment } from './state.ts'
 import { Glossary } from './glossary.tsx'
-import { SingleCard } from './single-card.tsx'
+import { SingleConceptCard } from './single-card.tsx'
 
 /** Maximum number of characters of an unknown card id to quote in the error. */
 const QUOTED_LENGTH_MAX = 40
@@ -35,22 +35,22 @@ function AllCards({ unknownId }: { unknownId: string | null }) {
           {unknownId !== null && <p role="alert">{texts.unknown(unknownId.slice(0, QUOTED_LENGTH_MAX))}</p>}
         </div>
         <div class="cards-print">
-          <Button icon="save" onClick={() => printCards('slides')}>
+          <Button icon="save" onClick={() => printConceptCards('slides')}>
             {texts.print.slides}
           </Button>
-          <Button onClick={() => printCards('notes')}>{texts.print.withNotes}</Button>
+          <Button onClick={() => printConceptCards('notes')}>{texts.print.withNotes}</Button>
           <small>{texts.print.how}</small>
         </div>
       </div>
-      {CARD_PARTS.map(part => (
+      {CONCEPT_CARD_PARTS.map(part => (
         <section
           class="cards-part"
           key={part}
-          style={{ '--across': Math.min(CARD_COLUMNS_MAX, cardsOfPart(part).length) }}
+          style={{ '--across': Math.min(CARD_COLUMNS_MAX, conceptCardsOfPart(part).length) }}
         >
           <h2>{lessonPartName(part)}</h2>
           <ul class="cards-grid">
-            {cardsOfPart(part).map(id => (
+            {conceptCardsOfPart(part).map(id => (
               <CardThumbnail key={id} id={id} />
             ))}
           </ul>
@@ -64,8 +64,8 @@ function AllCards({ unknownId }: { unknownId: string | null }) {
   )
 }
 
-function CardThumbnail({ id }: { id: CardId }) {
-  const { title, minutes } = getCard(id)
+function CardThumbnail({ id }: { id: ConceptCardId }) {
+  const { title, minutes } = getConceptCard(id)
   return (
     <li class="cards-slide">
       <div class="cards-face" aria-hidden="true">
@@ -73,11 +73,11 @@ function CardThumbnail({ id }: { id: CardId }) {
       </div>
       <p class="cards-name">
         <a href={`#${id}`}>
-          {CARD_IDS.indexOf(id) + 1}. {title}
+          {CONCEPT_CARD_IDS.indexOf(id) + 1}. {title}
         </a>{' '}
         <small>{texts.minutes(minutes)}</small>
       </p>
-      <CardNotes id={id} />
+      <ConceptCardNotes id={id} />
     </li>
   )
 }
@@ -93,13 +93,13 @@ function blurClickedButton({ detail }: MouseEvent): void {
 }
 
 /** `/cards`: all cards, one of them (`#ID`), the reading list (`#reading`) or the glossary (`#terms`). */
-export function CardsPage() {
+export function ConceptCardsPage() {
   const fragment = urlFragment.value
-  const card = isCardId(fragment) ? fragment : null
+  const card = isConceptCardId(fragment) ? fragment : null
   const view = card === null ? (VIEWS.find(viewId => viewId === fragment) ?? 'all') : null
   const otherLanguage = language === 'en' ? 'es' : 'en'
   useLayoutEffect(() => {
-    document.title = card === null ? texts.pageTitle : getCard(card).title
+    document.title = card === null ? texts.pageTitle : getConceptCard(card).title
     scrollTo(0, 0)
   }, [card, view])
   return (
@@ -125,7 +125,7 @@ export function CardsPage() {
           <Button onClick={toggleTheme}>{texts.themes[theme.value === 'dark' ? 'light' : 'dark']}</Button>
         </div>
       </header>
-      {card !== null && <SingleCard id={card} />}
+      {card !== null && <SingleConceptCard id={card} />}
       {view === 'all' && <AllCards unknownId={fragment === '' || fragment === 'all' ? null : fragment} />}
       {view === 'reading' && <ReadingList />}
       {view === 'terms' && <Glossary />}

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { formatList } from '#shared/i18n/format.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
-import { CardLinks } from '../../components/cards/card-links.tsx'
+import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { courseEntries, getCourseEntryText } from '../../localized/course.ts'
 import { loadAllMissions } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
@@ -64,7 +64,7 @@ export function Glossary() {
                   {text} {missions.length > 0 && <small>{texts.terms.inMissions(missionNames(missions))}</small>}
                 </p>
               ))}
-              <CardLinks ids={cards} isOnCardsPage />
+              <ConceptCardLinks ids={cards} isOnCardsPage />
             </dd>
           </div>
         ))}

@@ -1,16 +1,16 @@
-import { CARD_PARTS, cardsOfPart } from '#shared/lesson/cards/registry.ts'
-import type { CardPart } from '#shared/lesson/cards/registry.ts'
+import { CONCEPT_CARD_PARTS, conceptCardsOfPart } from '#shared/lesson/cards/registry.ts'
+import type { ConceptCardPart } from '#shared/lesson/cards/registry.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
-import { CardLinks } from '../../components/cards/card-links.tsx'
+import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Citation } from '../../components/cards/citation.tsx'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
 
-export const lessonPartName = (part: CardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
+export const lessonPartName = (part: ConceptCardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
 
 /** Lists the readings for one lesson part, each with its reading time and the question it answers. */
-export function PartReadings({ part }: { part: CardPart }) {
+export function PartReadings({ part }: { part: ConceptCardPart }) {
   return (
     <ul class="readings">
       {readings
@@ -34,11 +34,11 @@ export function ReadingList() {
     <main class="cards-text">
       <h1>{texts.views.reading}</h1>
       <p class="quiet">{texts.reading.lead}</p>
-      {CARD_PARTS.map(part => (
+      {CONCEPT_CARD_PARTS.map(part => (
         <section key={part}>
           <h2>{lessonPartName(part)}</h2>
           <PartReadings part={part} />
-          <CardLinks ids={cardsOfPart(part)} isOnCardsPage />
+          <ConceptCardLinks ids={conceptCardsOfPart(part)} isOnCardsPage />
         </section>
       ))}
     </main>

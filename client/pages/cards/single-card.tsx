@@ -1,15 +1,15 @@
 import { useRef, useState } from 'preact/hooks'
-import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
-import type { CardId } from '#shared/lesson/cards/ids.ts'
-import { cardRegistry } from '#shared/lesson/cards/registry.ts'
-import { CardNotes } from '../../components/cards/card-notes.tsx'
+import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
+import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
+import { ConceptCardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { Button, ShortcutButton } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
-import { getCard } from '../../localized/cards.ts'
+import { getConceptCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { PartReadings } from './reading.tsx'
-import { areNotesVisible, toggleNotes, navigateToCard } from './state.ts'
+import { areNotesVisible, toggleNotes, navigateToConceptCard } from './state.ts'
 import { readKey } from '../../model/read-key.ts'
 
 /** Presentation remotes send Page Up and Page Down. */
@@ -22,7 +22,7 @@ const STEP_BY_KEY: { readonly [key: string]: number } = {
 }
 
 /** Shows the answer to a card's question on demand, for self-study. */
-function Answer({ id }: { id: CardId }) {
+function Answer({ id }: { id: ConceptCardId }) {
   const [isVisible, setVisible] = useState(false)
   useShortcutKeys(event => {
     if (readKey(event).toLowerCase() === 'a') setVisible(!isVisible)
@@ -32,17 +32,17 @@ function Answer({ id }: { id: CardId }) {
       <Button kind={isVisible ? 'plain' : 'primary'} onClick={() => setVisible(!isVisible)}>
         {isVisible ? texts.one.hideAnswer : texts.one.showAnswer}
       </Button>
-      <p role="status">{isVisible && getCard(id).answer}</p>
+      <p role="status">{isVisible && getConceptCard(id).answer}</p>
     </div>
   )
 }
 
 /** Shows one card as large as the window allows, optionally with the instructor's notes. */
-export function SingleCard({ id }: { id: CardId }) {
-  const index = CARD_IDS.indexOf(id)
-  const { title, minutes } = getCard(id)
-  const previous = CARD_IDS[index - 1]
-  const next = CARD_IDS[index + 1]
+export function SingleConceptCard({ id }: { id: ConceptCardId }) {
+  const index = CONCEPT_CARD_IDS.indexOf(id)
+  const { title, minutes } = getConceptCard(id)
+  const previous = CONCEPT_CARD_IDS[index - 1]
+  const next = CONCEPT_CARD_IDS[index + 1]
   const screen = useRef<HTMLDivElement>(null)
   const toggleFullscreen = (): void => {
     if (document.fullscreenElement !== null) void document.exitFullscreen()
@@ -56,7 +56,7 @@ export function SingleCard({ id }: { id: CardId }) {
     const step = STEP_BY_KEY[key]
     if (step !== undefined) {
       event.preventDefault()
-      navigateToCard(CARD_IDS[index + step] ?? id)
+      navigateToConceptCard(CONCEPT_CARD_IDS[index + step] ?? id)
     } else if (key.toLowerCase() === 'n') toggleNotes()
     else if (key.toLowerCase() === 'f') toggleFullscreen()
   })
@@ -69,9 +69,9 @@ export function SingleCard({ id }: { id: CardId }) {
       </div>
       {areNotesVisible.value && (
         <aside key={id} aria-label={texts.notes.title} tabIndex={0}>
-          <CardNotes id={id} />
+          <ConceptCardNotes id={id} />
           <h3>{texts.views.reading}</h3>
-          <PartReadings part={cardRegistry[id].part} />
+          <PartReadings part={conceptCardRegistry[id].part} />
         </aside>
       )}
       {!areNotesVisible.value && <Answer key={id} id={id} />}
@@ -79,7 +79,7 @@ export function SingleCard({ id }: { id: CardId }) {
         <div>
           <h1>{title}</h1>
           <small>
-            {texts.one.place(index + 1, CARD_IDS.length)}, {texts.minutes(minutes)}. {texts.one.keys}
+            {texts.one.place(index + 1, CONCEPT_CARD_IDS.length)}, {texts.minutes(minutes)}. {texts.one.keys}
           </small>
         </div>
         <Button icon="book" pressed={areNotesVisible.value} onClick={toggleNotes}>
@@ -90,15 +90,15 @@ export function SingleCard({ id }: { id: CardId }) {
             {texts.one.fill}
           </Button>
         )}
-        <Button icon="left" onClick={() => navigateToCard(previous ?? 'all')}>
+        <Button icon="left" onClick={() => navigateToConceptCard(previous ?? 'all')}>
           {texts.one.before}
         </Button>
         <ShortcutButton
           shortcut={next === undefined ? null : texts.one.space}
           label={next === undefined ? texts.one.last : texts.one.next}
-          consequence={next === undefined ? texts.one.isLast : getCard(next).title}
+          consequence={next === undefined ? texts.one.isLast : getConceptCard(next).title}
           state="rest"
-          onPress={() => navigateToCard(next ?? 'all')}
+          onPress={() => navigateToConceptCard(next ?? 'all')}
         />
       </div>
     </main>

@@ -10,7 +10,7 @@ addEventListener('hashchange', () => {
 })
 
 /** Navigates without adding a history entry, so the browser's Back button always leaves the deck. */
-export function navigateToCard(fragment: string): void {
+export function navigateToConceptCard(fragment: string): void {
   replaceUrl(`#${fragment}`)
   urlFragment.value = fragment
 }
@@ -49,7 +49,7 @@ addEventListener('afterprint', () => {
 })
 
 /** Opens the browser's print dialog. `print.css` puts each card on its own page. */
-export function printCards(layout: 'slides' | 'notes'): void {
+export function printConceptCards(layout: 'slides' | 'notes'): void {
   dataset['print'] = layout
   print()
 }

@@ -1,6 +1,6 @@
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { Logo, Wordmark } from '../../components/index.ts'
-import { isCardId } from '#shared/lesson/cards/ids.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'
 import { Icon } from '../../components/icon.tsx'
@@ -98,7 +98,7 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
       <ProjectorPoll
         question={question}
         header={<Header view={view} showsMission={isAboutRound} />}
-        card={slide?.kind === 'card' && isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
+        card={slide?.kind === 'card' && isConceptCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
       />
     )
   if (slide?.kind === 'code') return <ProjectorLobby view={view} />

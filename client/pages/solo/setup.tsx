@@ -3,7 +3,7 @@ import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
-import { MissionCardLinks } from '../../components/cards/card-links.tsx'
+import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { CourseMap } from '../../components/course/course-map.tsx'
 import { getMissionStatus, MissionIcon } from '../../components/course/mission-icon.tsx'
@@ -130,7 +130,7 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
               <summary>{texts.options}</summary>
               <RoundOptions choice={choice} onChange={change} seedText={seedText} onSeedInput={setSeedText} />
             </details>
-            <MissionCardLinks mission={choice.mission.id} />
+            <MissionConceptCardLinks mission={choice.mission.id} />
           </section>
         </form>
       </main>

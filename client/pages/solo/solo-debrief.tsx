@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
-import { MissionCardLinks } from '../../components/cards/card-links.tsx'
+import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
@@ -82,7 +82,7 @@ export function SoloDebrief({ solo, onAgain, nextButton, navButtons, offersSheet
         }
         extras={
           <>
-            <MissionCardLinks mission={mission.id} />
+            <MissionConceptCardLinks mission={mission.id} />
             {offersSheets && (
               <SheetLinks
                 mission={mission.id}

@@ -1,14 +1,14 @@
 import type { SourceId } from '../reading/sources.ts'
-import type { CardId } from './ids.ts'
-import type { CardShape } from './picture.ts'
-import type { CardTable } from './table.ts'
+import type { ConceptCardId } from './ids.ts'
+import type { ConceptCardShape } from './picture.ts'
+import type { ConceptCardTable } from './table.ts'
 
 /**
  * Maximum characters in a line of a card's main idea, and in its question, so that the back row can read them when
  * projected.
  */
 export const IDEA_LENGTH_MAX = 48
-export const CARD_QUESTION_LENGTH_MAX = 72
+export const CONCEPT_CARD_QUESTION_LENGTH_MAX = 72
 
 /** The multiple-choice form of a card's question. */
 interface Vote {
@@ -19,7 +19,7 @@ interface Vote {
 }
 
 /** The text of a concept card in one language. Only `idea`, `question`, `labels` and `table` are projected. */
-export interface CardText {
+export interface ConceptCardText {
   idea: readonly [first: string, second: string]
   speakerNotes: string
   question: string
@@ -35,15 +35,15 @@ export interface CardText {
   /** The labels in the picture. */
   labels: { readonly [name: string]: string }
   /** Present on comparison cards. */
-  table?: CardTable
+  table?: ConceptCardTable
 }
 
 /** The text of the cards in one part of the deck. */
-export type DeckPartText = { readonly [Id in CardId]?: CardText }
+export type DeckPartText = { readonly [Id in ConceptCardId]?: ConceptCardText }
 
 /** For each card in a catalogue, a function that draws its picture with the labels of any language. */
-export type CardPictures<Catalogue extends DeckPartText> = {
+export type ConceptCardPictures<Catalogue extends DeckPartText> = {
   readonly [Id in keyof Catalogue]: (
     labels: Catalogue[Id] extends { labels: infer Labels } ? Labels : never,
-  ) => CardShape[]
+  ) => ConceptCardShape[]
 }

@@ -1,5 +1,5 @@
 /** Ids of the concept cards, in deck order. Importing this module does not load the cards. */
-export const CARD_IDS = [
+export const CONCEPT_CARD_IDS = [
   'definition',
   'illusions',
   'silence',
@@ -33,7 +33,7 @@ export const CARD_IDS = [
   'kafka',
   'dynamo',
 ] as const
-export type CardId = (typeof CARD_IDS)[number]
+export type ConceptCardId = (typeof CONCEPT_CARD_IDS)[number]
 
 /** Returns true if untrusted text, such as part of a URL, is a card id. */
-export const isCardId = (text: string): text is CardId => CARD_IDS.some(id => id === text)
+export const isConceptCardId = (text: string): text is ConceptCardId => CONCEPT_CARD_IDS.some(id => id === text)

@@ -38,7 +38,7 @@ export interface Clearing {
 }
 
 /** `at` is the centre of a node, packet, event or icon, and the top left corner of fog or hatching. */
-export type CardShape =
+export type ConceptCardShape =
   | PlainMark
   | ({ kind: 'node'; at: Point; glyph: string } & NodeStyle)
   | { kind: 'packet'; at: Point; family: MessageFamily; content: string; size: number }
@@ -53,14 +53,14 @@ export type CardShape =
   | { kind: 'partition-line'; x: number; top: number; bottom: number }
   | { kind: 'partition-ring'; at: Point; radius: number }
 
-export const node = (at: Point, glyph: string, style: NodeStyle = {}): CardShape => ({
+export const node = (at: Point, glyph: string, style: NodeStyle = {}): ConceptCardShape => ({
   kind: 'node',
   at,
   glyph: glyph,
   ...style,
 })
 
-export const packet = (at: Point, family: MessageFamily, size = 30, content = ''): CardShape => ({
+export const packet = (at: Point, family: MessageFamily, size = 30, content = ''): ConceptCardShape => ({
   kind: 'packet',
   at,
   family,
@@ -74,18 +74,28 @@ export const labelledPacket = (
   family: MessageFamily,
   caption: string,
   style: PacketStyle & { height?: number } = {},
-): CardShape => ({ kind: 'slip', at, family, caption, width, height: 40, ...style })
+): ConceptCardShape => ({ kind: 'slip', at, family, caption, width, height: 40, ...style })
 
-export const fanOut = (from: Point, to: readonly Point[]): CardShape => ({ kind: 'fan', from, to })
+export const fanOut = (from: Point, to: readonly Point[]): ConceptCardShape => ({ kind: 'fan', from, to })
 
-export const event = (at: Point): CardShape => ({ kind: 'event', at })
+export const event = (at: Point): ConceptCardShape => ({ kind: 'event', at })
 
-export const icon = (at: Point, name: 'clock' | 'disk', size = 26): CardShape => ({ kind: 'icon', at, name, size })
+export const icon = (at: Point, name: 'clock' | 'disk', size = 26): ConceptCardShape => ({
+  kind: 'icon',
+  at,
+  name,
+  size,
+})
 
 /** Draws the cross that marks a lost message. */
-export const lostMessageCross = (at: Point): CardShape => ({ kind: 'icon', at, name: 'cross', size: 48 })
+export const lostMessageCross = (at: Point): ConceptCardShape => ({ kind: 'icon', at, name: 'cross', size: 48 })
 
-export const fog = (at: Point, width: number, height: number, clearings: readonly Clearing[] = []): CardShape => ({
+export const fog = (
+  at: Point,
+  width: number,
+  height: number,
+  clearings: readonly Clearing[] = [],
+): ConceptCardShape => ({
   kind: 'fog',
   at,
   width,
@@ -93,17 +103,22 @@ export const fog = (at: Point, width: number, height: number, clearings: readonl
   clearings,
 })
 
-export const hatch = (at: Point, width: number, height: number): CardShape => ({ kind: 'hatch', at, width, height })
+export const hatch = (at: Point, width: number, height: number): ConceptCardShape => ({
+  kind: 'hatch',
+  at,
+  width,
+  height,
+})
 
 /** Draws a vertical partition, by default through the whole picture. */
-export const partitionLine = (x: number, top = 12, bottom = CANVAS.height + 10): CardShape => ({
+export const partitionLine = (x: number, top = 12, bottom = CANVAS.height + 10): ConceptCardShape => ({
   kind: 'partition-line',
   x,
   top,
   bottom,
 })
 
-export const partitionRing = (at: Point, radius: number): CardShape => ({ kind: 'partition-ring', at, radius })
+export const partitionRing = (at: Point, radius: number): ConceptCardShape => ({ kind: 'partition-ring', at, radius })
 
 /** Text in three levels of emphasis: `heading`, `label` and `note`. */
 export const heading = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
@@ -135,7 +150,7 @@ export function arrow(from: Point, to: Point, gap = 0, style: LineStyle = { colo
 export const midpoint = ([x, y]: Point, [toX, toY]: Point): Point => [(x + toX) / 2, (y + toY) / 2]
 
 /** Draws a node at the left edge, and its timeline. */
-export const lane = (y: number, glyph: string): CardShape[] => [
+export const lane = (y: number, glyph: string): ConceptCardShape[] => [
   ...timeLine(y),
   node([CONTENT_LEFT_X + 26, y], glyph, { radius: 26 }),
 ]

@@ -1,13 +1,13 @@
 import type { LessonPart } from '../../missions/meta.ts'
-import { CARD_IDS } from './ids.ts'
-import type { CardId } from './ids.ts'
+import { CONCEPT_CARD_IDS } from './ids.ts'
+import type { ConceptCardId } from './ids.ts'
 
 /** The parts of the deck: those that have missions, plus an introduction and further topics. */
-export type CardPart = 'basics' | LessonPart | 'further'
+export type ConceptCardPart = 'basics' | LessonPart | 'further'
 
 /** The metadata that a page needs to name a card or link to it without loading the deck. */
-export interface CardInfo {
-  part: CardPart
+export interface ConceptCardInfo {
+  part: ConceptCardPart
   /** Time needed in class, including the question. */
   minutes: number
   /** Ids of the missions that it supports. */
@@ -23,7 +23,7 @@ interface CardInfoText {
 }
 
 /** All cards. Their text and pictures are in `deck/`, grouped by part. */
-export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
+export const conceptCardRegistry: { readonly [Id in ConceptCardId]: ConceptCardInfo } = {
   definition: {
     part: 'basics',
     minutes: 3,
@@ -333,20 +333,23 @@ export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
 }
 
 /** The parts, in deck order. */
-export const CARD_PARTS: readonly CardPart[] = [...new Set(CARD_IDS.map(id => cardRegistry[id].part))]
+export const CONCEPT_CARD_PARTS: readonly ConceptCardPart[] = [
+  ...new Set(CONCEPT_CARD_IDS.map(id => conceptCardRegistry[id].part)),
+]
 
 /** Returns the cards of a part, in deck order. */
-export const cardsOfPart = (part: CardPart): CardId[] => CARD_IDS.filter(id => cardRegistry[id].part === part)
+export const conceptCardsOfPart = (part: ConceptCardPart): ConceptCardId[] =>
+  CONCEPT_CARD_IDS.filter(id => conceptCardRegistry[id].part === part)
 
 /** Returns the cards for a mission: its own first, then those for all missions. */
-export const cardsOfMission = (mission: string): CardId[] => [
-  ...CARD_IDS.filter(id => {
-    const { missions } = cardRegistry[id]
+export const conceptCardsOfMission = (mission: string): ConceptCardId[] => [
+  ...CONCEPT_CARD_IDS.filter(id => {
+    const { missions } = conceptCardRegistry[id]
     return missions !== 'all' && missions.includes(mission)
   }),
-  ...CARD_IDS.filter(id => cardRegistry[id].missions === 'all'),
+  ...CONCEPT_CARD_IDS.filter(id => conceptCardRegistry[id].missions === 'all'),
 ]
 
 /** Returns the cards that explain a glossary term. */
-export const cardsOfTerm = (term: string, language: 'en' | 'es'): CardId[] =>
-  CARD_IDS.filter(id => cardRegistry[id][language].terms.includes(term))
+export const conceptCardsOfTerm = (term: string, language: 'en' | 'es'): ConceptCardId[] =>
+  CONCEPT_CARD_IDS.filter(id => conceptCardRegistry[id][language].terms.includes(term))

@@ -21,7 +21,7 @@ interface TableGroup {
   rows: readonly { name?: string; cells: readonly TableCell[] }[]
 }
 
-export interface CardTable {
+export interface ConceptCardTable {
   /** Column names, as in the picture. */
   columns: readonly string[]
   groups: readonly TableGroup[]

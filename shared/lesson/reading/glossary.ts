@@ -1,5 +1,5 @@
-import type { CardId } from '../cards/ids.ts'
-import { cardRegistry, cardsOfTerm } from '../cards/registry.ts'
+import type { ConceptCardId } from '../cards/ids.ts'
+import { conceptCardRegistry, conceptCardsOfTerm } from '../cards/registry.ts'
 
 type Language = 'en' | 'es'
 
@@ -13,7 +13,7 @@ export interface GlossaryEntry {
   term: string
   /** The lesson's definition comes first. A term may have a narrower meaning in each mission. */
   meanings: readonly Meaning[]
-  cards: readonly CardId[]
+  cards: readonly ConceptCardId[]
 }
 
 /** Merges the terms of the lesson and of the missions into one alphabetical glossary. */
@@ -36,7 +36,7 @@ export function buildGlossary(
         text,
         missions: termDefinitions.flatMap(item => (item.text === text ? item.missions : [])),
       }))
-      return { term, meanings, cards: cardsOfTerm(term, language) }
+      return { term, meanings, cards: conceptCardsOfTerm(term, language) }
     })
 }
 
@@ -58,5 +58,5 @@ export function searchGlossary(glossary: readonly GlossaryEntry[], typed: string
   ])
   return matches.size > 0
     ? [...matches]
-    : glossary.filter(({ cards }) => cards.some(id => containsQuery(cardRegistry[id][language].title)))
+    : glossary.filter(({ cards }) => cards.some(id => containsQuery(conceptCardRegistry[id][language].title)))
 }

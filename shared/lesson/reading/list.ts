@@ -1,11 +1,11 @@
-import type { CardPart } from '../cards/registry.ts'
+import type { ConceptCardPart } from '../cards/registry.ts'
 import type { english } from './en.ts'
 import type { SourceId } from './sources.ts'
 
 /** Something to read or watch. The locale text gives the section of the source and a guiding question. */
 export interface ReadingItem {
   id: keyof typeof english.readings
-  part: CardPart
+  part: ConceptCardPart
   source: SourceId
   /** Estimated reading time for a non-native speaker of English. */
   minutes: number

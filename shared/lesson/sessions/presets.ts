@@ -7,14 +7,14 @@ import type { Cue, SessionPlan, SessionStep, LateCuePolicy } from '../../classro
 import type { ResultPart } from '../../classroom/session/slides.ts'
 import type { CourseEntry } from '../../missions/meta.ts'
 import type { Level } from '../../sim/model/types.ts'
-import type { CardId } from '../cards/ids.ts'
+import type { ConceptCardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 
 const step = (kind: SessionStep['kind'], minutes: number, ...cues: Cue[]): SessionStep => ({ kind, minutes, cues })
 const whenLate = (how: LateCuePolicy, cue: Cue): Cue => ({ ...cue, late: how })
-const card = (id: CardId): Cue => ({ kind: 'card', card: id })
-const votedCard = (id: CardId): Cue => ({ kind: 'card', card: id, isVoted: true })
-const optionalCard = (id: CardId): Cue => whenLate('skip', card(id))
+const card = (id: ConceptCardId): Cue => ({ kind: 'card', card: id })
+const votedCard = (id: ConceptCardId): Cue => ({ kind: 'card', card: id, isVoted: true })
+const optionalCard = (id: ConceptCardId): Cue => whenLate('skip', card(id))
 const sheet = (id: SheetId, minutes: number, question?: number): Cue => ({
   kind: 'sheet',
   sheet: id,
@@ -51,7 +51,7 @@ export const firstLesson: SessionPlan = {
 /** What a mission's lesson teaches besides its two rounds. */
 interface LessonContents {
   /** One card between the rounds, one after the comparison, and optionally one before the close. */
-  cards: readonly CardId[]
+  cards: readonly ConceptCardId[]
   sheet: SheetId
   /** The number of the worksheet question to use. */
   question?: number

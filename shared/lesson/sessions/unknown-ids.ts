@@ -1,7 +1,7 @@
 import type { Cue, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { courseEntries } from '../../missions/registry.ts'
-import { CARD_IDS } from '../cards/ids.ts'
+import { CONCEPT_CARD_IDS } from '../cards/ids.ts'
 import { SHEET_IDS } from '../sheets/ids.ts'
 
 /** An id that this version does not have, and the ids of that kind that it does have. */
@@ -12,7 +12,7 @@ export interface UnknownId {
 }
 
 const KNOWN_IDS: { readonly [What in UnknownId['what']]: readonly string[] } = {
-  card: CARD_IDS,
+  card: CONCEPT_CARD_IDS,
   sheet: SHEET_IDS,
   mission: courseEntries.map(({ id }) => id),
 }

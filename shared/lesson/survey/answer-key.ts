@@ -1,4 +1,4 @@
-import type { CardId } from '../cards/ids.ts'
+import type { ConceptCardId } from '../cards/ids.ts'
 import { SURVEY_QUESTIONS } from './questions.ts'
 import type { PerOption, SurveyQuestion } from './questions.ts'
 
@@ -52,7 +52,7 @@ export const surveyAnswerKey = {
     { misconceptionId: 'chances-add', card: 'tail' },
     { misconceptionId: 'average-decides', card: 'tail' },
   ],
-} as const satisfies { [Id in SurveyQuestion]: PerOption<'right' | { misconceptionId: string; card: CardId }> }
+} as const satisfies { [Id in SurveyQuestion]: PerOption<'right' | { misconceptionId: string; card: ConceptCardId }> }
 
 export type SurveyMisconception = Exclude<(typeof surveyAnswerKey)[SurveyQuestion][number], 'right'>['misconceptionId']
 

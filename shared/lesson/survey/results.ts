@@ -1,7 +1,7 @@
 // Compares the pre- and post-course surveys. Different students may have answered each, so it compares shares.
 
 import type { SurveySummaries, SurveySummary } from '../../wire/survey.ts'
-import type { CardId } from '../cards/ids.ts'
+import type { ConceptCardId } from '../cards/ids.ts'
 import { CORRECT_OPTIONS, surveyAnswerKey } from './answer-key.ts'
 import type { SurveyMisconception } from './answer-key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS } from './questions.ts'
@@ -32,7 +32,7 @@ export interface SurveyResults {
     misconceptionId: SurveyMisconception
     question: SurveyQuestion
     option: number
-    card: CardId
+    card: ConceptCardId
     chosen: BeforeAndAfter
     trend: MisconceptionTrend | null
   }[]

@@ -6,7 +6,7 @@ import { studentSeatOf } from '#shared/lesson/homework/play.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
-import { playCards } from '../../shared/missions/card-students.ts'
+import { playDecisionCards } from '../../shared/missions/card-students.ts'
 import { median } from '../measure.ts'
 import { openPage } from './browser.ts'
 import type { PageSession } from './browser.ts'
@@ -59,7 +59,7 @@ export async function measureSoloResponses(browser: Browser, url: string, missio
   const { page, context } = session
   const seats = [studentSeatOf(mission)]
   await page.goto(`${url}/solo`)
-  const recording = playCards(mission, { seed: 1, level: 'L2', seats, durationMs: ROUND_MS })
+  const recording = playDecisionCards(mission, { seed: 1, level: 'L2', seats, durationMs: ROUND_MS })
   await resumeSoloRound(page, mission, recording, RESUME_AT_MS)
   await page.getByRole('button', { name: 'Resume' }).first().click()
   await page.locator('.live-board-canvas canvas').waitFor()

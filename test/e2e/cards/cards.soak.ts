@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { openDetails } from '../student/steps.ts'
@@ -10,7 +10,7 @@ describe('the cards page', () => {
   test('advances with Space and arrow keys, even after a click, and shows the answer with the notes', async () => {
     const page = await app.visit('/cards#definition')
     const currentCard = () => page.locator('.concept-card').getAttribute('data-card')
-    await page.getByText(`Card 1 of ${CARD_IDS.length}`).waitFor()
+    await page.getByText(`Card 1 of ${CONCEPT_CARD_IDS.length}`).waitFor()
     await page.keyboard.press('ArrowLeft')
     expect(await currentCard()).toBe('definition')
     expect(await page.getByText('The threads share memory').count()).toBe(0)
@@ -30,14 +30,14 @@ describe('the cards page', () => {
   test('reports an unknown card id above the overview', async () => {
     const page = await app.visit('/cards#no-such-card')
     expect(await page.getByRole('alert').textContent()).toContain('There is no card “no-such-card”')
-    expect(await page.locator('.concept-card').count()).toBe(CARD_IDS.length)
+    expect(await page.locator('.concept-card').count()).toBe(CONCEPT_CARD_IDS.length)
   })
 
   test.each(['Print, or save as PDF', 'The same with notes'])('"%s" prints one page per card', async buttonName => {
     const page = await app.visit('/cards')
     await page.getByRole('button', { name: buttonName }).click()
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
-    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(CARD_IDS.length)
+    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(CONCEPT_CARD_IDS.length)
   })
 
   test.each(['lang=en', 'lang=es&notes'])('prints a single card visibly on one page: %s', async query => {

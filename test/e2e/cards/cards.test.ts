@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { setUpApp } from '../browser.ts'
 import { findVisualDefects } from './visual-defects.ts'
 
@@ -12,7 +12,7 @@ describe('the concept cards', () => {
       await page.goto(`${app.served.url}/cards?lang=${language}`)
       await page
         .locator('.concept-card')
-        .nth(CARD_IDS.length - 1)
+        .nth(CONCEPT_CARD_IDS.length - 1)
         .waitFor()
       await page.evaluate(() => document.fonts.ready)
       expect(await findVisualDefects(page)).toEqual([])

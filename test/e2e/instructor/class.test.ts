@@ -10,7 +10,7 @@ import { drawPartition, setUpApp } from '../browser.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import {
   advanceToOption,
-  cardOption,
+  decisionOption,
   chooseOption,
   openReplay,
   skipCoach,
@@ -104,7 +104,7 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     await chooseOption(voter.page, 'grant-vote')
     await waitForBoard(candidate.page, '2 of 5 votes')
     await advanceToOption(candidate.page, 'become-leader')
-    const lead = cardOption(candidate.page, 'become-leader')
+    const lead = decisionOption(candidate.page, 'become-leader')
     await lead.click()
     await candidate.page.getByText('You have 2 of 3 votes. Press again to lead anyway.').first().waitFor()
     // Two presses in quick succession count as one.

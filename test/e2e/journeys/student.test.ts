@@ -6,7 +6,7 @@ import { joinByLink, joinFromStartPage, openClass, startIdleRound } from './step
 import {
   advanceToOption,
   boardSummary,
-  cardOption,
+  decisionOption,
   chooseOption,
   electionButton,
   openReplay,
@@ -56,7 +56,7 @@ describe.skipIf(isMissing('headless'))('a student', () => {
     await rules.waitFor({ state: 'detached' })
     await expectOk(opened.instructor.command({ kind: 'speed', speed: 4 }))
     await advanceToOption(page, 'start-election')
-    await cardOption(page, 'start-election').waitFor()
+    await decisionOption(page, 'start-election').waitFor()
     await page.keyboard.press('1')
     await waitForBoard(page, 'You are a candidate')
   })

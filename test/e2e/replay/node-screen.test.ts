@@ -6,7 +6,7 @@ import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../
 import { startRoundWithStudents } from '../student/seated.ts'
 import { expectOk } from '../../server/harness/classroom.ts'
 import { sampleCases } from '../../sample-sizes.ts'
-import { cardOption, openReplay } from '../student/steps.ts'
+import { decisionOption, openReplay } from '../student/steps.ts'
 
 const OWN_NODE = '.play-board > .sr-only'
 const BOARD = '.live-board .sr-only'
@@ -61,7 +61,7 @@ describe.skipIf(isMissing('chromium'))("a node's screen", () => {
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
     await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
-    await cardOption(ada, 'suspect').waitFor()
+    await decisionOption(ada, 'suspect').waitFor()
     await expectOk(instructor.command({ kind: 'speed', speed: 1 }))
     await expectOk(instructor.command({ kind: 'pause' }))
     await ada.getByText('has paused the round').first().waitFor()

@@ -4,7 +4,7 @@ import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { cardOption, openCoach, skipCoach, skipCoachButton } from './steps.ts'
+import { decisionOption, openCoach, skipCoach, skipCoachButton } from './steps.ts'
 
 async function centreOf(element: Locator): Promise<[x: number, y: number]> {
   const { x, y, width, height } = (await element.boundingBox())!
@@ -50,18 +50,18 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
     const pixels = () => page.locator('.live-board-canvas canvas').evaluate((it: HTMLCanvasElement) => it.toDataURL())
     const pixelsBefore = await pixels()
 
-    await cardOption(page, 'reply-value').click()
+    await decisionOption(page, 'reply-value').click()
     await page.getByText('Two replies are not enough.').waitFor()
     expect(await rule.innerText()).toContain('After 3 replies')
     expect(await summary.innerText()).toContain('E holds 205')
     await expect.poll(async () => (await pixels()) === pixelsBefore).toBe(false)
-    expect(await cardOption(page, 'reply-value').getAttribute('class')).toContain('is-crossed')
+    expect(await decisionOption(page, 'reply-value').getAttribute('class')).toContain('is-crossed')
     expect(await findAxeViolations(page)).toEqual([])
 
     await page.keyboard.press('4')
     await page.getByText('C had a newer value.').waitFor()
     expect(await summary.innerText()).toContain('E has not replied')
-    for (const id of ['next', 'write-back', 'next', 'wait', 'next']) await cardOption(page, id).click()
+    for (const id of ['next', 'write-back', 'next', 'wait', 'next']) await decisionOption(page, id).click()
     await page.getByText('Your mission').waitFor()
     await page.reload()
     await page.getByRole('button', { name: 'Practise again' }).click()
@@ -74,7 +74,7 @@ describe.skipIf(isMissing('chromium'))('the coach', () => {
     const { page } = await joinClass()
     const openSecondLesson = async (button: string): Promise<void> => {
       await page.getByRole('button', { name: button }).click()
-      for (const id of ['wait', 'next']) await cardOption(page, id).click()
+      for (const id of ['wait', 'next']) await decisionOption(page, id).click()
       await page.getByText('Practice 2 of 3').waitFor()
     }
     await openSecondLesson('Practise a few situations')

@@ -7,7 +7,7 @@ import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp, visit } fr
 import { setUpFlakyStudent, waitUntilSeated, describeFirstSeat } from './flaky-student.ts'
 import {
   advanceToOption,
-  cardOption,
+  decisionOption,
   electionButton,
   startElection,
   startSoloRound,
@@ -111,7 +111,7 @@ describe.skipIf(isMissing('chromium'))('a paused node', () => {
     await startSoloRound(page)
     await fastForwardUntil(true)
     await advanceToOption(page, 'heartbeat')
-    await cardOption(page, 'heartbeat').click()
+    await decisionOption(page, 'heartbeat').click()
     await overlay.getByText('You pressed').waitFor()
     await sleep(page)
     await page.keyboard.press('1')

@@ -5,7 +5,7 @@ import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { launchBrowser } from '../../bench/page/browser.ts'
 import {
-  cardOption,
+  decisionOption,
   chooseMenuItem,
   leaveBriefing,
   openDetails,
@@ -140,8 +140,8 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     // While the round is paused, only skipping can move its clock.
     await page.getByRole('button', { name: 'Pause' }).click()
     const beforeS = await secondsLeft(page)
-    await cardOption(page, 'skip').click()
-    await cardOption(page, 'suspect').waitFor()
+    await decisionOption(page, 'skip').click()
+    await decisionOption(page, 'suspect').waitFor()
     expect(await secondsLeft(page)).toBeLessThan(beforeS)
     expect(await page.getByRole('button', { name: 'Skip ahead' }).count()).toBe(0)
     expect(await findAxeViolations(page)).toEqual([])

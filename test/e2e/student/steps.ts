@@ -7,14 +7,14 @@ import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 export const optionSelector = (id: string): string => `:is([data-option="${id}"], [data-option^="${id} "])`
 
 /** An option of the decision card, once the card accepts presses. */
-export const cardOption = (page: Page, id: string): Locator => page.locator(`[data-ready] ${optionSelector(id)}`)
+export const decisionOption = (page: Page, id: string): Locator => page.locator(`[data-ready] ${optionSelector(id)}`)
 
 /** The board's text for screen readers. */
 export const boardSummary = (page: Page): Locator => page.locator('.live-board .sr-only')
 
 /** Presses an option, and presses it again if the card warns against it. */
 export async function chooseOption(page: Page, id: string): Promise<void> {
-  await cardOption(page, id).click()
+  await decisionOption(page, id).click()
   const warned = page.locator(`.is-warned${optionSelector(id)}`)
   if (!(await warned.isVisible())) return
   await page.waitForTimeout(CONFIRM_MS_MIN)

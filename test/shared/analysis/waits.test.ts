@@ -16,7 +16,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { isWait, WAIT_KIND } from '#shared/sim/model/wait.ts'
-import { answerCorrectly, playCards } from '../missions/card-students.ts'
+import { answerCorrectly, playDecisionCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
 import { computeDecisionQuality } from './decisions.ts'
 import { sampledMissions } from '../../missions.ts'
@@ -28,7 +28,7 @@ const quorumStore = missions['quorum-store']!
 const alwaysWait: Strategy = ({ situation }) => waitActionFor(situation)
 
 const play = (mission: Mission, strategy: Strategy, seed = 1): Recording =>
-  playCards(mission, { seed, seats: [0], durationMs: ROUND_MS, strategy })
+  playDecisionCards(mission, { seed, seats: [0], durationMs: ROUND_MS, strategy })
 const qualityOf = (recording: Recording, mission = quorumStore) => computeDecisionQuality(recording, mission)[0]!
 
 function gradedMovesOf(recording: Recording, mission = quorumStore) {

@@ -12,8 +12,8 @@ import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
-import { answerCorrectly, LOOK_INTERVAL_MS, playCards } from '../missions/card-students.ts'
-import type { CardRoundOptions } from '../missions/card-students.ts'
+import { answerCorrectly, LOOK_INTERVAL_MS, playDecisionCards } from '../missions/card-students.ts'
+import type { DecisionCardRoundOptions } from '../missions/card-students.ts'
 
 const NODE_COUNT = 5
 const ROUND_MS = 180_000
@@ -41,11 +41,11 @@ function judgeOptions(mission: Mission, self: Self, situation: Situation) {
  * Plays a round correctly, and lists the wrong options of each card. It leaves out those that the rules of scoring
  * excuse, because they were right within the grace period or the node was slow, and those that the node would refuse.
  */
-function listWrongOptions(mission: Mission, round: CardRoundOptions): PlantedRound['mistake'][][] {
+function listWrongOptions(mission: Mission, round: DecisionCardRoundOptions): PlantedRound['mistake'][][] {
   const lastAllowedMs = new Map<string, SimMs>()
   const cards: PlantedRound['mistake'][][] = []
   let isSlow = false
-  playCards(mission, {
+  playDecisionCards(mission, {
     ...round,
     onLook({ sim, seat, atMs, self, situations }) {
       isSlow = (sim.world.nodes[seat]?.processingMs ?? 0) > 0
@@ -79,7 +79,7 @@ export function playWithPlantedMistake(mission: Mission, seed: number, seat = se
     items[rng.between('pick', name, 0, Math.max(0, items.length - 1))]
   const mistake = pick('option', pick('card', listWrongOptions(mission, round)) ?? [])
   if (mistake === undefined) return null
-  const recording = playCards(mission, {
+  const recording = playDecisionCards(mission, {
     ...round,
     strategy: turn => (turn.atMs === mistake.atMs ? mistake.choice : answerCorrectly(turn)),
   })

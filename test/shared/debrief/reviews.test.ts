@@ -7,7 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { answerCarelessly, answerCorrectly, playCards } from '../missions/card-students.ts'
+import { answerCarelessly, answerCorrectly, playDecisionCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from './planted-mistake.ts'
 import { sampledMissions } from '../../missions.ts'
@@ -15,7 +15,7 @@ import { sampledMissions } from '../../missions.ts'
 const quorumStore = missions['quorum-store']!
 const debriefOf = (recording: Recording, seat = 0) => runToCompletion(buildDebriefInSteps(quorumStore, recording, seat))
 const play = (strategy: Strategy, seed = 1, seats = [0]): Recording =>
-  playCards(quorumStore, { seed, seats, durationMs: 180_000, strategy })
+  playDecisionCards(quorumStore, { seed, seats, durationMs: 180_000, strategy })
 
 describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
   test('opens on the one mistake of a student who otherwise plays correctly', { tags: 'slow' }, () => {
@@ -30,7 +30,7 @@ describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
     ['careless', answerCarelessly(40)],
     ['idle', () => null],
   ])('keeps its first review while the others are computed, for a student who is %s', (_, strategy) => {
-    const recording = playCards(mission, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, strategy })
+    const recording = playDecisionCards(mission, { seed: 1, level: 'L2', seats: [0], durationMs: 180_000, strategy })
     const { debrief, remainingSteps } = runToCompletion(openDebriefInSteps(mission, recording, 0))
     expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
   })
@@ -104,7 +104,7 @@ describe('the reviewed decision', () => {
 
 test('at L3 the debrief reviews no decision, and measures the last settings', () => {
   const mission = missions['latency-budget']!
-  const untouched = playCards(mission, { seed: 1, level: 'L3', seats: [0], durationMs: 240_000 })
+  const untouched = playDecisionCards(mission, { seed: 1, level: 'L3', seats: [0], durationMs: 240_000 })
   const change = {
     kind: 'act',
     atMs: 120_000,

@@ -1,16 +1,21 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX } from '#shared/lesson/cards/card.ts'
-import type { CardText } from '#shared/lesson/cards/card.ts'
+import { CONCEPT_CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX } from '#shared/lesson/cards/card.ts'
+import type { ConceptCardText } from '#shared/lesson/cards/card.ts'
 import { english } from '#shared/lesson/cards/deck/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/es.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
-import { CARD_IDS, isCardId } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { CARD_PARTS, cardRegistry, cardsOfMission, cardsOfPart } from '#shared/lesson/cards/registry.ts'
+import {
+  CONCEPT_CARD_PARTS,
+  conceptCardRegistry,
+  conceptCardsOfMission,
+  conceptCardsOfPart,
+} from '#shared/lesson/cards/registry.ts'
 import { normalizeCell } from '#shared/lesson/cards/table.ts'
-import type { CardTable } from '#shared/lesson/cards/table.ts'
+import type { ConceptCardTable } from '#shared/lesson/cards/table.ts'
 import { english as englishReading } from '#shared/lesson/reading/en.ts'
 import { spanish as spanishReading } from '#shared/lesson/reading/es.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
@@ -52,7 +57,7 @@ describe.each([
   ['en', english, englishReading],
   ['es', spanish, spanishReading],
 ] as const)('concept cards in %s', (language, deck, reading) => {
-  const all: CardText[] = CARD_IDS.map(id => deck[id])
+  const all: ConceptCardText[] = CONCEPT_CARD_IDS.map(id => deck[id])
 
   test('each answer explains more than its correct option', () => {
     const echoes = all.filter(
@@ -65,9 +70,9 @@ describe.each([
     expect(
       all.flatMap(({ idea }) => idea).filter(line => line.length > IDEA_LENGTH_MAX || line.split(' ').length > 12),
     ).toEqual([])
-    expect(all.map(({ question }) => question).filter(question => question.length > CARD_QUESTION_LENGTH_MAX)).toEqual(
-      [],
-    )
+    expect(
+      all.map(({ question }) => question).filter(question => question.length > CONCEPT_CARD_QUESTION_LENGTH_MAX),
+    ).toEqual([])
   })
 
   test('each vote has two to four distinct, short options and a valid correct one', () => {
@@ -104,7 +109,7 @@ describe.each([
   })
 
   test('each label appears in its picture', () => {
-    for (const id of CARD_IDS) {
+    for (const id of CONCEPT_CARD_IDS) {
       const captions = pictureOf(id, deck).flatMap(shape =>
         shape.kind === 'text' ? shape.text : shape.kind === 'slip' ? shape.caption : [],
       )
@@ -114,7 +119,7 @@ describe.each([
 
   test('each card term is in the glossary, and each lesson term has a card', () => {
     const known = glossaries[language].map(({ term }) => term)
-    const cardTerms = CARD_IDS.flatMap(id => cardRegistry[id][language].terms)
+    const cardTerms = CONCEPT_CARD_IDS.flatMap(id => conceptCardRegistry[id][language].terms)
     expect(cardTerms.filter(term => !known.includes(term))).toEqual([])
     expect(reading.terms.filter(({ term }) => !cardTerms.includes(term))).toEqual([])
   })
@@ -122,29 +127,30 @@ describe.each([
 
 test('both languages have the same correct options and option counts', () => {
   const votes = (deck: typeof english) =>
-    CARD_IDS.map(id => [id, deck[id].vote?.correctOption, deck[id].vote?.options.length])
+    CONCEPT_CARD_IDS.map(id => [id, deck[id].vote?.correctOption, deck[id].vote?.options.length])
   expect(votes(spanish)).toEqual(votes(english))
 })
 
 test('each comparison row spans all columns, identically in both languages', () => {
-  const spansOf = ({ groups }: CardTable): number[][] =>
+  const spansOf = ({ groups }: ConceptCardTable): number[][] =>
     groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => normalizeCell(cell)[0])))
   const { table } = english.compared
   expect(spansOf(spanish.compared.table)).toEqual(spansOf(table))
   for (const spans of spansOf(table)) expect(spans.reduce((sum, span) => sum + span)).toBe(table.columns.length)
 })
 
-test('the parts in order make up the deck', () => expect(CARD_PARTS.flatMap(cardsOfPart)).toEqual(CARD_IDS))
+test('the parts in order make up the deck', () =>
+  expect(CONCEPT_CARD_PARTS.flatMap(conceptCardsOfPart)).toEqual(CONCEPT_CARD_IDS))
 
 test('cards refer only to existing missions, and each mission has its own cards', () => {
-  const named = CARD_IDS.map(id => cardRegistry[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
+  const named = CONCEPT_CARD_IDS.map(id => conceptCardRegistry[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
   expect(new Set(named)).toEqual(new Set(Object.keys(missionRegistry)))
-  expect(cardsOfMission('sharding')).toEqual(['replication-sharding', 'copy-or-split', 'illusions'])
+  expect(conceptCardsOfMission('sharding')).toEqual(['replication-sharding', 'copy-or-split', 'illusions'])
 })
 
 test('Raft and Paxos each have a card, which their missions link to', () => {
-  expect(cardsOfMission('replicated-log')).toContain('raft')
-  expect(cardsOfMission('paxos')).toContain('paxos')
+  expect(conceptCardsOfMission('replicated-log')).toContain('raft')
+  expect(conceptCardsOfMission('paxos')).toContain('paxos')
 })
 
 test.each([
@@ -155,12 +161,15 @@ test.each([
   expect(cues.find(({ kind }) => kind === 'card')).toMatchObject({ card })
 })
 
-test('isCardId accepts only exact card ids', () =>
-  expect(['cap', 'CAP', '', 'constructor', 'terms', 'reading', 'all'].filter(isCardId)).toEqual(['cap']))
+test('isConceptCardId accepts only exact card ids', () =>
+  expect(['cap', 'CAP', '', 'constructor', 'terms', 'reading', 'all'].filter(isConceptCardId)).toEqual(['cap']))
 
 test('each part has a reading, and each source is cited', () => {
-  expect([...new Set(readings.map(({ part }) => part))]).toEqual(CARD_PARTS)
-  const cited = [...readings.map(({ source }) => source), ...CARD_IDS.flatMap(id => Object.keys(english[id].sources))]
+  expect([...new Set(readings.map(({ part }) => part))]).toEqual(CONCEPT_CARD_PARTS)
+  const cited = [
+    ...readings.map(({ source }) => source),
+    ...CONCEPT_CARD_IDS.flatMap(id => Object.keys(english[id].sources)),
+  ]
   expect(new Set(cited)).toEqual(new Set(Object.keys(sources)))
 })
 
@@ -199,7 +208,7 @@ test('the curriculum lists every worksheet and mission, and refers only to exist
   const needed = [...references('sheet', SHEET_IDS), ...references('mission', Object.keys(missionRegistry))]
   const known = [
     ...needed,
-    ...references('card', CARD_IDS),
+    ...references('card', CONCEPT_CARD_IDS),
     ...references(
       'reading',
       readings.map(({ id }) => id),

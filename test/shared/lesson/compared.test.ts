@@ -3,7 +3,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { english } from '#shared/lesson/cards/deck/compared/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/compared/es.ts'
-import { cardRegistry } from '#shared/lesson/cards/registry.ts'
+import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
@@ -38,7 +38,7 @@ function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan |
 test('the columns are named as on the course map, and the card lists those missions', () => {
   expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.meta.en.name))
   expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.meta.es.name))
-  expect(cardRegistry.compared.missions).toEqual(COLUMNS)
+  expect(conceptCardRegistry.compared.missions).toEqual(COLUMNS)
 })
 
 describe('with clocks that jump and drift', () => {

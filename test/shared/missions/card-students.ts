@@ -63,7 +63,7 @@ export interface Look {
   queue: Situation[]
 }
 
-export interface CardRoundOptions {
+export interface DecisionCardRoundOptions {
   seed: number
   /** Default: the mission's default level. */
   level?: Level
@@ -130,7 +130,7 @@ function queueOf(student: Student, situations: readonly Situation[]): Situation[
 }
 
 /** Plays one round under the mission's fault plan. */
-export function playCards(mission: Mission, options: CardRoundOptions): Recording {
+export function playDecisionCards(mission: Mission, options: DecisionCardRoundOptions): Recording {
   const {
     seed,
     level = mission.setup.defaultLevel ?? 'L2',

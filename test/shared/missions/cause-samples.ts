@@ -13,7 +13,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
-import { answerCarelessly, playCards } from './card-students.ts'
+import { answerCarelessly, playDecisionCards } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
 
 export const STORY_LANGUAGES = {
@@ -30,7 +30,7 @@ type Round = ReturnType<typeof playPacedClass>
 function playCardClass(mission: Mission, seed: number, nodes: number, strategy: Strategy): Round {
   // Help level L3 has no cards.
   const level = mission.setup.defaultLevel === 'L3' ? 'L2' : (mission.setup.defaultLevel ?? 'L2')
-  const recording = playCards(mission, { seed, level, nodes, strategy, durationMs: CARD_ROUND_MS })
+  const recording = playDecisionCards(mission, { seed, level, nodes, strategy, durationMs: CARD_ROUND_MS })
   const facts: Fact[] = []
   const replay = watchReplayInSteps(recording, mission, CARD_ROUND_MS, getSim => {
     const watcher = watchResult(mission, recording.header, getSim)
@@ -55,7 +55,7 @@ export function causesOf(mission: Mission, { watcher, recording, facts }: Round)
 }
 
 /** Returns all causes in a round whose students answer their cards by `strategy`. Default: often at random. */
-export const sampleCardCauses = (
+export const sampleDecisionCardCauses = (
   mission: Mission,
   seed: number,
   nodes: number,
@@ -71,7 +71,7 @@ export function sampleCauses(mission: Mission, seeds: readonly number[], nodes: 
     ...Object.keys(mission.protocol.misconceptions).map(misconception =>
       causesOf(mission, playPacedClass(mission, { seed, nodes, paceMs: 3_000, strategyOf: () => misconception })),
     ),
-    sampleCardCauses(mission, seed, nodes),
+    sampleDecisionCardCauses(mission, seed, nodes),
   ])
   return rounds.flatMap(causes => [...new Map(causes.toReversed().map(cause => [kindOf(cause), cause])).values()])
 }

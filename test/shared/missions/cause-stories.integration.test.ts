@@ -6,7 +6,7 @@ import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { answerCorrectly } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
-import { sampleCardCauses } from './cause-samples.ts'
+import { sampleDecisionCardCauses } from './cause-samples.ts'
 
 const NODES = 5
 const MAJORITY = 3
@@ -22,7 +22,7 @@ const alwaysChoose =
   }
 
 const causesOf = (id: string, seedCount: number, strategy?: Strategy): TracedCause[] =>
-  seedsUpTo(seedCount).flatMap(seed => sampleCardCauses(missions[id]!, seed, NODES, strategy))
+  seedsUpTo(seedCount).flatMap(seed => sampleDecisionCardCauses(missions[id]!, seed, NODES, strategy))
 
 const explain = (id: string, causes: readonly TracedCause[]) =>
   causes.flatMap(cause => missions[id]!.play.explainCause?.(cause) ?? [])

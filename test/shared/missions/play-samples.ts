@@ -8,7 +8,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { answerCarelessly, playCards } from './card-students.ts'
+import { answerCarelessly, playDecisionCards } from './card-students.ts'
 
 /** Long names, which are the hardest to fit. */
 export const PLAYER_NAMES = Object.fromEntries(['B', 'C', 'D', 'E', 'F', 'G'].map(id => [id, `${id}artholomew Jones`]))
@@ -53,7 +53,7 @@ export function samplePlay(
 ): PlaySample[] {
   const samples: PlaySample[] = []
   const counts = new Map<string, number>()
-  playCards(mission, {
+  playDecisionCards(mission, {
     seed,
     nodes,
     level,

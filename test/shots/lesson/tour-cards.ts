@@ -4,7 +4,7 @@ import type { TourContext } from '../tour-context.ts'
  * Tours the concept cards: the overview, a single card, the longest notes in Spanish, the reading list and the
  * glossary.
  */
-export async function tourCards({ capture, visit }: TourContext): Promise<void> {
+export async function tourConceptCards({ capture, visit }: TourContext): Promise<void> {
   const page = await visit('/cards')
   await page.locator('.cards-name a[href="#cap"]').waitFor()
   await capture('cards-all', page)

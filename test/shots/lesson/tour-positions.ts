@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
+import { conceptCardsOfMission } from '#shared/lesson/cards/registry.ts'
 import { resumeSoloRound } from '../../e2e/student/resume-solo.ts'
 import { expectOk, joinAt, openClassAt, until } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'
@@ -127,7 +127,7 @@ async function tourFigure8InClass({ url, visit, capture }: TourContext, lang: st
   await capture(`${name}-student`, student)
   await capture(`${name}-debrief`, instructorView)
   await showDrawerSection(instructorView, lang === 'es' ? 'Lección' : 'Lesson')
-  await instructorView.locator('.card-links button').nth(cardsOfMission(mission.id).indexOf('compared')).click()
+  await instructorView.locator('.card-links button').nth(conceptCardsOfMission(mission.id).indexOf('compared')).click()
   await projector.locator('.projector-closing').waitFor({ state: 'detached' })
   await projector.getByText('FLP').first().waitFor()
   await capture(`${name}-projector-card`, projector, true)

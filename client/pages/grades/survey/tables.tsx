@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { SURVEY_TIMES } from '#shared/classroom/questions/surveys.ts'
-import { cardRegistry } from '#shared/lesson/cards/registry.ts'
+import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { fractionOf, HELD_ONE_IN } from '#shared/lesson/survey/results.ts'
 import type { Share, SurveyResults } from '#shared/lesson/survey/results.ts'
@@ -48,7 +48,7 @@ export function MisconceptionsTable({ results: { misconceptions } }: { results: 
               {trend !== null && <td class={`fate-${trend}`}>{texts.fates[trend]}</td>}
               <td>
                 <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
-                  {cardRegistry[card][language].title}
+                  {conceptCardRegistry[card][language].title}
                 </a>
               </td>
             </tr>

@@ -6,7 +6,7 @@ import { texts as sessionTexts } from '../../../texts/session.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { ClassSection } from '../class/class-actions.tsx'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
-import { ProjectorCards } from '../lesson/projector-cards.tsx'
+import { ProjectorConceptCards } from '../lesson/projector-cards.tsx'
 import { isBlanked, toggleBlank, toggleOneScreenMode } from '../session/navigation.ts'
 import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/strip.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
@@ -99,7 +99,7 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
         <>
           {running !== null && <SessionStrip {...props} />}
           {running !== null && <ShortenControls {...props} running={running} />}
-          <ProjectorCards session={session} missionId={played?.mission.id ?? lobby.missionId} />
+          <ProjectorConceptCards session={session} missionId={played?.mission.id ?? lobby.missionId} />
           {lobby.shown?.slide.kind === 'card' && <LazyCardTools {...props} />}
         </>
       )
@@ -111,5 +111,5 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
 /** Loaded on demand, to keep the cards out of the initial bundle. */
 function LazyCardTools(props: SessionProps) {
   const module = useLoaded(() => import('./notes.tsx'), [])
-  return module && <module.CardTools {...props} />
+  return module && <module.ConceptCardTools {...props} />
 }

@@ -2,14 +2,14 @@
 
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
 import type { CauseStory } from '#shared/debrief/cause/story.ts'
-import { isCardId } from '#shared/lesson/cards/ids.ts'
-import type { CardId } from '#shared/lesson/cards/ids.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
+import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { CardSources } from '../../../components/cards/card-notes.tsx'
+import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Button } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { getCard } from '../../../localized/cards.ts'
+import { getConceptCard } from '../../../localized/cards.ts'
 import { describeChosenCause } from '../../../localized/chosen-cause-text.ts'
 import { resultText } from '../../../localized/result-text.ts'
 import { texts } from '../../../texts/between-rounds.ts'
@@ -20,7 +20,7 @@ import { texts as sessionTexts } from '../../../texts/session.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
-import { startCardPoll, useCardQuestion } from '../session/card-question.ts'
+import { startConceptCardPoll, useConceptCardQuestion } from '../session/card-question.ts'
 import { currentGuidance } from '../session/names.ts'
 import { currentResultPart } from '../session/navigation.ts'
 import type { Navigation } from '../session/navigation.ts'
@@ -34,8 +34,8 @@ interface ProjectedProps {
   played: PlayedRound | null
 }
 
-function projectedCard({ shown }: LobbyView): CardId | null {
-  return shown?.slide.kind === 'card' && isCardId(shown.slide.card) ? shown.slide.card : null
+function projectedCard({ shown }: LobbyView): ConceptCardId | null {
+  return shown?.slide.kind === 'card' && isConceptCardId(shown.slide.card) ? shown.slide.card : null
 }
 
 const isQuestionProjected = (lobby: LobbyView): boolean => ['cause', 'answer'].includes(currentResultPart(lobby) ?? '')
@@ -50,7 +50,7 @@ export function ReadAloud({ lobby, played }: ProjectedProps) {
   const closing = isQuestionProjected(lobby) ? played?.position?.closing : undefined
   const cause = projectedCause({ lobby, played })
   const answer = closing?.answer ?? (cause && describeChosenCause(cause).readAloud)
-  const text = card === null ? answer : getCard(card).speakerNotes
+  const text = card === null ? answer : getConceptCard(card).speakerNotes
   if (text === undefined) return null
   return (
     <div class="read-aloud" tabIndex={0}>
@@ -62,11 +62,11 @@ export function ReadAloud({ lobby, played }: ProjectedProps) {
 
 /** The contents of the panel right of the preview. */
 export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navigation, 'played' | 'skip'>) {
-  useCardQuestion({ session, lobby })
+  useConceptCardQuestion({ session, lobby })
   const question = session.question.value
   const running = session.runningPlan.value
   const cardId = projectedCard(lobby)
-  const card = cardId && getCard(cardId)
+  const card = cardId && getConceptCard(cardId)
   const story = projectedCause({ lobby, played })?.story
   const activity = running === null ? '' : currentGuidance(running).students
   const slideKind = lobby.shown?.slide.kind
@@ -181,18 +181,18 @@ function Replies({ replies }: { replies: readonly Reply[] }) {
 }
 
 /** For the Advanced drawer: the projected card's sources, and a button that puts its question to the vote. */
-export function CardTools({ session, lobby }: SessionProps) {
+export function ConceptCardTools({ session, lobby }: SessionProps) {
   const card = projectedCard(lobby)
   if (card === null) return null
   return (
     <>
-      {getCard(card).vote !== null && session.question.value === null && (
-        <Button onClick={() => startCardPoll(session, card)}>
+      {getConceptCard(card).vote !== null && session.question.value === null && (
+        <Button onClick={() => startConceptCardPoll(session, card)}>
           <kbd>A</kbd> {directTexts.poll.this}
         </Button>
       )}
       <div class="card-notes">
-        <CardSources id={card} />
+        <ConceptCardSources id={card} />
       </div>
     </>
   )

@@ -1,11 +1,11 @@
-import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
+import { conceptCardsOfMission } from '#shared/lesson/cards/registry.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { cardName } from '../session/names.ts'
+import { conceptCardName } from '../session/names.ts'
 import type { InstructorSession } from '../state/session.ts'
 
 /** Lists a mission's concept cards. Clicking one shows it on the projector. */
-export function ProjectorCards({ session, missionId }: { session: InstructorSession; missionId: string }) {
-  const cards = cardsOfMission(missionId)
+export function ProjectorConceptCards({ session, missionId }: { session: InstructorSession; missionId: string }) {
+  const cards = conceptCardsOfMission(missionId)
   if (cards.length === 0) return null
   return (
     <p class="card-links">
@@ -17,7 +17,7 @@ export function ProjectorCards({ session, missionId }: { session: InstructorSess
           key={card}
           onClick={() => void session.command({ kind: 'show', slide: { kind: 'card', card } })}
         >
-          {cardName(card)}
+          {conceptCardName(card)}
         </button>
       ))}
     </p>

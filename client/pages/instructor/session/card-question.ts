@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks'
-import { isCardId } from '#shared/lesson/cards/ids.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { cardTexts } from '../../../localized/cards.ts'
+import { conceptCardTexts } from '../../../localized/cards.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
 import { readKey } from '../../../model/read-key.ts'
@@ -10,10 +10,10 @@ import { readKey } from '../../../model/read-key.ts'
  * Polls the class with a concept card's question. If the card has no options to vote on, only marks its poll as done,
  * so that Space advances.
  */
-export function startCardPoll(session: InstructorSession, id: string): void {
+export function startConceptCardPoll(session: InstructorSession, id: string): void {
   const running = session.runningPlan.peek()
-  if (!isCardId(id)) return
-  const { question, answer, vote } = cardTexts[id]
+  if (!isConceptCardId(id)) return
+  const { question, answer, vote } = conceptCardTexts[id]
   if (vote === null) return running === null ? undefined : markVoted(running)
   const right = vote.correctOption === null ? {} : { right: { option: vote.correctOption, why: answer } }
   void session.command({ kind: 'ask', text: question, options: vote.options, ...right })
@@ -23,13 +23,15 @@ export function startCardPoll(session: InstructorSession, id: string): void {
  * Returns a function that polls the class with the current card's question, and binds it to the A key. Returns null if
  * no card is shown, the card has no vote, or a poll is already running.
  */
-export function useCardQuestion({ session, lobby }: SessionProps): (() => void) | null {
+export function useConceptCardQuestion({ session, lobby }: SessionProps): (() => void) | null {
   const slide = lobby.shown?.slide
-  const id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null
+  const id = slide?.kind === 'card' && isConceptCardId(slide.card) ? slide.card : null
   const question = session.question.value
   const startPoll =
-    id === null || cardTexts[id].vote === null || question !== null ? null : () => startCardPoll(session, id)
-  const isVoteDone = id !== null && question?.text === cardTexts[id].question
+    id === null || conceptCardTexts[id].vote === null || question !== null
+      ? null
+      : () => startConceptCardPoll(session, id)
+  const isVoteDone = id !== null && question?.text === conceptCardTexts[id].question
   useLayoutEffect(() => {
     const running = session.runningPlan.peek()
     if (isVoteDone && running !== null) markVoted(running)

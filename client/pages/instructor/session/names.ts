@@ -2,8 +2,8 @@
 // items to show or run, such as a card, a worksheet or a round.
 
 import type { Cue, CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { isCardId } from '#shared/lesson/cards/ids.ts'
-import { cardRegistry } from '#shared/lesson/cards/registry.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
+import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { cueAt, firstUnskippedCueIndex, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
 import type { PlanWithShortenedSteps } from '#shared/lesson/sessions/cues.ts'
@@ -18,7 +18,8 @@ import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
 import { texts as scriptTexts } from '../../../texts/session-scripts.ts'
 
-export const cardName = (id: string): string => (isCardId(id) ? cardRegistry[id][language].title : id)
+export const conceptCardName = (id: string): string =>
+  isConceptCardId(id) ? conceptCardRegistry[id][language].title : id
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
 export function missionName(missionId: string): string {
@@ -54,7 +55,7 @@ export function stepName({ steps }: SessionPlan, index: number): string {
 export function cueName(plan: SessionPlan, cue: Cue): string {
   switch (cue.kind) {
     case 'card':
-      return cardName(cue.card)
+      return conceptCardName(cue.card)
     case 'sheet':
       return texts.sheet(sheetName(cue.sheet))
     case 'round':
@@ -80,7 +81,8 @@ export function builtInGuidance(plan: SessionPlan, position: CuePosition): Guida
   if (id === null) return { students: '', talkingPoints: '' }
   const [students, general] = scriptTexts.scripts[id]
   const byMission: { readonly [missionId: string]: { readonly [Id in ScriptId]?: string } } = scriptTexts.missions
-  const ofCard = id === 'card' && cue?.kind === 'card' && isCardId(cue.card) ? scriptTexts.cards[cue.card] : undefined
+  const ofCard =
+    id === 'card' && cue?.kind === 'card' && isConceptCardId(cue.card) ? scriptTexts.cards[cue.card] : undefined
   return { students, talkingPoints: ofCard ?? byMission[plan.mission.missionId]?.[id] ?? general }
 }
 

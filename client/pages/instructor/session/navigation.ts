@@ -26,7 +26,7 @@ import { isHandledElsewhere } from '../round/shortcuts.ts'
 import { updateSetup } from '../setup/round-setup.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { cueName } from './names.ts'
-import { cardToVoteOn } from './votes.ts'
+import { conceptCardToVoteOn } from './votes.ts'
 
 /** A navigation action and the label of its button. */
 export interface NavAction {
@@ -141,10 +141,11 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   if (part === 'cause' && played?.cause === 'pending') return { next: { label: texts.next.wait, run() {} }, skip }
   if (part === 'cause' && story !== undefined)
     return { next: commandAction(session, texts.next.vote, causeVoteCommand(story)), skip }
-  const card = cardToVoteOn(props)
+  const card = conceptCardToVoteOn(props)
   if (card === null) return { next: advance, skip: null }
   // Imported on demand to keep the cards out of the initial bundle.
-  const run = (): void => void import('./card-question.ts').then(({ startCardPoll }) => startCardPoll(session, card))
+  const run = (): void =>
+    void import('./card-question.ts').then(({ startConceptCardPoll }) => startConceptCardPoll(session, card))
   return { next: { label: texts.next.vote, run }, skip }
 }
 

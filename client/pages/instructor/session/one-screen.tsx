@@ -5,7 +5,7 @@ import { texts } from '../../../texts/session.ts'
 import { LiveProjectorView } from '../between-rounds/preview.tsx'
 import { useSpaceKey } from '../frame/bottom-bar.tsx'
 import type { SessionProps } from '../state/session.ts'
-import { useCardQuestion } from './card-question.ts'
+import { useConceptCardQuestion } from './card-question.ts'
 import { toggleOneScreenMode, useNavigation } from './navigation.ts'
 import { formatStepTimeLeft } from './strip.tsx'
 
@@ -33,7 +33,7 @@ export function OneScreenView({ session, lobby }: SessionProps) {
 
 function NextButtons(props: SessionProps) {
   const { next } = useNavigation(props)
-  const startPoll = useCardQuestion(props)
+  const startPoll = useConceptCardQuestion(props)
   useSpaceKey(next)
   return (
     <>

@@ -13,7 +13,7 @@ export function markVoted(running: RunningSession): void {
 }
 
 /** Returns the id of the projected card if the plan calls for a vote on it that has not run yet, otherwise null. */
-export function cardToVoteOn({ session, lobby }: SessionProps): string | null {
+export function conceptCardToVoteOn({ session, lobby }: SessionProps): string | null {
   const running = session.runningPlan.value
   const slide = lobby.shown?.slide
   if (running === null || session.question.value !== null || votedCues.value.includes(cueKey(running))) return null

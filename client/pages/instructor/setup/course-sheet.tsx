@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { MissionCardLinks } from '../../../components/cards/card-links.tsx'
+import { MissionConceptCardLinks } from '../../../components/cards/card-links.tsx'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
 import { SelectedMissionSummary, CourseMap } from '../../../components/course/course-map.tsx'
 import { selectCourse, selectedCourse } from '../../../components/course/selected-course.ts'
@@ -66,7 +66,7 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
               {sessionTexts.choose.ofStop(courseEntries.indexOf(selectedEntry) + 1)}
             </button>
           </p>
-          <MissionCardLinks mission={selectedEntry.id} />
+          <MissionConceptCardLinks mission={selectedEntry.id} />
         </div>
         <p class="course-count" role="status">
           {played === 'unknown'

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { useCardLinks } from '../../../components/cards/use-card-links.ts'
+import { useConceptCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Button } from '../../../components/controls.tsx'
 import { ClassSheetLinks } from '../../../components/sheets/class-sheet-links.tsx'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
@@ -47,7 +47,7 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
   // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = hasPlayed ? seat.self.id : place?.node
   const work = useOwnWork(game)
-  const cards = useCardLinks()
+  const cards = useConceptCardLinks()
   const module = useDebriefModule()
   const question = game.student.question.value
   // A second vote has a new number, so it comes to the front again.
@@ -81,7 +81,7 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
           <ClassSheetLinks code={game.code} mission={missionId} />
         </>
       )}
-      {cards && <cards.MissionCardLinks mission={missionId} />}
+      {cards && <cards.MissionConceptCardLinks mission={missionId} />}
       <OwnHomework work={work} />
       {lobby.roundNumber > 1 && <OwnRounds game={game} beforeRound={lobby.roundNumber} />}
     </>

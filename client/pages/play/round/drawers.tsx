@@ -6,7 +6,7 @@ import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { useCardLinks } from '../../../components/cards/use-card-links.ts'
+import { useConceptCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { InboxCard } from '../../../components/inbox-cards.tsx'
@@ -125,7 +125,7 @@ function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) 
 /** Explains a mission to a student who is lost or joined late: its rules, who applies them, and its terms. */
 export function RuleGuide({ mission, level }: { mission: Mission; level: Level }) {
   const { brief, ruleCard, glossary } = mission.lesson
-  const cards = useCardLinks()
+  const cards = useConceptCardLinks()
   return (
     <div class="drawer-columns">
       <section>
@@ -146,7 +146,7 @@ export function RuleGuide({ mission, level }: { mission: Mission; level: Level }
               <dt>{term}</dt>
               <dd>
                 {meaning}
-                {cards && <cards.TermCardLinks term={term} />}
+                {cards && <cards.TermConceptCardLinks term={term} />}
               </dd>
             </div>
           ))}

@@ -17,7 +17,7 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import { missionName } from '../../../localized/course.ts'
 import { nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { digitOf, readKey } from '../../../model/read-key.ts'
-import type { CardView } from '../../../model/student/card-controller.ts'
+import type { DecisionCardView } from '../../../model/student/card-controller.ts'
 import { createPressGuard } from '../../../model/student/press-guard.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
@@ -66,7 +66,12 @@ interface RoundProps {
 }
 
 /** Plays sounds for a new situation, an answered client, an approaching deadline and an instructor's question. */
-function useRoundSounds({ student }: StudentSession, { self, level }: SeatState, card: CardView, isEnabled: boolean) {
+function useRoundSounds(
+  { student }: StudentSession,
+  { self, level }: SeatState,
+  card: DecisionCardView,
+  isEnabled: boolean,
+) {
   const situations = card.situation === null ? card.queue : [card.situation, ...card.queue]
   const isUrgent = ({ deadlineMs }: Situation) => deadlineMs !== null && deadlineMs - self.clockMs < DEADLINE_WARNING_MS
   const { served, declined } = student.tally.value

@@ -1,7 +1,7 @@
 import { ActionFormView } from './action-form.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { CardView } from '../../../model/student/card-controller.ts'
+import type { DecisionCardView } from '../../../model/student/card-controller.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '../../../texts/play.ts'
@@ -14,7 +14,7 @@ interface SituationCardProps {
   game: StudentSession
   lobby: LobbyView
   seat: SeatState
-  card: CardView
+  card: DecisionCardView
   hasKeys: boolean
   offersBets: boolean
   /** A line to read while there is no decision. It changes too often to be announced. */

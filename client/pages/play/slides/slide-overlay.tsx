@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
-import { isCardId } from '#shared/lesson/cards/ids.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ConceptCard } from '../../../components/cards/concept-card.tsx'
 import { Button } from '../../../components/controls.tsx'
@@ -73,7 +73,7 @@ function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView):
     seatFragment(code)
   switch (slide.kind) {
     case 'card':
-      return <SlideBox>{isCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>
+      return <SlideBox>{isConceptCardId(slide.card) && <ConceptCard id={slide.card} />}</SlideBox>
     case 'sentences':
       return (
         <SlideBox>

@@ -1,6 +1,6 @@
-import type { CardPictures } from '../card.ts'
-import type { CardId } from '../ids.ts'
-import type { CardShape } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
+import type { ConceptCardId } from '../ids.ts'
+import type { ConceptCardShape } from '../picture.ts'
 import { pictures as basics } from './basics/pictures.ts'
 import { pictures as compared } from './compared/pictures.ts'
 import { pictures as consistency } from './consistency/pictures.ts'
@@ -15,7 +15,7 @@ import { pictures as time } from './time/pictures.ts'
 /** The text of all cards in one language. */
 export type Deck = typeof english
 
-const pictures: CardPictures<Deck> = {
+const pictures: ConceptCardPictures<Deck> = {
   ...basics,
   ...failure,
   ...replication,
@@ -28,8 +28,8 @@ const pictures: CardPictures<Deck> = {
 }
 
 /** Returns the shapes of a card's picture in drawing order, with the labels of `deck`. */
-export function pictureOf(id: CardId, deck: Deck): CardShape[] {
+export function pictureOf(id: ConceptCardId, deck: Deck): ConceptCardShape[] {
   // The picture and the labels belong to the same card, which the compiler cannot infer from a union of ids.
-  const draw = pictures[id] as (labels: Deck[CardId]['labels']) => CardShape[]
+  const draw = pictures[id] as (labels: Deck[ConceptCardId]['labels']) => ConceptCardShape[]
   return draw(deck[id].labels)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { LINGER_MS, REREAD_MS, RULE_USES_MAX, SKIP_MARGIN_MS } from '#client/model/student/card-controller.ts'
-import type { CardView } from '#client/model/student/card-controller.ts'
+import type { DecisionCardView } from '#client/model/student/card-controller.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Level, MissionTypes } from '#shared/sim/model/types.ts'
@@ -16,7 +16,7 @@ const requestVote = (from: string, term: number) => message(from, { kind: 'reque
 const vote = (from: string) => message(from, { kind: 'vote', term: 1, granted: true })
 const clientRequest = (id: number): ScriptStep => ({ request: { kind: 'request', id } as MissionTypes['operation'] })
 const startElection: ScriptStep = { act: { kind: 'start-election' } }
-const optionIds = ({ options }: CardView): string[] => options.map(({ id }) => id)
+const optionIds = ({ options }: DecisionCardView): string[] => options.map(({ id }) => id)
 
 describe('the situation on the card', () => {
   test('stays when a more urgent one arrives', () => {

@@ -1,6 +1,6 @@
 import { createActionQueue } from '#client/model/student/action-queue.ts'
-import { createCardController, LINGER_MS } from '#client/model/student/card-controller.ts'
-import type { CardView } from '#client/model/student/card-controller.ts'
+import { createDecisionCardController, LINGER_MS } from '#client/model/student/card-controller.ts'
+import type { DecisionCardView } from '#client/model/student/card-controller.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -21,9 +21,10 @@ export function seatStudent(mission: Mission, level: Level = 'L2') {
       return { ok: true }
     },
   })
-  const cards = createCardController({ now: () => page.nowMs, actions, onActivity() {} })
-  const card = (isCrashed = false): CardView => cards.update({ round: 0, mission, level, self: node.self }, isCrashed)
-  function run(...steps: ScriptStep[]): CardView {
+  const cards = createDecisionCardController({ now: () => page.nowMs, actions, onActivity() {} })
+  const card = (isCrashed = false): DecisionCardView =>
+    cards.update({ round: 0, mission, level, self: node.self }, isCrashed)
+  function run(...steps: ScriptStep[]): DecisionCardView {
     node = runScript(mission, node, steps)
     return card()
   }
@@ -36,14 +37,14 @@ export function seatStudent(mission: Mission, level: Level = 'L2') {
     run,
     self: () => node.self,
     /** Presses an option, `afterMs` later on the page's clock, and returns the card just after. */
-    press(optionId: string, afterMs = 0): CardView {
+    press(optionId: string, afterMs = 0): DecisionCardView {
       page.nowMs += afterMs
       card()
       cards.press(optionId)
       return card()
     },
     /** Lets the node perform the queued actions, and returns the card once the last press no longer lingers. */
-    settle(): CardView {
+    settle(): DecisionCardView {
       run(...actions.queuedActions().flatMap(act => (act.kind === WAIT_KIND ? [] : [{ act }])))
       actions.handleOutcome('nothing left')
       page.nowMs += LINGER_MS

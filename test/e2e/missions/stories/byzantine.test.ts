@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../../needs.ts'
 import { until } from '../../../server/harness/classroom.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
-import { boardSummary, cardOption, waitForBoard } from '../../student/steps.ts'
+import { boardSummary, decisionOption, waitForBoard } from '../../student/steps.ts'
 import { briefStory, reviewRank } from './story.ts'
 
 describe.skipIf(isMissing('chromium'))('byzantine in a class', () => {
@@ -33,7 +33,7 @@ describe.skipIf(isMissing('chromium'))('byzantine in a class', () => {
     await story.choose(loyal, 'attack')
     await runUntil('the other armies', () => story.facts('requested').length === 5)
     await loyal.locator('[data-card^="decide"]').waitFor()
-    await cardOption(loyal, 'attack').click()
+    await decisionOption(loyal, 'attack').click()
     await runUntil('the split', () => story.facts('violated').some(({ invariant }) => invariant === 'agreement'))
     await story.end()
 
@@ -54,15 +54,15 @@ describe.skipIf(isMissing('chromium'))('byzantine in a class', () => {
   test('lets a student try out lies in the coach, and then counts battles', async () => {
     const page = await app.visit('/solo?mission=byzantine')
     for (const name of ['Start', 'Go']) await page.getByRole('button', { name, exact: true }).click()
-    for (const id of ['attack', 'next', 'retreat', 'next', 'wait', 'next']) await cardOption(page, id).click()
+    for (const id of ['attack', 'next', 'retreat', 'next', 'wait', 'next']) await decisionOption(page, id).click()
     await waitForBoard(page, /You are the traitor\..* A sends attack to B\./)
     await page.getByRole('button', { name: 'Change what you send to B' }).click()
     await waitForBoard(page, 'A sends retreat to B.')
-    await cardOption(page, 'draft').click()
+    await decisionOption(page, 'draft').click()
     await waitForBoard(page, 'A sends attack to B.')
-    await cardOption(page, 'betray').click()
+    await decisionOption(page, 'betray').click()
     await page.getByText('You win only if someone miscounts.').waitFor()
-    await cardOption(page, 'next').click()
+    await decisionOption(page, 'next').click()
     await page.getByText('battles decided').waitFor()
   })
 })

@@ -8,7 +8,7 @@ import { drawPartition, setUpApp } from '../../browser.ts'
 import {
   advanceToOption,
   boardSummary,
-  cardOption,
+  decisionOption,
   chooseOption,
   openDetails,
   waitForBoard,
@@ -72,7 +72,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     await drawPartition(instructor)
     await advanceToOption(ada, 'suspect')
     await setSpeed(instructor, 0.25)
-    await cardOption(ada, 'suspect').click()
+    await decisionOption(ada, 'suspect').click()
     await ada.locator('.decision-rule.is-alert').waitFor()
     await ada.waitForTimeout(CONFIRM_MS_MIN)
     await ada.locator('.is-warned[data-option="suspect"]').click()

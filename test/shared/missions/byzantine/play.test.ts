@@ -16,7 +16,7 @@ import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
-import { answerCarelessly, answerCorrectly, playCards } from '../card-students.ts'
+import { answerCarelessly, answerCorrectly, playDecisionCards } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
@@ -42,7 +42,7 @@ describe('the traitor', () => {
 
   test('makes no graded move, whatever it presses', () => {
     let traitorTurns = 0
-    const recording = playCards(mission, {
+    const recording = playDecisionCards(mission, {
       seed: 1,
       seats: [0],
       strategy(turn) {

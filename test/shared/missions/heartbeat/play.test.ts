@@ -11,7 +11,7 @@ import type { BoardMark } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
-import { answerCorrectly, playCards } from '../card-students.ts'
+import { answerCorrectly, playDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -141,7 +141,7 @@ test('the debrief of a round without mistakes is about a false suspicion that a 
       hasSetTimeout = true
       return { kind: 'set-all-timeouts', timeoutMs: 13_000 }
     }
-    const recording = playCards(mission, { seed, seats: [0], durationMs: 240_000, strategy })
+    const recording = playDecisionCards(mission, { seed, seats: [0], durationMs: 240_000, strategy })
     return runToCompletion(buildDebriefInSteps(mission, recording, 0)).reviews[0]!
   }
   const reviews = [2, 3, 4].map(reviewOf)

@@ -3,7 +3,7 @@ import { isLate } from '#shared/analysis/decisions/decision-quality.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { playWithStudents } from '../../debrief/students.ts'
-import { answerCorrectly, playCards } from '../card-students.ts'
+import { answerCorrectly, playDecisionCards } from '../card-students.ts'
 import { computeDecisionQuality, isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['truetime']!
@@ -12,7 +12,7 @@ describe('the cards of truetime', () => {
   test('have no option that is right on more than three in four of its kind, or on fewer than one in eight', () => {
     const rightOptions: { [step: string]: string[] } = {}
     for (const seed of [1, 2, 3])
-      playCards(mission, {
+      playDecisionCards(mission, {
         seed,
         strategy(turn) {
           const { self, situation } = turn
@@ -38,7 +38,7 @@ describe('the cards of truetime', () => {
 describe('an extra poll during commit wait', () => {
   test('is no mistake', () => {
     let [pollCount, lastPollAtMs] = [0, -Infinity]
-    const recording = playCards(mission, {
+    const recording = playDecisionCards(mission, {
       seed: 1,
       seats: [0],
       strategy(turn) {

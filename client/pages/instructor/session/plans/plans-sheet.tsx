@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { Slide } from '#shared/classroom/session/slides.ts'
-import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
 import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
@@ -18,7 +18,7 @@ import { texts as directTexts } from '../../../../texts/lesson-controls.ts'
 import { texts } from '../../../../texts/session.ts'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
-import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
+import { conceptCardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
 import { SessionPlanEditor } from './editor.tsx'
 import { formatSessionPlanError } from './format-error.ts'
 import { SHEET_MINUTES_DEFAULT } from './edits.ts'
@@ -176,7 +176,7 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
  * entry.
  */
 function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
-  const [card, setCard] = useState<string>(CARD_IDS[0])
+  const [card, setCard] = useState<string>(CONCEPT_CARD_IDS[0])
   const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
   return (
     <div class="session-any">
@@ -186,9 +186,9 @@ function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
         value={card}
         onChange={event => setCard(event.currentTarget.value)}
       >
-        {CARD_IDS.map(id => (
+        {CONCEPT_CARD_IDS.map(id => (
           <option key={id} value={id}>
-            {cardName(id)}
+            {conceptCardName(id)}
           </option>
         ))}
       </select>

@@ -8,16 +8,16 @@ import {
 } from '#shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
-import { CARD_IDS, isCardId } from '#shared/lesson/cards/ids.ts'
+import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
-import { cardTexts } from '../../../../localized/cards.ts'
+import { conceptCardTexts } from '../../../../localized/cards.ts'
 import { getMissionIfLoaded } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '../../../../texts/instructor.ts'
 import { texts } from '../../../../texts/session.ts'
-import { builtInGuidance, cardName, cueName, sheetName } from '../names.ts'
+import { builtInGuidance, conceptCardName, cueName, sheetName } from '../names.ts'
 import { withStartPosition, newCue, replaceItem } from './edits.ts'
 import { TextField, MinutesField, OrderControls, SelectField } from './fields.tsx'
 
@@ -104,12 +104,12 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         <SelectField
           label={t.card}
           value={cue.card}
-          options={CARD_IDS}
-          nameOf={cardName}
+          options={CONCEPT_CARD_IDS}
+          nameOf={conceptCardName}
           onChange={card => onChange({ ...cue, card })}
         />
       )}
-      {cue.kind === 'card' && isCardId(cue.card) && cardTexts[cue.card].vote !== null && (
+      {cue.kind === 'card' && isConceptCardId(cue.card) && conceptCardTexts[cue.card].vote !== null && (
         <CheckField label={t.voted} isOn={cue.isVoted} onChange={isVoted => onChange({ ...cue, isVoted })} />
       )}
       {cue.kind === 'sheet' && (

@@ -1,5 +1,5 @@
 import type { DeckPartText } from '../../card.ts'
-import type { CardTable } from '../../table.ts'
+import type { ConceptCardTable } from '../../table.ts'
 
 const missions = {
   store: 'Quorum store',
@@ -9,7 +9,7 @@ const missions = {
   lease: 'Lease',
 }
 
-const table: CardTable = {
+const table: ConceptCardTable = {
   columns: Object.values(missions),
   groups: [
     {

@@ -1,4 +1,4 @@
-import type { CardTable } from '../../table.ts'
+import type { ConceptCardTable } from '../../table.ts'
 import type { english } from './en.ts'
 
 const missions = {
@@ -9,7 +9,7 @@ const missions = {
   lease: 'Concesión',
 }
 
-const table: CardTable = {
+const table: ConceptCardTable = {
   columns: Object.values(missions),
   groups: [
     {

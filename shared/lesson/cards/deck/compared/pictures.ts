@@ -1,14 +1,14 @@
 import { box, line, text } from '../../shapes.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import { arrow, note } from '../../picture.ts'
-import type { CardShape } from '../../picture.ts'
+import type { ConceptCardShape } from '../../picture.ts'
 import { columnX, TABLE_LAYOUT } from '../../table.ts'
 import type { english } from './en.ts'
 
 const HEADER_TOP = 62
 
 /** Draws a column header: a mission's name, and the protocol's name in the literature. */
-const columnHeader = (column: number, name: string, alias: string): CardShape[] => [
+const columnHeader = (column: number, name: string, alias: string): ConceptCardShape[] => [
   box(
     [columnX(column) - TABLE_LAYOUT.column / 2 + 2, HEADER_TOP],
     TABLE_LAYOUT.column - 4,
@@ -23,7 +23,7 @@ const columnHeader = (column: number, name: string, alias: string): CardShape[] 
  * Draws an arrow between two headers, running along `y`. Its ends are moved inwards from the headers' centres by
  * `inset`.
  */
-function headerArrow(from: number, to: number, caption: string, y = 42, inset = 24): CardShape[] {
+function headerArrow(from: number, to: number, caption: string, y = 42, inset = 24): ConceptCardShape[] {
   const side = Math.sign(to - from)
   const [fromX, toX] = [columnX(from) + side * inset, columnX(to) - side * inset]
   return [
@@ -41,7 +41,7 @@ function headerArrow(from: number, to: number, caption: string, y = 42, inset = 
   ]
 }
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   compared: labels => [
     ...columnHeader(0, labels.store, labels.storeIs),
     ...columnHeader(1, labels.paxos, labels.paxosIs),

@@ -1,7 +1,7 @@
 import { box } from '../../shapes.ts'
 import { heading, label, CONTENT_LEFT_X, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
-import type { CardShape } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws a node on one side of the partition, with a client's request and the node's reply. */
@@ -11,7 +11,7 @@ function requestAndReply(
   request: string,
   answer: string,
   style: { hollow?: true } = {},
-): CardShape[] {
+): ConceptCardShape[] {
   const side = nodeId === 'A' ? -1 : 1
   const x = 550 + side * 286
   return [
@@ -21,7 +21,7 @@ function requestAndReply(
   ]
 }
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   cap: labels => [
     partitionLine(550),
     ...rowName(90, labels.bank, labels.holds),

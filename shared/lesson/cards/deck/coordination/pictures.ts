@@ -20,22 +20,22 @@ import {
   partitionRing,
   timeLine,
 } from '../../picture.ts'
-import type { CardShape, NodeStyle } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape, NodeStyle } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-const fiveNodes = (x: number, y: number, spacing: number, radius: number): CardShape[] =>
+const fiveNodes = (x: number, y: number, spacing: number, radius: number): ConceptCardShape[] =>
   ['A', 'B', 'C', 'D', 'E'].map((nodeId, index) => node([x + index * spacing, y], nodeId, { radius }))
 
 /** Draws the caption below a step of the ladder: its name, and a bar for its waiting time. */
-const ladderStep = (x: number, top: number, name: string, waitWidth: number): CardShape[] => [
+const ladderStep = (x: number, top: number, name: string, waitWidth: number): ConceptCardShape[] => [
   heading([x + 18, top + 28], name, { anchor: 'start', sizePx: 28 }),
   icon([x + 30, 310], 'clock'),
   box([x + 52, 303], waitWidth, 14, 'quiet'),
 ]
 
 /** Draws a link from A to B with a circuit breaker. `calls` holds the x positions of the calls in flight. */
-const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeStyle): CardShape[] => [
+const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeStyle): ConceptCardShape[] => [
   line([[352, y], [440, y], isOpen ? [512, y - 42] : [524, y]], { color: 'strong' }),
   ...(isOpen
     ? [
@@ -55,7 +55,7 @@ const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: N
   ...calls.map(x => packet([x, y], 'ask', 34)),
 ]
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   ladder: labels => [
     line(
       [
@@ -160,7 +160,7 @@ export const pictures: CardPictures<typeof english> = {
 
   raft(labels) {
     const rowY = (seat: number): number => 42 + 64 * seat
-    const logOf = (id: string, seat: number): CardShape[] => [
+    const logOf = (id: string, seat: number): ConceptCardShape[] => [
       node([CONTENT_LEFT_X + 120, rowY(seat)], id, { radius: 26, ...(seat === 0 && { state: 'crashed' }) }),
       ...(seat < 3 ? [1, 2, 3] : [1, 2]).flatMap(index =>
         labelledBox([110 + 100 * index, rowY(seat) - 24], 92, 48, index === 3 ? 'told' : 'quiet', String(index), {
@@ -178,7 +178,7 @@ export const pictures: CardPictures<typeof english> = {
 
   idempotency(labels) {
     const [till, bank] = [56, 270]
-    const order = (x: number): CardShape[] => [
+    const order = (x: number): ConceptCardShape[] => [
       event([x, till]),
       ...arrow([x, till], [x + 110, bank], 12),
       labelledPacket(midpoint([x, till], [x + 110, bank]), 216, 'order', labels.order, { height: 44 }),
@@ -208,7 +208,7 @@ export const pictures: CardPictures<typeof english> = {
 
   backpressure(labels) {
     const y = 262
-    const client = (x: number, secondsLeft: number): CardShape[] => [
+    const client = (x: number, secondsLeft: number): ConceptCardShape[] => [
       box([x - 16, y - 30 - secondsLeft * 7], 32, secondsLeft * 7, 'quiet'),
       labelledPacket([x, y], 72, 'client', `${secondsLeft} s`),
     ]

@@ -19,21 +19,21 @@ import {
   partitionLine,
   timeLine,
 } from '../../picture.ts'
-import type { CardShape, NodeStyle } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape, NodeStyle } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws A waiting for B, whose state is hidden by fog. */
-const silentPeerRow = (y: number, style: NodeStyle, cause: string): CardShape[] => [
+const silentPeerRow = (y: number, style: NodeStyle, cause: string): ConceptCardShape[] => [
   node([110, y], 'A', { radius: 30, ring: 0 }),
   fog([180, y - 36], 400, 72),
   node([710, y], 'B', { radius: 32, ...style }),
   heading([775, y], cause, { anchor: 'start', sizePx: 28 }),
 ]
 
-const sevens = (y: number, xs: readonly number[]): CardShape[] => xs.map(x => packet([x, y], 'answer', 36, '7'))
+const sevens = (y: number, xs: readonly number[]): ConceptCardShape[] => xs.map(x => packet([x, y], 'answer', 36, '7'))
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   silence: labels => [
     note([110, 22], labels.waits),
     note([678, 22], labels.behind, { anchor: 'start' }),
@@ -47,7 +47,7 @@ export const pictures: CardPictures<typeof english> = {
     const y = 180
     const xAt = (seconds: number): number => 140 + seconds * 15
     const heartbeatTimes = [0, 6, 20, 26]
-    const timeout = (seconds: number, name: string): CardShape[] => [
+    const timeout = (seconds: number, name: string): ConceptCardShape[] => [
       line(
         [
           [xAt(seconds), 76],
@@ -110,13 +110,13 @@ export const pictures: CardPictures<typeof english> = {
   },
 
   byzantine(labels) {
-    const triangle = (x: number, title: string, orderToC: 'attack' | 'retreat'): CardShape[] => {
+    const triangle = (x: number, title: string, orderToC: 'attack' | 'retreat'): ConceptCardShape[] => {
       const [b, a, c]: [Point, Point, Point] = [
         [x, 88],
         [x - 170, 286],
         [x + 170, 286],
       ]
-      const message = (from: Point, to: Point, order: 'attack' | 'retreat'): CardShape[] => [
+      const message = (from: Point, to: Point, order: 'attack' | 'retreat'): ConceptCardShape[] => [
         ...arrow(from, to, 36),
         labelledPacket(midpoint(from, to), 112, order === 'attack' ? 'order' : 'beat', labels[order], { height: 36 }),
       ]

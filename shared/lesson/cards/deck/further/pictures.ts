@@ -13,22 +13,22 @@ import {
   partitionLine,
   timeLine,
 } from '../../picture.ts'
-import type { CardShape } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws an event whose time is known only as an interval. */
-const uncertaintyInterval = (at: Point, name: string): CardShape[] =>
+const uncertaintyInterval = (at: Point, name: string): ConceptCardShape[] =>
   labelledBox(at, 260, 36, 'told', name, { sizePx: 22 })
 
-const list = (x: number, title: string, items: readonly string[]): CardShape[] => [
+const list = (x: number, title: string, items: readonly string[]): ConceptCardShape[] => [
   box([x, 36], 250, 268, 'empty'),
   note([x + 125, 68], title),
   ...items.flatMap((item, row) => labelledBox([x + 24, 100 + row * 64], 202, 52, 'told', item, { sizePx: 28 })),
 ]
 
 /** Draws a node's reply: a cart and its version vector. */
-const version = (y: number, nodeId: string, cart: string, vector: readonly number[]): CardShape[] => [
+const version = (y: number, nodeId: string, cart: string, vector: readonly number[]): ConceptCardShape[] => [
   labelledPacket([480, y], 250, 'answer', cart, { pointsLeft: true, height: 56 }),
   ...vector.flatMap((count, index) =>
     labelledBox([626 + index * 62, y - 28], 56, 56, 'empty', String(count), { sizePx: 28 }),
@@ -43,7 +43,7 @@ const version = (y: number, nodeId: string, cart: string, vector: readonly numbe
   node([886, y], nodeId, { radius: 40 }),
 ]
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   truetime: labels => [
     ...rowName(104, labels.overlap, labels.doubt),
     ...timeLine(104, 240),

@@ -18,14 +18,14 @@ import {
   labelledPacket,
   timeLine,
 } from '../../picture.ts'
-import type { CardShape } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 const TEN = Array.from({ length: 10 }, (_, index) => index)
 
 /** Draws a noisy metric curve along `y` that is raised between `upX` and `downX`. */
-function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): CardShape {
+function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): ConceptCardShape {
   const ramp = (x: number): number => Math.max(0, Math.min(1, x / 48))
   const points = Array.from({ length: 70 }, (_, index): Point => {
     const x = 94 + index * 12
@@ -35,7 +35,7 @@ function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): C
   return line(points, style)
 }
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   tail(labels) {
     const gridPoint = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
     return [
@@ -87,7 +87,7 @@ export const pictures: CardPictures<typeof english> = {
   loop(labels) {
     const [a, b, c] = [40, 130, 220]
     const edges = [200, 375, 550, 725, 900] as const
-    const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat'): CardShape[] => [
+    const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat'): ConceptCardShape[] => [
       ...arrow(from, to, 2),
       packet(midpoint(from, to), family, 27),
     ]

@@ -1,7 +1,7 @@
 import { box, labelledBox } from '../../shapes.ts'
 import { heading, CONTENT_LEFT_X, node, note } from '../../picture.ts'
-import type { CardShape } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 const SLOT_SIZE = 48
@@ -12,7 +12,7 @@ const nodesWithSlots = (
   x: number,
   nodeIds: string,
   slotsOf: (row: number) => readonly (number | null)[],
-): CardShape[] =>
+): ConceptCardShape[] =>
   nodeIds.split('').flatMap((nodeId, row) => {
     const y = 104 + row * 84
     return [
@@ -28,7 +28,7 @@ const nodesWithSlots = (
 
 const KEYS = [1, 2, 3, 4, 5, 6]
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   'replication-sharding': labels => [
     heading([CONTENT_LEFT_X, 42], labels.replication, { anchor: 'start' }),
     ...nodesWithSlots(CONTENT_LEFT_X, 'ABC', () => KEYS),

@@ -1,31 +1,31 @@
 import { labelledBox } from '../../shapes.ts'
 import type { Point } from '../../../../sim/model/view/board.ts'
 import { arrow, event, heading, icon, lane, CONTENT_LEFT_X, node, note, labelledPacket } from '../../picture.ts'
-import type { CardShape } from '../../picture.ts'
-import type { CardPictures } from '../../card.ts'
+import type { ConceptCardShape } from '../../picture.ts'
+import type { ConceptCardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws a clock's reading and whose clock it is. */
-const clockReading = ([x, y]: Point, time: string, owner: string): CardShape[] => [
+const clockReading = ([x, y]: Point, time: string, owner: string): ConceptCardShape[] => [
   icon([x - 50, y], 'clock', 30),
   heading([x - 28, y], time, { anchor: 'start', sizePx: 28 }),
   note([x + 60, y + 2], owner, { anchor: 'start' }),
 ]
 
 /** Draws a square centred on a point, either empty or with a counter value. */
-const counterBox = ([x, y]: Point, size: number, value = ''): CardShape[] =>
+const counterBox = ([x, y]: Point, size: number, value = ''): ConceptCardShape[] =>
   labelledBox([x - size / 2, y - size / 2], size, size, 'empty', value, { sizePx: size > 60 ? 40 : 28 })
 
 const COLUMNS = [510, 650, 790] as const
 
-const vectorTimestamp = (y: number, nodeId: string, caption: string, counts: readonly number[]): CardShape[] => [
+const vectorTimestamp = (y: number, nodeId: string, caption: string, counts: readonly number[]): ConceptCardShape[] => [
   node([CONTENT_LEFT_X + 38, y], nodeId, { radius: 38 }),
   heading([130, y], caption, { anchor: 'start' }),
   labelledPacket([650, y], 480, 'order', '', { height: 100 }),
   ...COLUMNS.flatMap((x, index) => counterBox([x, y], 76, String(counts[index]))),
 ]
 
-export const pictures: CardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<typeof english> = {
   clocks: labels => [
     ...lane(96, 'A'),
     ...lane(244, 'B'),
