@@ -3,11 +3,11 @@ import { hasUsedFactShare } from '#server/round/cluster/fact-budget.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 
 test.each([
-  ['nobody, after an hour of quick hands', 380_000, 0, [7_000, 5_000, 4_000], []],
-  ['who floods, and no classmate', 410_000, 0, [20_000, 2_000, 10], [0]],
-  ['who floods, and sooner when much of the round is left', 110_000, ROUND_MS_MAX, [6_000, 10, 10], [0]],
-  ['all who flood in step', 480_000, 0, [9_000, 9_000, 9_000], [0, 1, 2]],
-  ['nobody, where faults filled it', 490_000, 0, [40, 3, 0], []],
+  ['nobody after an hour of fast but ordinary play', 380_000, 0, [7_000, 5_000, 4_000], []],
+  ['only the student who floods it with actions', 410_000, 0, [20_000, 2_000, 10], [0]],
+  ['a flooding student sooner when much of the round is left', 110_000, ROUND_MS_MAX, [6_000, 10, 10], [0]],
+  ['all students who flood it at the same rate', 480_000, 0, [9_000, 9_000, 9_000], [0, 1, 2]],
+  ['nobody when faults, not actions, have filled it', 490_000, 0, [40, 3, 0], []],
 ])('a nearly full replay blocks %s', (_, facts, leftMs, actionCounts, stopped) => {
   expect([0, 1, 2].filter(seat => hasUsedFactShare({ facts, actionCounts, leftMs }, seat))).toEqual(stopped)
 })

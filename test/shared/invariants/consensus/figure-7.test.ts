@@ -6,7 +6,7 @@ const OTHERS_THAN_A = ['B', 'C', 'D', 'E', 'F', 'G']
 const OTHERS_THAN_G = ['A', 'B', 'C', 'D', 'E', 'F']
 
 describe('Figure 7 of the Raft paper', () => {
-  test('starts with the logs of the metric, and records every disk', () => {
+  test('starts with the logs shown in the figure, and records every disk', () => {
     const script = figure7AfterCommit()
     expect(script.logs()).toEqual([
       '1 1 1 4 4 5 5 6 6 6',
