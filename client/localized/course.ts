@@ -1,15 +1,11 @@
-import type { MissionHeading, CourseEntry } from '#shared/missions/meta.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import type { CourseEntry } from '#shared/missions/meta.ts'
 import { courseEntries } from '#shared/missions/registry.ts'
-import { language } from '../texts/language.ts'
 
 /** The course's entries, for pages that list the missions without loading them. */
 export { courseEntries }
 
 export const findCourseEntry = (id: string): CourseEntry | undefined => courseEntries.find(entry => entry.id === id)
 
-/** Returns a course entry's name and question in the page's language. */
-export const getCourseEntryText = (entry: CourseEntry): MissionHeading => entry[language]
-
 /** Returns a mission's short name, such as "Quorum store". A mission that is not in the course has only its title. */
-export const missionName = ({ id, title }: { id: string; title: string }): string =>
-  findCourseEntry(id)?.[language].name ?? title
+export const missionName = ({ id, title }: { id: string; title: string }): string => missionHeading(id, title).name

@@ -11,18 +11,9 @@ export interface MissionMeta {
   prerequisites: readonly string[]
   /** Its icon: a stroked and a filled SVG path, on a 40 by 40 grid centred on the origin. */
   icon: { line?: string; solid: string }
-  en: MissionHeading
-  es: MissionHeading
 }
 
 /** A mission's entry in the course. */
 export interface CourseEntry extends MissionMeta {
   id: string
-}
-
-export interface MissionHeading {
-  /** The standard name of its subject, in one to three words. */
-  name: string
-  /** The mission's title. */
-  question: string
 }

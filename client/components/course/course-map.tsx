@@ -1,6 +1,7 @@
 import { useRef } from 'preact/hooks'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
-import { findCourseEntry, courseEntries, getCourseEntryText } from '../../localized/course.ts'
+import { findCourseEntry, courseEntries } from '../../localized/course.ts'
 import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { readFontScale } from '../../style/rem.ts'
 import { nextMission, missionsInCourse } from '../../model/course/built-in-courses.ts'
@@ -85,7 +86,7 @@ function MapTile({
 }: CourseMapProps & { entry: CourseEntry; area: string }) {
   const status = getMissionStatus(entry, progress)
   const number = missionsInCourse(courseEntries, progress.course).indexOf(entry) + 1
-  const { name, question } = getCourseEntryText(entry)
+  const { name, question } = missionHeading(entry.id)
   return (
     <label class={`course-stop is-${status}${entry.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
       <input
@@ -117,7 +118,7 @@ function describePrerequisites({ prerequisites }: CourseEntry, { played }: Cours
   const formatNames = (ids: readonly string[]): string =>
     ids
       .flatMap(id => findCourseEntry(id) ?? [])
-      .map(prerequisite => getCourseEntryText(prerequisite).name)
+      .map(prerequisite => missionHeading(prerequisite.id).name)
       .join(texts.and)
   const missing = prerequisites.filter(id => !played.has(id))
   if (prerequisites.length === 0) return texts.needsNothing
@@ -126,7 +127,7 @@ function describePrerequisites({ prerequisites }: CourseEntry, { played }: Cours
 
 /** Shows the selected mission and its prerequisites below the map. */
 export function SelectedMissionSummary({ entry, progress }: { entry: CourseEntry; progress: CourseProgress }) {
-  const { name, question } = getCourseEntryText(entry)
+  const { name, question } = missionHeading(entry.id)
   const next = nextMission(courseEntries, progress)
   return (
     <p class="course-chosen">

@@ -1,8 +1,8 @@
 // Formats homework exercises for all pages, without loading their missions.
 
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { findCourseEntry, getCourseEntryText } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
 
 const dateTimeFormat = new Intl.DateTimeFormat(language, {
@@ -17,8 +17,7 @@ const dateTimeFormat = new Intl.DateTimeFormat(language, {
 export const formatDateTime = (atMs: number): string => dateTimeFormat.format(atMs)
 
 export function exerciseTitle({ mission }: ExerciseSpec): string {
-  const entry = findCourseEntry(mission)
-  return entry === undefined ? mission : getCourseEntryText(entry).name
+  return missionHeading(mission).name
 }
 
 export const sheetTitles = ({ sheets }: ExerciseSpec): string[] =>

@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { formatList } from '#shared/i18n/format.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
-import { courseEntries, getCourseEntryText } from '../../localized/course.ts'
+import { courseEntries } from '../../localized/course.ts'
 import { loadAllMissions } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
@@ -12,7 +13,7 @@ type MissionGlossaries = Parameters<typeof buildGlossary>[1]
 
 const missionNames = (ids: readonly string[]): string =>
   formatList(
-    courseEntries.filter(({ id }) => ids.includes(id)).map(entry => texts.notes.quoted(getCourseEntryText(entry).name)),
+    courseEntries.filter(({ id }) => ids.includes(id)).map(entry => texts.notes.quoted(missionHeading(entry.id).name)),
     language === 'es' ? 'y' : 'and',
   )
 

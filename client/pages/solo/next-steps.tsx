@@ -1,7 +1,8 @@
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { courseEntries, getCourseEntryText } from '../../localized/course.ts'
+import { courseEntries } from '../../localized/course.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 
@@ -11,7 +12,7 @@ function NextMissionLink({ missionId, isPrimary }: { missionId: string; isPrimar
   if (next === undefined) return null
   return (
     <a class={isPrimary ? 'button button-primary' : 'button'} href={pathTo(`/solo?mission=${next.id}`)}>
-      <span>{texts.nextMission(getCourseEntryText(next).name)}</span>
+      <span>{texts.nextMission(missionHeading(next.id).name)}</span>
       <Icon name="right" />
     </a>
   )

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -9,7 +10,7 @@ import { CourseMap } from '../../components/course/course-map.tsx'
 import { getMissionStatus, MissionIcon } from '../../components/course/mission-icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { isStaticSite, pathTo } from '../../link/page/paths.ts'
-import { courseEntries, findCourseEntry, getCourseEntryText } from '../../localized/course.ts'
+import { courseEntries, findCourseEntry } from '../../localized/course.ts'
 import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
 import { nextMission } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
@@ -42,7 +43,7 @@ function describeStanding(entry: CourseEntry, progress: CourseProgress): string 
 function SelectedMission({ choice, progress }: { choice: SoloChoice; progress: CourseProgress }) {
   const entry = findCourseEntry(choice.mission.id)
   if (entry === undefined) return null
-  const { name, question } = getCourseEntryText(entry)
+  const { name, question } = missionHeading(entry.id)
   return (
     <section class="solo-selected">
       <MissionIcon entry={entry} status={getMissionStatus(entry, progress)} />

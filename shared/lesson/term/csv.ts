@@ -10,7 +10,8 @@ import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
 import { qualityPercentOf } from '../homework/result.ts'
 import type { GradedResult } from '../homework/result.ts'
-import { fullTitle, homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from './items.ts'
+import { missionHeading } from '../mission-heading.ts'
+import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
 import type { LabelContext } from './items.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
@@ -123,7 +124,7 @@ function roundRows({ rounds, rows }: TermTableData, context: LabelContext): CsvC
         return [
           escapeSpreadsheetText(row.name),
           round,
-          missionTitle(mission, context),
+          missionHeading(mission).name,
           t.parts[part.status],
           ...cells(columns, part.status === 'played' ? part : null),
           ...identityCells(row, context),

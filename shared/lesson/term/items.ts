@@ -2,11 +2,11 @@
 // over the school term.
 
 import type { Exercise } from '../../classroom/exercises.ts'
-import { courseEntries } from '../../missions/registry.ts'
 import { parseOccasion } from '../../wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { homeworkResultOf, latenessAt } from '../homework/result.ts'
 import type { HomeworkResult, Lateness } from '../homework/result.ts'
+import { missionHeading } from '../mission-heading.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
 import type { TermText } from './text.ts'
 
@@ -17,12 +17,8 @@ export interface LabelContext {
   exercises: readonly Exercise[]
 }
 
-/** Returns a mission's title, or its id if this version does not have the mission. */
-export const missionTitle = (id: string, { language }: LabelContext): string =>
-  courseEntries.find(stop => stop.id === id)?.[language].name ?? id
-
 export function itemTitle({ kind, name }: WorkItem, context: LabelContext): string {
-  if (kind === 'round') return missionTitle(name, context)
+  if (kind === 'round') return missionHeading(name).name
   return isSheetId(name) ? sheetTitle(name, context.language) : name
 }
 

@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'failure',
   prerequisites: ['heartbeat'],
   icon: { line: 'M0 -13A13 13 0 1 1 0 13A13 13 0 1 1 0 -13', solid: 'M0 -13A13 13 0 0 0 0 13z' },
-  en: { name: 'Byzantine generals', question: 'Can you agree despite a liar?' },
-  es: { name: 'Generales bizantinos', question: '¿Hay acuerdo si alguien miente?' },
 }

@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'consistency',
   prerequisites: ['quorum-store'],
   icon: { line: 'M2 -15l-4 10l4 10l-4 10M7 -6h10v12h-10z', solid: 'M-17 -6h10v12h-10z' },
-  en: { name: 'Bank and chat', question: 'Available or consistent?' },
-  es: { name: 'Banco y chat', question: '¿Disponible o consistente?' },
 }

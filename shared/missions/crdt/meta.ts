@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'consistency',
   prerequisites: ['cap'],
   icon: { line: 'M-16 -12h6l9 12l-9 12h-6M-1 0h5', solid: 'M4 10v-14l4 -6h6l4 6v14z' },
-  en: { name: 'CRDT', question: 'Was it added or removed?' },
-  es: { name: 'CRDT', question: '¿Se añadió o se quitó?' },
 }

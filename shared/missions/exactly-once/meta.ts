@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'coordination',
   prerequisites: ['heartbeat'],
   icon: { line: 'M-16 -9H-6L2 -2M-16 9H-6L2 2', solid: 'M3 -7h13v14h-13z' },
-  en: { name: 'Exactly once', question: 'Did my payment go through?' },
-  es: { name: 'Una sola vez', question: '¿Se hizo mi pago?' },
 }

@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'failure',
   prerequisites: [],
   icon: { line: 'M0 -14A14 14 0 1 1 -13.2 4.8', solid: 'M-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0' },
-  en: { name: 'Heartbeat', question: 'Crashed, slow or partitioned?' },
-  es: { name: 'Latido', question: '¿Caído, lento o aislado?' },
 }

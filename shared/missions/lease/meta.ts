@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'coordination',
   prerequisites: ['election'],
   icon: { line: 'M-7 -2V-8a7 7 0 0 1 14 0V-2', solid: 'M-12 -2h24v17h-24zM-2 3v7h4v-7z' },
-  en: { name: 'Lease', question: 'Is the lock still mine?' },
-  es: { name: 'Concesión', question: '¿Sigue siendo mío el cerrojo?' },
 }

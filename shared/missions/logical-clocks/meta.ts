@@ -8,6 +8,4 @@ export const meta: MissionMeta = {
     line: 'M-15 -8H15M-15 8H15M-7 -8L6 7',
     solid: 'M-11 -8a4 4 0 1 0 8 0a4 4 0 1 0 -8 0M3 8a4 4 0 1 0 8 0a4 4 0 1 0 -8 0',
   },
-  en: { name: 'Logical clocks', question: 'Whose event came first?' },
-  es: { name: 'Relojes lógicos', question: '¿Qué suceso fue antes?' },
 }

@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'coordination',
   prerequisites: ['replicated-log'],
   icon: { line: 'M-16 -14H6V6H-16zM-6 -6H16V14H-6z', solid: 'M-6 -6H6V6H-6z' },
-  en: { name: 'Paxos', question: 'How do nodes agree on a value?' },
-  es: { name: 'Paxos', question: '¿Cómo se acuerda un valor?' },
 }

@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'replication',
   prerequisites: [],
   icon: { line: 'M8 -10h7v7h-7zM8 4h7v7h-7z', solid: 'M-16 -4h9v9h-9zM-5 -13h9v9h-9zM-5 5h9v9h-9z' },
-  en: { name: 'Quorum store', question: 'How many replicas are enough?' },
-  es: { name: 'Quórum', question: '¿Cuántas réplicas bastan?' },
 }

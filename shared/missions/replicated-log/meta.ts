@@ -8,6 +8,4 @@ export const meta: MissionMeta = {
     line: 'M5 -3h6v6h-6z',
     solid: 'M-16 -14h8v8h-8zm10 0h8v8h-8zm10 0h8v8h-8zM-16 -4h8v8h-8zm10 0h8v8h-8zM-16 6h8v8h-8zm10 0h8v8h-8z',
   },
-  en: { name: 'Replicated log', question: 'What is committed?' },
-  es: { name: 'Registro replicado', question: '¿Qué está confirmado?' },
 }

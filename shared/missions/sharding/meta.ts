@@ -5,6 +5,4 @@ export const meta: MissionMeta = {
   part: 'replication',
   prerequisites: ['quorum-store'],
   icon: { line: 'M-16 -6h7v12h-7zM9 -6h7v12h-7z', solid: 'M-5 -13h10v15h-10z' },
-  en: { name: 'Sharding', question: 'Shard or replicate?' },
-  es: { name: 'Fragmentación', question: '¿Fragmentar o replicar?' },
 }

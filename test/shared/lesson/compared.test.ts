@@ -5,16 +5,16 @@ import { english } from '#shared/lesson/cards/deck/compared/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/compared/es.ts'
 import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '#shared/missions/kit/defaults.ts'
+import { textsIn as missionNamesIn } from '#text/missions/names'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 import { correctRulesPlan, missionOf } from '../missions/contract/rounds.ts'
 
 /** Checks the statements of the card `compared` by running the missions. */
 
-const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease']
+const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease'] as const
 const ROUNDS = sampleSize({ fast: 1, test: 3, soak: 300 })
 
 const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
@@ -36,8 +36,8 @@ function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan |
 }
 
 test('the columns are named as on the course map, and the card lists those missions', () => {
-  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.meta.en.name))
-  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.meta.es.name))
+  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionNamesIn('en')[id].name))
+  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionNamesIn('es')[id].name))
   expect(conceptCardRegistry.compared.missions).toEqual(COLUMNS)
 })
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
+import { textsIn } from '#text/missions/names'
 
 test("the course starts with the lesson's missions, and a new class with the first of them", () => {
   expect(courseEntries.slice(0, 3).map(({ id }) => id)).toEqual(['quorum-store', 'heartbeat', 'logical-clocks'])
@@ -15,6 +16,9 @@ describe.each(courseEntries)('course entry $id', entry => {
   })
 
   test.each(['en', 'es'] as const)("has the mission's title as its question, in %s", async language => {
-    expect(entry[language].question).toBe((await missionRegistry[entry.id]![language]()).title)
+    expect(textsIn(language)).toHaveProperty(
+      [entry.id, 'question'],
+      (await missionRegistry[entry.id]![language]()).title,
+    )
   })
 })

@@ -1,7 +1,7 @@
 import './printed-sheet.css'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
@@ -13,8 +13,7 @@ import { classAndDate } from '../../../link/storage/document-name.ts'
 
 /** Returns a mission's topic name, or its id if this version does not know the mission. */
 export function missionName(id: string): string {
-  const entry = findCourseEntry(id)
-  return entry === undefined ? id : getCourseEntryText(entry).name
+  return missionHeading(id).name
 }
 
 /** A worksheet on an A4 page, visible only in print. Elements with the class `ws-screen` are not printed. */

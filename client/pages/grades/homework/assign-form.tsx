@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -10,7 +11,7 @@ import { Button, SegmentedControl } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
-import { courseEntries, getCourseEntryText } from '../../../localized/course.ts'
+import { courseEntries } from '../../../localized/course.ts'
 import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
@@ -99,7 +100,7 @@ export function AssignForm({
           >
             {courseEntries.map(entry => (
               <option value={entry.id}>
-                {getCourseEntryText(entry).name}: {getCourseEntryText(entry).question}
+                {missionHeading(entry.id).name}: {missionHeading(entry.id).question}
               </option>
             ))}
           </select>

@@ -1,9 +1,9 @@
 import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Report } from '#shared/report/report.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { resultText } from '../../../localized/result-text.ts'
 import { texts as all } from '../../../texts/grades.ts'
 
@@ -37,10 +37,9 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
   const recording = from?.recording ?? null
   const report = useLoaded(() => (recording === null ? undefined : cachedReport(recording)), [recording])
   if (from === null) return <p class="marking-round quiet">{texts.none}</p>
-  const entry = findCourseEntry(from.mission)
   return (
     <section class="marking-round">
-      <h3>{entry === undefined ? from.mission : getCourseEntryText(entry).question}</h3>
+      <h3>{missionHeading(from.mission).question}</h3>
       <p>
         {texts.accordingToSheet}{' '}
         {recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}

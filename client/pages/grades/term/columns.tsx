@@ -1,7 +1,8 @@
 import type { ComponentChildren } from 'preact'
 import { shortfallKeyOf } from '#shared/describe/results.ts'
 import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
-import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '#shared/lesson/term/items.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import { homeworkResult, itemTitle, latenessOf, occasionTitle } from '#shared/lesson/term/items.ts'
 import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import { summarizeStudent } from '#shared/lesson/term/table.ts'
@@ -160,7 +161,7 @@ export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure, n
     key: `round ${round}`,
     kind: 'round',
     title: t.round(round),
-    subtitle: missionTitle(mission, naming),
+    subtitle: missionHeading(mission).name,
     value({ participations }) {
       const part = participations[index]
       return part?.status === 'played' ? MEASURE_GETTERS[measure](part) : null

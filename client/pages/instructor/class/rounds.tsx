@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
-import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import { findCourseEntry } from '../../../localized/course.ts'
 import { Dialog } from '../../../components/index.ts'
 import { RoundList } from '../../../components/class/round-list.tsx'
 import { texts as directTexts } from '../../../texts/lesson-controls.ts'
@@ -9,7 +10,7 @@ import type { InstructorSession } from '../state/session.ts'
 
 function missionTitle(id: string): string | undefined {
   const entry = findCourseEntry(id)
-  return entry === undefined ? undefined : getCourseEntryText(entry).question
+  return entry === undefined ? undefined : missionHeading(entry.id).question
 }
 
 /**

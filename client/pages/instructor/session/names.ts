@@ -4,6 +4,7 @@
 import type { Cue, CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { cueAt, firstUnskippedCueIndex, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
 import type { PlanWithShortenedSteps } from '#shared/lesson/sessions/cues.ts'
@@ -12,7 +13,6 @@ import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
 import type { ScriptId } from '#shared/lesson/sessions/scripts.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
-import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
@@ -23,8 +23,7 @@ export const conceptCardName = (id: string): string =>
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
 export function missionName(missionId: string): string {
-  const entry = findCourseEntry(missionId)
-  return entry === undefined ? missionId : getCourseEntryText(entry).name
+  return missionHeading(missionId).name
 }
 
 /**

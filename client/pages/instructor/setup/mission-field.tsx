@@ -1,7 +1,8 @@
 import { useRef, useState } from 'preact/hooks'
+import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { MissionIcon } from '../../../components/course/mission-icon.tsx'
 import { Icon } from '../../../components/index.ts'
-import { courseEntries, findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
+import { courseEntries, findCourseEntry } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { texts as courseTexts } from '../../../texts/course.ts'
 import { texts } from '../../../texts/instructor.ts'
@@ -44,7 +45,7 @@ export function MissionField({ session, current, onChoose }: MissionFieldProps) 
           <p aria-hidden="true">
             <MissionIcon entry={currentEntry} status="ahead" />
             <span>
-              <b>{getCourseEntryText(currentEntry).name}</b> {getCourseEntryText(currentEntry).question}
+              <b>{missionHeading(currentEntry.id).name}</b> {missionHeading(currentEntry.id).question}
             </span>
             <Icon name="down" />
           </p>
@@ -60,14 +61,14 @@ export function MissionField({ session, current, onChoose }: MissionFieldProps) 
           <option value={COURSE_MAP}>{courseTexts.title}…</option>
           {courseEntries.map(entry => (
             <option key={entry.id} value={entry.id}>
-              {`${getCourseEntryText(entry).name}: ${getCourseEntryText(entry).question}`}
+              {`${missionHeading(entry.id).name}: ${missionHeading(entry.id).question}`}
             </option>
           ))}
           <optgroup label={texts.setup.positions}>
             {courseEntries.flatMap(entry =>
               Object.entries(getMissionIfLoaded(entry.id)?.setup.positions ?? {}).map(([id, { title }]) => (
                 <option key={`${entry.id}/${id}`} value={`${entry.id}/${id}`}>
-                  {`${getCourseEntryText(entry).name}: ${title}`}
+                  {`${missionHeading(entry.id).name}: ${title}`}
                 </option>
               )),
             )}

@@ -25,8 +25,6 @@ export const fourteenStops: readonly CourseEntry[] = PLANNED.map(([id, part, ...
   classNumber: index + 1,
   plan: index === 0 ? 'lesson' : 'game',
   icon: { solid: '' },
-  en: { name: id, question: '' },
-  es: { name: id, question: '' },
 }))
 export const eightStops = fourteenStops.filter(({ id, classNumber }) => classNumber <= 9 && id !== 'lease')
 export const fourStops = eightStops.filter(({ id, classNumber }) => classNumber <= 5 && id !== 'cap')
