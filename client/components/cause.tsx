@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact'
 import type { Chain } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { resultText } from '../localized/result-text.ts'
+import { texts as resultText } from '#text/results'
 
 /** Shows the decision, the fault and the effect of a root cause, each with its time. */
 export function CauseChain({ chain }: { chain: Chain }) {
@@ -25,7 +25,7 @@ export function CauseChain({ chain }: { chain: Chain }) {
 export function Consequences({ count, children }: { count: number; children: ComponentChildren }) {
   return (
     <details class="consequences">
-      <summary>{resultText.consequences(count)}</summary>
+      <summary>{resultText.consequences({ violations: count })}</summary>
       {children}
     </details>
   )

@@ -1,7 +1,7 @@
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeChain, describeViolation, describeFact } from '#shared/describe/facts.ts'
-import { english as resultText, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { describeCause, sortByCause } from '#shared/report/causes.ts'
@@ -12,6 +12,7 @@ import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
+import { texts as resultText } from '#text/results'
 import { formatCount, formatMetric, indented, formatTable } from './print.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -103,10 +104,10 @@ export function computeOutcome(
 export function formatResult(result: RoundResult): string[] {
   const { stars, availability, safety, moves } = result
   return [
-    `${resultText.stars(stars)}. ${resultText.shortfall[shortfallKeyOf(result)]}`,
+    `${resultText.stars({ stars })}. ${resultText.shortfall[shortfallKeyOf(result)]}`,
     `${resultText.availabilityLabel}: ${resultText.availability(availability)}`,
-    `${resultText.safetyLabel}: ${resultText.safety(safety)}`,
-    ...(moves.right + moves.wrong + moves.late === 0 ? [] : [`${resultText.movesLabel}: ${resultText.moves(moves)}`]),
+    `${resultText.safetyLabel}: ${formatSafety(safety)}`,
+    ...(moves.right + moves.wrong + moves.late === 0 ? [] : [`${resultText.movesLabel}: ${formatMoves(moves)}`]),
   ]
 }
 
@@ -138,7 +139,7 @@ export function formatCauses(
       `Cause ${index + 1}`,
       ...indented([
         ...formatTable(steps),
-        `${resultText.consequences(facts.length)}:`,
+        `${resultText.consequences({ violations: facts.length })}:`,
         heading(effect),
         ...indented([...formatTable(witness), `Prevented by: ${effect.prevention}`]),
         ...others.map(other => `${heading(other)}  ${other.sentence}`),

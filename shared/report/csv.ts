@@ -1,6 +1,8 @@
 // Exports reports as CSV, one table per file, with a row for each cluster, node or violation. Values are plain numbers,
 // with their units in the headings. Text that a spreadsheet would run as a formula is escaped.
 
+import { texts as t } from '#text/report-metrics'
+import { texts as resultText } from '#text/results'
 import { shortfallKeyOf } from '../describe/results.ts'
 import { csvChunks } from '../export/csv-dialect.ts'
 import type { CsvCell, CsvDialect } from '../export/csv-dialect.ts'
@@ -11,7 +13,6 @@ import type { MetricRow } from './metric-rows.ts'
 import { isStudentViewer, visibleSeats } from './names.ts'
 import type { ReportWithViewerInfo } from './names.ts'
 import type { MissionMetric, Report, ReportedViolation } from './report.ts'
-import type { ReportText } from './text.ts'
 
 type Row = readonly CsvCell[]
 
@@ -23,13 +24,12 @@ export function reportCsv(
   table: ReportTable,
   namedReports: readonly ReportWithViewerInfo[],
   title: string,
-  t: ReportText,
   dialect: CsvDialect,
 ): Iterable<string> {
   const rows = {
-    clusters: () => clusterRows(namedReports, title, t),
-    seats: () => seatRows(namedReports, t),
-    violations: () => violationRows(namedReports, t, dialect),
+    clusters: () => clusterRows(namedReports, title),
+    seats: () => seatRows(namedReports),
+    violations: () => violationRows(namedReports, dialect),
   }
   return csvChunks(rows[table](), dialect)
 }
@@ -41,20 +41,20 @@ const withUnit = (label: string, unit: MetricRow['unit']): string =>
 /** Rounds to two decimals. */
 const roundValue = (value: number | null): number | null => (value === null ? null : Math.round(value * 100) / 100)
 const cells = (lines: readonly MetricRow[]): (number | null)[] => lines.map(({ value }) => roundValue(value))
-const missionHeadings = ({ title, unit }: MissionMetric, t: ReportText): string[] => [
+const missionHeadings = ({ title, unit }: MissionMetric): string[] => [
   withUnit(title, unit),
   `${title}: ${t.head.met}/${t.head.missed}`,
 ]
-const objectiveLabel = ({ met }: MissionMetric, { head }: ReportText): string | null =>
-  met === null ? null : met ? head.met : head.missed
+const objectiveLabel = ({ met }: MissionMetric): string | null =>
+  met === null ? null : met ? t.head.met : t.head.missed
 
-function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: string, t: ReportText): Row[] {
+function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: string): Row[] {
   const { head } = t
   const reports = namedReports.map(({ report }) => report)
   const first = reports[0]
   if (first === undefined) return []
   const metricLines = (subset: readonly ReportWithViewerInfo['report'][]): MetricRow[] =>
-    metricGroups(subset, t).flatMap(group => group.lines)
+    metricGroups(subset).flatMap(group => group.lines)
   return [
     [
       head.cluster,
@@ -65,7 +65,7 @@ function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: strin
       withUnit(head.length, 'ms'),
       head.shortfall,
       ...metricLines([first]).map(({ label, unit }) => withUnit(label, unit)),
-      ...first.missionMetrics.flatMap(item => missionHeadings(item, t)),
+      ...first.missionMetrics.flatMap(item => missionHeadings(item)),
     ],
     ...reports.map(report => [
       report.cluster,
@@ -74,9 +74,9 @@ function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: strin
       report.seed,
       report.level,
       report.endMs,
-      report.result === null ? t.noResult : t.result.shortfall[shortfallKeyOf(report.result)],
+      report.result === null ? t.noResult : resultText.shortfall[shortfallKeyOf(report.result)],
       ...cells(metricLines([report])),
-      ...report.missionMetrics.flatMap(item => [roundValue(item.value), objectiveLabel(item, t)]),
+      ...report.missionMetrics.flatMap(item => [roundValue(item.value), objectiveLabel(item)]),
     ]),
     ...(reports.length > 1
       ? [[t.wholeClass, title, first.round, null, first.level, null, null, ...cells(metricLines(reports))]]
@@ -84,7 +84,7 @@ function clusterRows(namedReports: readonly ReportWithViewerInfo[], title: strin
   ]
 }
 
-function seatRows(namedReports: readonly ReportWithViewerInfo[], t: ReportText): Row[] {
+function seatRows(namedReports: readonly ReportWithViewerInfo[]): Row[] {
   const rows = namedReports.flatMap(named => visibleSeats(named).map(item => ({ report: named.report, ...item })))
   const hasNames = rows.some(({ name }) => name !== null)
   const { head, seats } = t
@@ -98,7 +98,7 @@ function seatRows(namedReports: readonly ReportWithViewerInfo[], t: ReportText):
       seats.playedBy,
       seats.level,
       seats.believed,
-      ...seatMetricRows(first.seat, first.report, t).map(({ label, unit }) => withUnit(label, unit)),
+      ...seatMetricRows(first.seat, first.report).map(({ label, unit }) => withUnit(label, unit)),
     ],
     ...rows.map(({ report, seat, name }) => [
       report.cluster,
@@ -107,7 +107,7 @@ function seatRows(namedReports: readonly ReportWithViewerInfo[], t: ReportText):
       t.playedBy[seat.playedBy],
       seat.level,
       seat.misconception,
-      ...cells(seatMetricRows(seat, report, t)),
+      ...cells(seatMetricRows(seat, report)),
     ]),
   ]
 }
@@ -121,11 +121,7 @@ function causeCells({ causes }: Report, { fact }: ReportedViolation): CsvCell[] 
     : [index + 1, decision.sentence, fault.sentence]
 }
 
-function violationRows(
-  namedReports: readonly ReportWithViewerInfo[],
-  t: ReportText,
-  { decimalMark }: CsvDialect,
-): Row[] {
+function violationRows(namedReports: readonly ReportWithViewerInfo[], { decimalMark }: CsvDialect): Row[] {
   const { head } = t
   const listsInvolvedNodes = !namedReports.some(isStudentViewer)
   return [
@@ -138,7 +134,7 @@ function violationRows(
       head.what,
       head.prevention,
       head.cause,
-      ...t.result.chainSteps.slice(0, 2),
+      ...resultText.chainSteps.slice(0, 2),
       ...(listsInvolvedNodes ? [head.part] : []),
     ],
     ...namedReports.flatMap(({ report }) =>

@@ -1,10 +1,10 @@
+import { texts as t } from '#text/report-metrics'
 import { ERROR_CAUSES } from '../analysis/load.ts'
 import { sumMoves } from '../analysis/decisions/decision-quality.ts'
 import type { RoundResult } from '../sim/model/results.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport } from './report.ts'
-import type { ReportText } from './text.ts'
 import { formatSecondsWithUnit } from '../i18n/format.ts'
 
 /**
@@ -63,25 +63,25 @@ export const countCausedViolations = ({ result, causes }: Report, { node }: Seat
     : causes.filter(cause => cause.node === node).reduce((sum, { violations }) => sum + violations.length, 0)
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
-export function metricGroups(reports: readonly Report[], t: ReportText): MetricGroup[] {
+export function metricGroups(reports: readonly Report[]): MetricGroup[] {
   const { clients, errors, upShare, runningShare, leaderless, replicationLag, queue, missedHeartbeats, skewMs } =
     aggregateMetrics(reports)
   const total = totalResult(reports)
   const { lines: names, why } = t
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
   const metricRow = (
-    key: keyof ReportText['lines'],
+    key: keyof typeof t.lines,
     value: number | null,
     unit: MetricRow['unit'] = 'count',
     reason: string = why.noClients,
   ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
-  const group = (key: keyof ReportText['groups'], lines: readonly MetricRow[]): MetricGroup => ({
+  const group = (key: keyof typeof t.groups, lines: readonly MetricRow[]): MetricGroup => ({
     key,
     title: t.groups[key],
     lines,
   })
   const withLagUnit = (item: MetricRow): MetricRow =>
-    replicationLag === null ? item : { ...item, label: t.counted(item.label, replicationLag.unit) }
+    replicationLag === null ? item : { ...item, label: t.counted({ label: item.label, unit: replicationLag.unit }) }
   const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
   const isOneCluster = reports.length === 1
   return [
@@ -150,19 +150,19 @@ export function metricGroups(reports: readonly Report[], t: ReportText): MetricG
 }
 
 /** Returns the numeric metrics of one seat of `report`. */
-export function seatMetricRows(seat: SeatReport, report: Report, t: ReportText): MetricRow[] {
+export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
   const { seats: names, why } = t
   const { quality, replicationLag } = seat
   const hasClients = report.metrics.clients !== null
   const metricRow = (
-    key: keyof ReportText['seats'],
+    key: keyof typeof t.seats,
     value: number | null,
     unit: MetricRow['unit'] = 'count',
     reason: string = why.noClients,
   ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
   const unit = report.metrics.replicationLag?.unit
   const withLagUnit = (item: MetricRow): MetricRow =>
-    unit === undefined ? item : { ...item, label: t.counted(item.label, unit) }
+    unit === undefined ? item : { ...item, label: t.counted({ label: item.label, unit }) }
   const noQualityReason = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
   const ifHasClients = (value: number): number | null => (hasClients ? value : null)
   const noLatencyReason = hasClients ? why.answeredNobody : why.noClients

@@ -46,8 +46,6 @@ import { texts as spanishPrivacy } from '#client/texts/es/privacy.ts'
 import { texts as spanishProjector } from '#client/texts/es/projector.ts'
 import { english as englishMarks } from '#client/texts/grades.ts'
 import { texts as spanishMarks } from '#client/texts/es/grades.ts'
-import { reportText as spanishMetrics } from '#shared/report/text-es.ts'
-import { reportText as englishMetrics } from '#shared/report/text.ts'
 import { texts as englishTables } from '#text/tables'
 import { english as englishTerm } from '#client/texts/term.ts'
 import { texts as spanishTables } from '#client/texts/es/tables.ts'
@@ -129,7 +127,6 @@ describe.each([
   ['sheet', englishSheet, spanishSheet],
   ['preflight', englishPreflight, spanishPreflight],
   ['privacy', englishPrivacy, spanishPrivacy],
-  ['the metrics of a report', englishMetrics, spanishMetrics],
 ])('the Spanish catalogue %s', (_, english, spanish) => {
   const spanishTexts = new Map(flattenCatalogue(spanish))
 

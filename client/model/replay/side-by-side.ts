@@ -1,10 +1,11 @@
+import { formatMoves, formatSafety } from '#shared/describe/results.ts'
 import { buildReportInSteps } from '#shared/report/index.ts'
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
+import { texts as resultText } from '#text/results'
 import { describeChain, describeViolation } from '../../localized/fact-text.ts'
-import { resultText } from '../../localized/result-text.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/format-metric.ts'
 import type { ReplayRound } from './replay.ts'
@@ -52,8 +53,8 @@ export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generat
   })
   const hasFewSamples = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_SAMPLES_MIN)
   return [
-    resultRow('stars', texts.metrics.stars, ({ stars }) => resultText.stars(stars)),
-    resultRow('safety', resultText.safetyLabel, ({ safety }) => resultText.safety(safety)),
+    resultRow('stars', texts.metrics.stars, ({ stars }) => resultText.stars({ stars })),
+    resultRow('safety', resultText.safetyLabel, ({ safety }) => formatSafety(safety)),
     resultRow('availability', resultText.availabilityLabel, ({ availability }) =>
       availability.ended === 0 ? null : resultText.availability(availability),
     ),
@@ -67,7 +68,7 @@ export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generat
       }),
     ),
     resultRow('moves', resultText.movesLabel, ({ moves }) =>
-      moves.right + moves.wrong + moves.late === 0 ? null : resultText.moves(moves),
+      moves.right + moves.wrong + moves.late === 0 ? null : formatMoves(moves),
     ),
   ].filter(({ values }) => values.some(value => value !== null))
 }

@@ -1,14 +1,15 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
+import { formatMoves } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { texts as resultText } from '#text/results'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { resultText } from '../../localized/result-text.ts'
 import { getSheetText } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
@@ -121,7 +122,7 @@ function AttemptResult({ task, attempt, number }: { task: HomeworkTask; attempt:
     <b>
       {result === null
         ? texts.attempt(number)
-        : `${resultText.stars(result.stars)}. ${capitalize(resultText.moves(result.moves))}.`}
+        : `${resultText.stars(result)}. ${capitalize(formatMoves(result.moves))}.`}
     </b>
   )
 }

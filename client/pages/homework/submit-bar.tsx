@@ -1,16 +1,17 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
+import { formatMoves } from '#shared/describe/results.ts'
 import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { serializeAnswers } from '#shared/lesson/homework/sheets.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
+import { texts as resultText } from '#text/results'
 import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { Dialog } from '../../components/dialog.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { resultText } from '../../localized/result-text.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
@@ -82,9 +83,7 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
       : submitted === null || result === null
         ? texts.notSubmitted
         : texts.submitted(formatDateTime(submitted.atMs)),
-    result?.result
-      ? texts.submittedResult(resultText.stars(result.result.stars), resultText.moves(result.result.moves))
-      : false,
+    result?.result ? texts.submittedResult(resultText.stars(result.result), formatMoves(result.result.moves)) : false,
     result !== null && 'byMs' in result.lateness && texts.wasLate,
     wasOutdated && texts.otherPage,
     errorText ?? false,

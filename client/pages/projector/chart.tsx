@@ -1,10 +1,10 @@
 import type { ClusterResult, RoundResults } from '#shared/classroom/stored-results.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as resultText } from '#text/results'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { STAR_PATH } from '../../components/stars.tsx'
 import { missionName } from '../../localized/course.ts'
-import { resultText } from '../../localized/result-text.ts'
 import { texts } from '../../texts/projector.ts'
 import {
   CHART,
@@ -106,7 +106,7 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
     result.name,
     row === 0 && hasBrokenAssumption(result) ? t.blamelessRow : t.rows[row],
     texts.percent(percent),
-    resultText.stars(result.stars),
+    resultText.stars(result),
   ].join(', ')
   return (
     <g class={row === 0 ? 'result-mark is-safe' : 'result-mark'} role="img" aria-label={summary}>
@@ -138,7 +138,7 @@ export function describeBrokenAssumption(
   mission: Mission | undefined,
 ): string | undefined {
   const code = clusters.find(hasBrokenAssumption)?.safety.brokenAssumption
-  return code === undefined ? undefined : resultText.brokenAssumption(assumptionName(mission, code))
+  return code === undefined ? undefined : resultText.brokenAssumption({ name: assumptionName(mission, code) })
 }
 
 /** Returns the headline. A cluster in which a broken assumption led to a violation is not called safe. */

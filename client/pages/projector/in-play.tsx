@@ -1,10 +1,10 @@
+import { formatSafety } from '#shared/describe/results.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { Stars } from '../../components/stars.tsx'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { allMissions } from '../../localized/all-missions.ts'
-import { resultText } from '../../localized/result-text.ts'
 import { texts } from '../../texts/projector.ts'
 import { percentServed } from './chart-layout.ts'
 import { JoinAddress, Screen } from './screen.tsx'
@@ -29,7 +29,7 @@ export function ServedShare({ name, availability, result }: ProjectorCluster) {
       <i style={{ '--share': `${percent ?? 0}%` }} />
       {result !== null && (
         <p>
-          <Stars stars={result.stars} /> {resultText.safety(result.safety)}
+          <Stars stars={result.stars} /> {formatSafety(result.safety)}
         </p>
       )}
     </li>

@@ -1,9 +1,9 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Report, ReportedCause, ReportedViolation } from '#shared/report/report.ts'
+import { texts as reportText } from '#text/report-metrics'
 import { CauseChain, Consequences } from '../../components/cause.tsx'
 import { ViolationItem } from '../../components/index.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 
 /** Most violations in one list. The CSV export has all of them. */

@@ -2,8 +2,8 @@ import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { metricGroups, formatMetricValue } from '#shared/report/metric-rows.ts'
 import { visibleSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
+import { texts as reportText } from '#text/report-metrics'
 import { Notice } from '../../components/index.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts as all } from '../../texts/report.ts'
 import { KeyMetrics, ReportHeading } from './cluster.tsx'
 import { MetricCards } from './metrics.tsx'
@@ -48,9 +48,7 @@ const COLUMN_LABELS: { readonly [key: string]: string } = {
 /** Returns one row's formatted values in column order, with null for a missing one. */
 function classRowValues(reports: readonly Report[]): (string | null)[] {
   const metricRows = new Map(
-    metricGroups(reports, reportText).flatMap(group =>
-      group.lines.map(metricRow => [metricRow.key, metricRow] as const),
-    ),
+    metricGroups(reports).flatMap(group => group.lines.map(metricRow => [metricRow.key, metricRow] as const)),
   )
   const sumOf = (keys: readonly string[]): string | null =>
     keys.every(key => metricRows.get(key)?.value === null)

@@ -1,14 +1,16 @@
 import type { ComponentChildren } from 'preact'
+import { formatMoves, formatSafety } from '#shared/describe/results.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { metricGroups, totalResult, formatMetricValue } from '#shared/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
+import { texts as reportText } from '#text/report-metrics'
+import { texts as resultText } from '#text/results'
 import { InvariantStatus, StatePanel } from '../../components/index.ts'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 import { CauseList, ViolationList } from './causes.tsx'
 import { MetricCards, MissionMetrics } from './metrics.tsx'
@@ -129,12 +131,9 @@ export function ClusterStars({ result }: { result: RoundResult | null }) {
 /** Shows the most important metrics. */
 export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
   const metricRows = new Map(
-    metricGroups(reports, reportText).flatMap(group =>
-      group.lines.map(metricRow => [metricRow.key, metricRow] as const),
-    ),
+    metricGroups(reports).flatMap(group => group.lines.map(metricRow => [metricRow.key, metricRow] as const)),
   )
   const total = totalResult(reports)
-  const { result: resultText } = reportText
   const item = (
     label: string,
     key: string,
@@ -152,8 +151,8 @@ export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
       'availability',
       resultText.availability({ served: count('answered'), ended: count('ended') }),
     ),
-    total && { label: resultText.safetyLabel, value: resultText.safety(total.safety), note: null },
-    total && hasStudents ? { label: resultText.movesLabel, value: resultText.moves(total.moves), note: null } : null,
+    total && { label: resultText.safetyLabel, value: formatSafety(total.safety), note: null },
+    total && hasStudents ? { label: resultText.movesLabel, value: formatMoves(total.moves), note: null } : null,
     item(texts.p99, 'p99', texts.p99Note),
     item(
       texts.leaderless,

@@ -1,8 +1,8 @@
+import { formatMoves } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
-import { resultText } from '../../localized/result-text.ts'
 import { texts } from '../../texts/play.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -37,7 +37,7 @@ export function DecisionReview({
   return (
     <section class="decisions">
       <h2>{texts.decisions}</h2>
-      <p>{moves.right + moves.wrong + moves.late === 0 ? texts.noDecisions : resultText.moves(moves)}</p>
+      <p>{moves.right + moves.wrong + moves.late === 0 ? texts.noDecisions : formatMoves(moves)}</p>
       {mistakes.length > 0 && (
         <>
           <h3>{texts.lookAgain}</h3>

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { classReportJson, reportJson, visibleSeats } from '#shared/report/names.ts'
 import type { VisibleSeat } from '#shared/report/names.ts'
+import { texts as reportText } from '#text/report-metrics'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, SegmentedControl, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 import { ClusterReportView } from './cluster.tsx'
 import { loadReport } from './load-report.ts'
@@ -155,7 +155,7 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
             title: reportText.tables[table],
             file: `${stem}-${table}`,
             disabledReason: view === 'class' ? classReports.progress : null,
-            csv: dialect => reportCsv(table, visibleReports, loaded.mission.title, reportText, dialect),
+            csv: dialect => reportCsv(table, visibleReports, loaded.mission.title, dialect),
           }))}
         />
       )}

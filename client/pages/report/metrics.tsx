@@ -4,7 +4,6 @@ import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { ObjectiveVerdict } from '../../components/verdict.tsx'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
@@ -25,7 +24,7 @@ export function MetricList({ rows }: { rows: readonly MetricRow[] }) {
 export function MetricCards({ reports }: { reports: readonly Report[] }) {
   return (
     <div class="report-cards">
-      {metricGroups(reports, reportText).map(({ key, title, lines: rows }) => {
+      {metricGroups(reports).map(({ key, title, lines: rows }) => {
         // If all values are missing for the same reason, show it once.
         const [why] = rows.map(row => row.missingReason)
         const hasSameReason = why !== null && why !== undefined && rows.every(row => row.missingReason === why)

@@ -1,7 +1,8 @@
 import { seatMetricRows } from '#shared/report/metric-rows.ts'
 import type { VisibleSeat } from '#shared/report/names.ts'
+import { texts as reportText } from '#text/report-metrics'
+import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 import { DecisionReview } from './decisions.tsx'
 import { CauseList } from './causes.tsx'
@@ -43,7 +44,7 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
         <div>
           {quality === null ? (
             <section class="decisions">
-              <h2>{reportText.result.movesLabel}</h2>
+              <h2>{resultText.movesLabel}</h2>
               <p>
                 {texts.noQuality} {seat.playedBy === 'bot' ? texts.nobody : texts.cannot}
               </p>
@@ -66,7 +67,7 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
         </div>
         <section>
           <h2>{texts.nodeMetrics}</h2>
-          <MetricList rows={seatMetricRows(seat, report, reportText)} />
+          <MetricList rows={seatMetricRows(seat, report)} />
         </section>
       </div>
     </article>

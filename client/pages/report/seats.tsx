@@ -1,9 +1,11 @@
+import { formatMoves } from '#shared/describe/results.ts'
 import { countCausedViolations, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { VisibleSeat } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
+import { texts as reportText } from '#text/report-metrics'
+import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
-import { reportText } from '../../localized/report-text.ts'
 import { texts } from '../../texts/report.ts'
 
 const columns = texts.seatColumns
@@ -26,7 +28,7 @@ export function SeatTable({
     ...(hasNames ? [columns.name] : []),
     columns.by,
     columns.decided,
-    reportText.result.movesLabel,
+    resultText.movesLabel,
     columns.messages,
     ...(hasClients ? [columns.requests] : []),
     columns.up,
@@ -63,11 +65,7 @@ export function SeatTable({
               <td>{reportText.playedBy[seat.playedBy]}</td>
               <td>{seat.manualActions}</td>
               <td>
-                {seat.quality === null ? (
-                  <span class="quiet">{texts.nothing}</span>
-                ) : (
-                  reportText.result.moves(seat.quality.moves)
-                )}
+                {seat.quality === null ? <span class="quiet">{texts.nothing}</span> : formatMoves(seat.quality.moves)}
               </td>
               <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
               {hasClients && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}

@@ -8,8 +8,8 @@ import { metricGroups, seatMetricRows, formatMetricValue } from '#shared/report/
 import type { MetricRow } from '#shared/report/metric-rows.ts'
 import { reportJson } from '#shared/report/names.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
-import { reportText as t } from '#shared/report/text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as t } from '#text/report-metrics'
 import { resolveUserPath, readText, writeChunks } from '../files.ts'
 import { formatCauses, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
@@ -75,7 +75,7 @@ function runReport(file: string, options: OptionsOf<typeof declareReport>): Comm
   const named = { report, recordingInfo: null }
   const parts =
     outputFormat === 'csv'
-      ? reportCsv(tableName, [named], mission.title, t, csvDialectFor(locale))
+      ? reportCsv(tableName, [named], mission.title, csvDialectFor(locale))
       : outputFormat === 'json'
         ? [`${reportJson(named)}\n`]
         : formatReport(report, mission).map(line => `${line}\n`)
@@ -103,8 +103,8 @@ const metricRow = (metric: MissionMetric): string[] => [
 /** Formats a report as text tables. */
 function formatReport(report: Report, mission: Mission): string[] {
   const [first] = report.seats
-  const columns = first === undefined ? [] : seatMetricRows(first, report, t)
-  const seats = report.seats.map(seat => seatMetricRows(seat, report, t))
+  const columns = first === undefined ? [] : seatMetricRows(first, report)
+  const seats = report.seats.map(seat => seatMetricRows(seat, report))
   return [
     `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${formatCount(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not finished.']),
@@ -112,7 +112,7 @@ function formatReport(report: Report, mission: Mission): string[] {
     ...(report.result === null ? [t.noResult] : formatResult(report.result)),
     '',
     ...formatCauses(report.causes, report.violations),
-    ...metricGroups([report], t).flatMap(({ title, lines }) => [
+    ...metricGroups([report]).flatMap(({ title, lines }) => [
       '',
       title,
       ...indented(formatTable(lines.map(line => [line.label, formatValue(line)]))),

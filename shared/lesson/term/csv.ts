@@ -1,6 +1,7 @@
 // Exports the results of the school term as CSV, one table per file. A column holds either numbers or text. Missing
 // data is an empty cell, so a column's mean excludes absent students.
 
+import { texts as resultText } from '#text/results'
 import { shortfallKeyOf } from '../../describe/results.ts'
 import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
 import { csvChunks } from '../../export/csv-dialect.ts'
@@ -84,12 +85,12 @@ const moveColumns = <T>(
   (['right', 'wrong', 'late', 'missed'] as const).map(kind => [head.moves[kind], item => movesOf(item)?.[kind]])
 
 function resultColumns<T>(
-  { t: { head, result: text } }: LabelContext,
+  { t: { head } }: LabelContext,
   resultOf: (item: T) => Omit<GradedResult, 'moves'> | null | undefined,
 ): Columns<T> {
   const columns: Columns<Omit<GradedResult, 'moves'>> = [
     [head.stars, ({ stars }) => stars],
-    [head.shortfall, result => text.shortfall[shortfallKeyOf(result)]],
+    [head.shortfall, result => resultText.shortfall[shortfallKeyOf(result)]],
     [head.served, ({ availability }) => availability.served],
     [head.ended, ({ availability }) => availability.ended],
     [head.causes, ({ safety }) => safety.causes],

@@ -1,8 +1,6 @@
-import { spanish as resultText } from '../../describe/results-es.ts'
 import type { TermText } from './text.ts'
 
 export const termText: TermText = {
-  result: resultText,
   student: 'Estudiante',
   identity: { heading: 'Identidad', key: 'Clave', verified: 'verificada', unverified: 'sin verificar' },
   round: round => `Ronda ${round}`,

@@ -1,9 +1,7 @@
-import { english as resultText } from '../../describe/results.ts'
 import type { Translation } from '../../i18n/catalogue.ts'
 
 /** The English labels of the term table, on the page and in exports. */
 export const termText = {
-  result: resultText,
   student: 'Student',
   identity: { heading: 'Identity', key: 'Key', verified: 'verified', unverified: 'unverified' },
   round: (round: number): string => `Round ${round}`,

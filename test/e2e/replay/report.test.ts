@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { english as resultText } from '#shared/describe/results.ts'
+import { formatMoves } from '#shared/describe/results.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
@@ -10,6 +10,7 @@ import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
+import { texts as resultText } from '#text/results'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
@@ -61,9 +62,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
     expect(await line('Requests made')).toBe(String(heron.metrics.clients?.asked))
-    expect(await page.locator('.report-stars svg').getAttribute('aria-label')).toBe(
-      resultText.stars(heron.result!.stars),
-    )
+    expect(await page.locator('.report-stars svg').getAttribute('aria-label')).toBe(resultText.stars(heron.result!))
     expect(await page.locator('.report-glance').innerText()).toContain(
       resultText.availability(heron.result!.availability),
     )
@@ -89,7 +88,7 @@ describe.skipIf(isMissing('chromium'))('the report page', () => {
     await page.getByRole('heading', { level: 1, name: ada }).waitFor()
     expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('MAIN')
     const quality = heron.seats[0]!.quality!
-    expect(await page.locator('.decisions > p').innerText()).toContain(resultText.moves(quality.moves))
+    expect(await page.locator('.decisions > p').innerText()).toContain(formatMoves(quality.moves))
     expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality.mistakes.length)
     expect(await page.locator('.report-seat .violation').count()).toBe(1)
     expect(await findAxeViolations(page)).toEqual([])

@@ -4,7 +4,7 @@ import { RecentStates } from '#shared/analysis/decisions/recent-states.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { computeResultInSteps, resultOf } from '#shared/analysis/stars.ts'
-import { english, shortfallKeyOf } from '#shared/describe/results.ts'
+import { shortfallKeyOf } from '#shared/describe/results.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -12,6 +12,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Self } from '#shared/sim/model/types.ts'
+import { texts } from '#text/results'
 import { playPacedClass } from './paced-class.ts'
 import { sampledMissions } from '../../missions.ts'
 
@@ -58,7 +59,7 @@ describe('the rule for stars', () => {
 
   test.each([[RIGHT], [WRONG]])('never calls a round with a broken assumption safe', move => {
     const describeWith = (causes: RootCause[]) =>
-      english.shortfall[shortfallKeyOf(resultWith({ causes, decisions: [move] }))]
+      texts.shortfall[shortfallKeyOf(resultWith({ causes, decisions: [move] }))]
     expect(describeWith([])).toMatch(/safe/i)
     expect(describeWith([causeOf({ values: { assumption: 'clock-drift' } })])).toMatch(/broken assumption/)
   })

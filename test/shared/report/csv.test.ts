@@ -8,12 +8,10 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#shared/report/names.ts'
 import type { ReportWithViewerInfo } from '#shared/report/names.ts'
-import { reportText as spanish } from '#shared/report/text-es.ts'
-import { reportText as english } from '#shared/report/text.ts'
-import type { ReportText } from '#shared/report/text.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
+import { inLanguage } from '../../in-language.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
@@ -32,10 +30,10 @@ const recordingInfo = (
   clusters: [],
   seats: report.nodes.map((node, index) => ({ node, name: names[index] ?? null, isOwn: index === own })),
 })
-const files = (all: readonly ReportWithViewerInfo[], t: ReportText = english): string[] =>
-  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, csvDialectFor('en'))].join(''))
+const files = (all: readonly ReportWithViewerInfo[]): string[] =>
+  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, csvDialectFor('en'))].join(''))
 /** Concatenates the three tables, for checks that apply to every cell. */
-const csv = (all: readonly ReportWithViewerInfo[], t: ReportText = english): string => files(all, t).join('')
+const csv = (all: readonly ReportWithViewerInfo[]): string => files(all).join('')
 
 describe('reportCsv', () => {
   const rows = readCsv(csv([{ report, recordingInfo: recordingInfo('instructor') }]))
@@ -130,8 +128,10 @@ describe('reportCsv', () => {
         .slice(1, 4)
         .map(([name]) => name),
     ).toEqual(['Headless', 'Osprey', 'Whole class'])
-    expect(readCsv(csv(both, spanish)).map(row => row.length)).toEqual(readCsv(csv(both)).map(row => row.length))
-    expect(csv(both, spanish)).toContain('Toda la clase')
+    expect(readCsv(inLanguage('es', () => csv(both))).map(row => row.length)).toEqual(
+      readCsv(csv(both)).map(row => row.length),
+    )
+    expect(inLanguage('es', () => csv(both))).toContain('Toda la clase')
   })
 })
 

@@ -14,7 +14,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { reportJson } from '#shared/report/names.ts'
-import { reportText } from '#shared/report/text.ts'
+import { texts as reportText } from '#text/report-metrics'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { netsplit } from '../../server/cli/run.ts'
@@ -34,9 +34,7 @@ test('a round has the same result live, in its report, on the command line, in t
     answered: live.availability.served,
     ended: live.availability.ended,
   })
-  const [headings = [], row = []] = readCsv(
-    [...reportCsv('clusters', [named], '', reportText, csvDialectFor('en'))].join(''),
-  )
+  const [headings = [], row = []] = readCsv([...reportCsv('clusters', [named], '', csvDialectFor('en'))].join(''))
   const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
   expect(
     [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(label =>

@@ -9,7 +9,6 @@ import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { metricGroups, totalResult, seatMetricRows, formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
-import { reportText } from '#shared/report/text.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../analysis/scripted-students.ts'
@@ -22,7 +21,7 @@ const standInInputs: Input[] = [
 ]
 const metricValuesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
   Object.fromEntries(
-    metricGroups(reports, reportText).flatMap(({ lines }) =>
+    metricGroups(reports).flatMap(({ lines }) =>
       lines.map(({ key, value, missingReason }) => [key, value ?? missingReason]),
     ),
   )
@@ -236,8 +235,8 @@ test('every metric has either a value or a reason for its absence', () => {
   expect(metricValuesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
   for (const report of [heartbeat, clocks])
     for (const lines of [
-      metricGroups([report], reportText).flatMap(group => group.lines),
-      ...report.seats.map(seat => seatMetricRows(seat, report, reportText)),
+      metricGroups([report]).flatMap(group => group.lines),
+      ...report.seats.map(seat => seatMetricRows(seat, report)),
     ]) {
       expect(lines.filter(({ value, missingReason }) => (value === null) === (missingReason === null))).toEqual([])
     }
@@ -248,7 +247,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
   const latencyRows = (item: typeof seat): (string | number | null)[] =>
-    seatMetricRows(item, report, reportText)
+    seatMetricRows(item, report)
       .filter(({ key }) => /^p\d/.test(key))
       .map(({ value, missingReason }) => value ?? missingReason)
   expect(latencyRows(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
@@ -260,7 +259,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   expect(
     heartbeat.seats
       .slice(0, 1)
-      .flatMap(item => seatMetricRows(item, heartbeat, reportText))
+      .flatMap(item => seatMetricRows(item, heartbeat))
       .find(({ key }) => key === 'p99')?.missingReason,
   ).toBe('no clients in this round')
 })

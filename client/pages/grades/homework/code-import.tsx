@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks'
 import { unreachable } from '#shared/sim/model/assert.ts'
+import { texts as resultText } from '#text/results'
 import { Button } from '../../../components/controls.tsx'
 import { FilePicker } from '../../../components/file-picker.tsx'
 import { exerciseTitle } from '../../../components/homework/exercise-text.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
-import { resultText } from '../../../localized/result-text.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { nameWithKey } from '../students/student-name.tsx'
 import { importVerifiedCode, savePieces } from './import-code.ts'
@@ -102,11 +102,7 @@ const SubmissionSummary = ({
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(
-      exerciseTitle(submission.task.exercise),
-      resultText.stars(submission.stars),
-      submission.pieces.length - 1,
-    )}{' '}
+    {texts.holds(exerciseTitle(submission.task.exercise), resultText.stars(submission), submission.pieces.length - 1)}{' '}
     {statusText}
   </p>
 )

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
@@ -9,13 +9,13 @@ import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
+import { texts as resultText } from '#text/results'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
 import { StudentName } from '../students/student-name.tsx'
@@ -172,7 +172,7 @@ function ResultCells({ result: { quality, result } }: { result: HomeworkResult }
     <>
       <td>
         {quality === null ? texts.noDecision : <b>{quality} %</b>}
-        {quality !== null && result !== null && <small>{resultText.moves(result.moves)}</small>}
+        {quality !== null && result !== null && <small>{formatMoves(result.moves)}</small>}
         {result !== null && result.moves.missed > 0 && <small>{texts.missed(result.moves.missed)}</small>}
       </td>
       {result === null ? (
@@ -181,11 +181,11 @@ function ResultCells({ result: { quality, result } }: { result: HomeworkResult }
         </td>
       ) : (
         <td>
-          <b>{resultText.stars(result.stars)}</b>
+          <b>{resultText.stars(result)}</b>
           {result.shortfall !== null && <small>{resultText.shortfall[shortfallKeyOf(result)]}</small>}
           <small>
             {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
-            {resultText.safety(result.safety)}.
+            {formatSafety(result.safety)}.
           </small>
         </td>
       )}

@@ -1,10 +1,10 @@
-import { shortfallKeyOf } from '#shared/describe/results.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Report } from '#shared/report/report.ts'
+import { texts as resultText } from '#text/results'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import { texts as all } from '../../../texts/grades.ts'
 
 const texts = all.sheets.round
@@ -63,12 +63,12 @@ function Summary({ report: { seats, result, causes }, node }: { report: Report; 
   return (
     <>
       <p>
-        <b>{resultText.stars(result.stars)}.</b> {resultText.shortfall[shortfallKeyOf(result)]}{' '}
-        {moves !== undefined && `${node}: ${resultText.moves(moves)}.`}
+        <b>{resultText.stars(result)}.</b> {resultText.shortfall[shortfallKeyOf(result)]}{' '}
+        {moves !== undefined && `${node}: ${formatMoves(moves)}.`}
       </p>
       <p class="quiet">
         {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
-        {resultText.safety(result.safety)}. {first?.chain.map(({ sentence }) => sentence).join(' ')}
+        {formatSafety(result.safety)}. {first?.chain.map(({ sentence }) => sentence).join(' ')}
       </p>
     </>
   )

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { homeworkResult, itemTitle, latenessOf, occasionTitle } from '#shared/lesson/term/items.ts'
@@ -9,6 +9,7 @@ import { summarizeStudent } from '#shared/lesson/term/table.ts'
 import type { PlayedParticipation, StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
+import { texts as resultText } from '#text/results'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
@@ -93,9 +94,9 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
     <a
       href={pieceUrl(piece)}
       tabIndex={-1}
-      title={result === null ? grade?.line : `${t.result.stars(result.stars)}\n${t.result.moves(result.moves)}`}
+      title={result === null ? grade?.line : `${resultText.stars(result)}\n${formatMoves(result.moves)}`}
     >
-      {grade !== null ? t.levels[grade.level] : result !== null ? t.result.stars(result.stars) : <i>{texts.toGrade}</i>}
+      {grade !== null ? t.levels[grade.level] : result !== null ? resultText.stars(result) : <i>{texts.toGrade}</i>}
       {notes.length > 0 && <small> {notes.join(', ')}</small>}
     </a>
   )
@@ -145,13 +146,13 @@ const formatTooltip = ({ cluster, node, level, played, moves, result }: PlayedPa
   [
     `${texts.seat(cluster, node)}, ${level}`,
     `${t.head.played}: ${played}%`,
-    ...(moves === null ? [] : [t.result.moves(moves)]),
+    ...(moves === null ? [] : [formatMoves(moves)]),
     ...(result === null
       ? []
       : [
-          `${t.head.cluster}: ${t.result.stars(result.stars)}. ${t.result.shortfall[shortfallKeyOf(result)]}`,
-          `${t.result.availabilityLabel}: ${t.result.availability(result.availability)}`,
-          `${t.result.safetyLabel}: ${t.result.safety(result.safety)}`,
+          `${t.head.cluster}: ${resultText.stars(result)}. ${resultText.shortfall[shortfallKeyOf(result)]}`,
+          `${resultText.availabilityLabel}: ${resultText.availability(result.availability)}`,
+          `${resultText.safetyLabel}: ${formatSafety(result.safety)}`,
         ]),
     texts.watch,
   ].join('\n')

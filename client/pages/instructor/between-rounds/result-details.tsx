@@ -1,13 +1,14 @@
 // The details of a debrief, for the Advanced drawer: a table of results, all violations, and further questions.
 
+import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
+import { texts as resultText } from '#text/results'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { ObjectiveVerdict } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { isSafetyExercisedInAnyCluster } from '../../../model/cluster/format-status.ts'
 import { describeEvidence } from '../../../model/replay/evidence.ts'
@@ -167,7 +168,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
               <td class="debrief-result">
                 <Stars stars={result.stars} /> {result.shortfall !== null && <small>{describeShortfall(result)}</small>}
               </td>
-              <td>{resultText.safety(result.safety)}</td>
+              <td>{formatSafety(result.safety)}</td>
               <td>{resultText.availability(result.availability)}</td>
               <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (

@@ -1,6 +1,7 @@
 // The results of a round as the instructor sees them without Advanced.
 
 import { pickReplay } from '#shared/analysis/pick-replay.ts'
+import { describeBlame } from '#shared/describe/results.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { CauseChain } from '../../../components/cause.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
@@ -8,7 +9,6 @@ import { InvariantStatusIcon } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { describeChain } from '../../../localized/fact-text.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '../../../texts/between-rounds.ts'
 import { describeLoadState } from '../../../texts/common.ts'
@@ -81,7 +81,7 @@ export function ClusterSummary({ session, cluster: index }: { session: Instructo
         <p>{describeShortfall(cluster.result)}</p>
       ) : (
         <>
-          <b>{resultText.blame(cause.decision)}</b>
+          <b>{describeBlame(cause.decision)}</b>
           <CauseChain chain={describeChain(cause, classView.mission)} />
         </>
       )}

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import { describeBlame } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -6,7 +7,6 @@ import { invariantName } from '#shared/describe/invariant-name.ts'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { ViolationItem } from '../../../components/index.ts'
 import { describeChain, describeViolation } from '../../../localized/fact-text.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import type { FeedItem } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '../../../texts/instructor-view.ts'
 
@@ -27,7 +27,7 @@ export function CauseItem({
   return (
     <article class="cause">
       <h3>
-        {clusterName}: {resultText.blame(decision)}
+        {clusterName}: {describeBlame(decision)}
       </h3>
       <CauseChain chain={describeChain(cause, mission)} />
       {renderLink(effect)}

@@ -1,8 +1,9 @@
+import { formatSafety } from '#shared/describe/results.ts'
+import { texts as resultText } from '#text/results'
 import { ObjectiveVerdict } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
-import { resultText } from '../../../localized/result-text.ts'
 import { texts as all } from '../../../texts/instructor-view.ts'
 import { ClusterCharts } from './charts/charts.tsx'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
@@ -27,7 +28,7 @@ function MetricValues({ session, cluster }: { session: InstructorSession; cluste
   const resultRows = [
     { label: texts.result, value: <Stars stars={result.stars} />, note: describeShortfall(result) },
     { label: resultText.availabilityLabel, value: resultText.availability(result.availability) },
-    { label: resultText.safetyLabel, value: resultText.safety(result.safety) },
+    { label: resultText.safetyLabel, value: formatSafety(result.safety) },
   ]
   return (
     <dl class="metric-list">

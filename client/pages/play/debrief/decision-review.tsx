@@ -9,11 +9,11 @@ import { brokenAssumptionOf } from '#shared/sim/model/results.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, MissionPlay } from '#shared/sim/model/view/play.ts'
+import { texts as resultText } from '#text/results'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { BoardPicture } from '../../../components/stage/board-picture.tsx'
 import { describeViolation } from '../../../localized/fact-text.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import { readableArea } from '../../../stage/board/fit.ts'
 import { texts } from '../../../texts/student-debrief.ts'
 import { MissionMetrics } from '../round/policy.tsx'
@@ -49,7 +49,7 @@ export function BrokenAssumption({ mission, causes, isReviewed = false }: Broken
     <p class="debrief-note debrief-assumption">
       <span>
         {!isReviewed && `${describeViolation(effect, mission)} `}
-        <b>{resultText.brokenAssumption(assumptionName(mission, code))}</b>
+        <b>{resultText.brokenAssumption({ name: assumptionName(mission, code) })}</b>
       </span>
     </p>
   )

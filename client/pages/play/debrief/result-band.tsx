@@ -1,8 +1,9 @@
 import type { Debrief } from '#shared/debrief/debrief.ts'
+import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MoveCounts, RoundResult } from '#shared/sim/model/results.ts'
+import { texts as resultText } from '#text/results'
 import { describeShortfall, STAR_PATH } from '../../../components/stars.tsx'
-import { resultText } from '../../../localized/result-text.ts'
 import { texts } from '../../../texts/student-debrief.ts'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 
@@ -24,7 +25,7 @@ function describeOwnResult(mission: Mission, { level, moves, metrics }: Debrief)
 
 /** One mistake can mislead several clients, so the causes are counted too if there are fewer of them. */
 function describeSafety(safety: RoundResult['safety']): string {
-  if (safety.violations === 0) return resultText.safety(safety)
+  if (safety.violations === 0) return formatSafety(safety)
   const violations = texts.result.violations(safety.violations)
   return safety.causes < safety.violations ? `${violations} ${texts.result.fromCauses(safety.causes)}` : violations
 }
@@ -56,7 +57,7 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
           {level !== 'L3' && texts.result.unscored} {debrief.moves.late > 0 && texts.result.late(debrief.moves.late)}
         </small>
       </p>
-      <ul class="debrief-stars" aria-label={resultText.stars(result.stars)} data-stars={result.stars}>
+      <ul class="debrief-stars" aria-label={resultText.stars(result)} data-stars={result.stars}>
         {starNames.map((name, index) => (
           <li key={name} class={index < result.stars ? 'is-earned' : undefined}>
             <svg viewBox="0 0 20 20" role="img" aria-label={texts.result[index < result.stars ? 'earned' : 'missed']}>
@@ -78,7 +79,7 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
         <small>
           {(result.shortfall !== null || isExcused) &&
             (labels?.shortfall[result.shortfall ?? 'none'] ?? describeShortfall(result))}{' '}
-          {previousStars !== undefined && texts.result.before(resultText.stars(previousStars))}
+          {previousStars !== undefined && texts.result.before(resultText.stars({ stars: previousStars }))}
         </small>
       </div>
     </section>

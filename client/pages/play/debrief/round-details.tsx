@@ -1,6 +1,7 @@
 import { summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { SettledBet } from '#shared/debrief/settled-bets.ts'
+import { describeBlame } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -9,7 +10,6 @@ import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { describeChain, describeViolation } from '../../../localized/fact-text.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import { texts } from '../../../texts/student-debrief.ts'
 import { FinalMetricsTable } from './decision-review.tsx'
 
@@ -19,7 +19,7 @@ function CauseList({ causes, mission }: { causes: readonly RootCause[]; mission:
     <ol class="cause-list">
       {causes.map(summarizeCause).map(cause => (
         <li key={cause.effect.n}>
-          <b>{resultText.blame(cause.decision)}</b>
+          <b>{describeBlame(cause.decision)}</b>
           <CauseChain chain={describeChain(cause, mission)} />
           <p class="quiet">{mission.scoring.invariants[cause.effect.invariant]?.prevention}</p>
           <Consequences count={cause.violationCount}>

@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
+import { describeBlame, formatSafety } from '#shared/describe/results.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
+import { texts as resultText } from '#text/results'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
-import { resultText } from '../../../localized/result-text.ts'
 import { Button, Icon, InvariantStatusIcon } from '../../../components/index.ts'
 import { adjacentWitnessStep } from '../../../model/replay/replay.ts'
 import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
@@ -49,7 +50,7 @@ export function WalkthroughPanel({
             onClick={() => choose.current(cause.effect)}
           >
             <time class="mono">{formatClock(cause.atMs, 'm:ss')}</time>
-            <b>{resultText.blame(cause.blame)}</b>
+            <b>{describeBlame(cause.blame)}</b>
             <span>{violations[cause.effect]?.invariantName}</span>
           </button>
           {cause.chain !== null && <CauseChain chain={cause.chain} />}
@@ -81,7 +82,7 @@ export function WalkthroughPanel({
       <Stars stars={result.stars} /> {describeShortfall(result)}{' '}
       {result.availability.ended > 0 &&
         `${resultText.availabilityLabel}: ${resultText.availability(result.availability)}. `}
-      {resultText.safetyLabel}: {resultText.safety(result.safety)}.
+      {resultText.safetyLabel}: {formatSafety(result.safety)}.
     </p>
   )
   return (

@@ -1,11 +1,12 @@
 // The first screen of a replay that a debrief has opened: the chain of one cause, beside the screen of the node that
 // decided.
 
+import { describeBlame } from '#shared/describe/results.ts'
 import { displayedRound } from '#shared/recording/format.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
+import { texts as resultText } from '#text/results'
 import { Button, SegmentedControl, TopBar } from '../../../components/index.ts'
-import { resultText } from '../../../localized/result-text.ts'
 import { decisionTimeOf } from '../../../model/replay/replay-start.ts'
 import type { ReplayStart } from '../../../model/replay/replay-start.ts'
 import { texts } from '../../../texts/replay.ts'
@@ -26,7 +27,7 @@ function ChainSteps({ page: { cursor, round }, cause }: Omit<OverviewProps, 'nod
     return <p class="quiet">{round.causes.length === 0 ? texts.noViolation : texts.overview.notThisNode}</p>
   return (
     <>
-      <h2>{resultText.blame(cause.blame)}</h2>
+      <h2>{describeBlame(cause.blame)}</h2>
       <ol>
         {cause.chain.map(({ atMs, sentence }, step) => {
           if (atMs === null) return <li class="quiet">{sentence}</li>

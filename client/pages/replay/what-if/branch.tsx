@@ -1,13 +1,14 @@
+import { describeBlame } from '#shared/describe/results.ts'
 import { toSavedFork } from '#shared/fork/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { texts as resultText } from '#text/results'
 import { Button } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import type { RoundComparison } from '../../../model/what-if/round-comparison.ts'
 import { factIndexAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { CauseChain } from '../../../components/cause.tsx'
-import { resultText } from '../../../localized/result-text.ts'
 import { distinctClusterNames } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
@@ -148,8 +149,8 @@ export function RootCauses({
           <li key={cause.effect}>
             <button type="button" onClick={() => onSeek(cause.atMs)}>
               <time class="mono">{formatClock(cause.atMs, 'm:ss')}</time>{' '}
-              <b>{violations[cause.effect]?.invariantName}</b> {resultText.blame(cause.blame)}.{' '}
-              {resultText.consequences(cause.violations.length)}.
+              <b>{violations[cause.effect]?.invariantName}</b> {describeBlame(cause.blame)}.{' '}
+              {resultText.consequences({ violations: cause.violations.length })}.
             </button>
             {cause.chain !== null && <CauseChain chain={cause.chain} />}
           </li>

@@ -3,7 +3,6 @@ import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
-import { reportText } from '#shared/report/text.ts'
 import { expectOk, joinAt, openClassAt, startRound } from '../../../server/harness/classroom.ts'
 import { fetchRecordingInfo, httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
@@ -42,7 +41,7 @@ export const formulas: Attack = {
       recordingInfo: (await fetchRecordingInfo(url, id, secret)).body,
     }
     for (const [locale, separator] of Object.entries({ en: ',', es: ';' })) {
-      const text = [...reportCsv('seats', [named], mission.title, reportText, csvDialectFor(locale))].join('')
+      const text = [...reportCsv('seats', [named], mission.title, csvDialectFor(locale))].join('')
       assertBlocked(text.includes('SUM(1)') && text.includes('Ada;'), 'the names are not in the table at all')
       for (const delimiter of [',', ';', '\t']) {
         const formulaCells = (

@@ -12,7 +12,6 @@ import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
-import { reportText } from '#shared/report/text.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
@@ -89,9 +88,7 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     Object.fromEntries(
       [
         ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, context, csvDialectFor(locale))] as const),
-        ...REPORT_TABLES.map(
-          table => [table, reportCsv(table, named, mission.title, reportText, csvDialectFor(locale))] as const,
-        ),
+        ...REPORT_TABLES.map(table => [table, reportCsv(table, named, mission.title, csvDialectFor(locale))] as const),
       ].map(([table, parts]) => [table, [...parts].join('')]),
     )
   /** Returns the expected cells, from the file in the English dialect. */
