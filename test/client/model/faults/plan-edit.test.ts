@@ -9,7 +9,7 @@ import {
   withoutStep,
 } from '#client/model/faults/plan-edit.ts'
 import { FRAGMENT_CHARS_MAX } from '#client/link/storage/packed-fragment.ts'
-import { encodePlanFragment, decodePlanFragment } from '#client/link/storage/fault-plan-url.ts'
+import { encodePlanFragment, decodePlanFragment } from '#client/model/faults/plan-url.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 import { repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'

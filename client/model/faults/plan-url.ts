@@ -3,7 +3,7 @@
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
-import { encodeFragment, decodeFragment } from './packed-fragment.ts'
+import { encodeFragment, decodeFragment } from '../../link/storage/packed-fragment.ts'
 
 const PREFIX = '#plan='
 
