@@ -9,6 +9,7 @@ import type { OxlintOverride } from 'oxlint'
 const LAYERS: Record<string, string[][]> = {
   shared: [
     ['lesson'],
+    ['missions'],
     ['report', 'debrief'],
     ['wire', 'shrink', 'export'],
     ['analysis', 'fork'],
@@ -16,7 +17,6 @@ const LAYERS: Record<string, string[][]> = {
     ['seat'],
     ['classroom', 'describe'],
     ['chaos'],
-    ['missions'],
     ['invariants'],
     ['consistency', 'faults', 'lab'],
     ['sim'],
@@ -98,8 +98,18 @@ function restrictImports(directory: string, depth: number): OxlintOverride {
       regex: `^(\\.\\./){${directory.split('/').length + depth}}shared/`,
       message: 'Import from another top-level directory as #shared/PATH.',
     })
+  if (!isWithin(directory, 'server'))
+    patterns.push({
+      regex: isWithin(directory, 'shared/missions')
+        ? `^(\\./)?(\\.\\./){${depth}}index\\.ts$`
+        : '/missions/index\\.ts$',
+      message: 'This loads every mission. Take the mission as an argument, or load one from the registry.',
+    })
   if (PURE.some(pure => isWithin(directory, pure)))
-    patterns.push({ regex: '^([^.#]|#[^t])', message: 'The deterministic core may not import packages or Node modules.' })
+    patterns.push({
+      regex: '^([^.#]|#[^t])',
+      message: 'The deterministic core may not import packages or Node modules.',
+    })
   else if (!isWithin(directory, 'server'))
     patterns.push({ regex: '^node:', message: 'This code runs in the browser, which has no Node modules.' })
   else if (PORTABLE.some(portable => isWithin(directory, portable)))

@@ -10,11 +10,11 @@ import { parseHistory } from '#shared/consistency/parse/index.ts'
 import { validateInitText } from '#shared/consistency/parse/initial-state.ts'
 import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, missionOf } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { isVerified, missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
+import { isVerified, parseRecording, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -68,7 +68,7 @@ export interface RoundReport extends RoundOutcome {
 function reportOn(recording: Recording, damage: string | null): RoundReport {
   const { header } = recording
   const mission = missionOf(header)
-  const replayed = replay(recording, damage)
+  const replayed = replay(mission, recording, damage)
   const { facts, endMs, digest } = replayed
   const metrics = createMetricFolds(mission, header).map(({ id, metric, state }) => {
     for (const fact of facts) metric.fold(state, fact)
@@ -139,7 +139,7 @@ export function runMission(options: RunOptions): RoundReport & { recording: stri
   const parsed =
     typeof chaos === 'string'
       ? ({ ok: true, plan: chaos } as const)
-      : parsePlan(chaos, { mission, nodes, position: position ?? null })
+      : parsePlan(missions, chaos, { mission, nodes, position: position ?? null })
   if (!parsed.ok) throw new InputError(`chaos: ${formatPlanError(parsed.error)}`)
   const recording = recordHeadlessRound(mission, {
     seed,
@@ -161,7 +161,7 @@ export function runMission(options: RunOptions): RoundReport & { recording: stri
  */
 export function replayRecording(text: string): RoundReport {
   requireText(text, 'recording')
-  const parsed = parseRecording(text)
+  const parsed = parseRecording(missions, text)
   if (!parsed.ok) throw new InputError(parsed.error)
   return reportOn(parsed.recording, parsed.damage)
 }

@@ -3,9 +3,13 @@
 import { signal } from '@preact/signals'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { MissionsById } from '#shared/sim/model/missions-by-id.ts'
 import { language } from '../texts/language.ts'
 
-const loaded = signal<{ readonly [id: string]: Mission }>({})
+/** The ids of all missions, in registry order. */
+export const missionIds: readonly string[] = Object.keys(missionRegistry)
+
+const loaded = signal<MissionsById>({})
 const loading = new Map<string, Promise<Mission | null>>()
 
 async function load(id: string): Promise<Mission | null> {
@@ -36,6 +40,9 @@ export function getMissionIfLoaded(id: string): Mission | null {
   return cached
 }
 
+/** Returns whether a mission exists and has yet to arrive. It starts the download, as `getMissionIfLoaded` does. */
+export const isMissionLoading = (id: string): boolean => missionIds.includes(id) && getMissionIfLoaded(id) === null
+
 /**
  * Returns a promise that resolves once the mission has loaded, or null if it already has. The promise stays pending if
  * the file is missing, because the loader then reloads the page.
@@ -43,8 +50,8 @@ export function getMissionIfLoaded(id: string): Mission | null {
 export const waitForMission = (id: string): Promise<unknown> | null =>
   getMissionIfLoaded(id) === null ? loadMission(id).catch(() => new Promise(() => {})) : null
 
-/** Loads all missions, keyed by id in registry order. */
-export async function loadAllMissions(): Promise<{ readonly [id: string]: Mission }> {
-  const entries = await Promise.all(Object.keys(missionRegistry).map(async id => [id, await loadMission(id)] as const))
+/** Loads the missions with the given ids, in that order. Unknown ids are left out. */
+export async function loadMissions(ids: readonly string[]): Promise<MissionsById> {
+  const entries = await Promise.all(ids.map(async id => [id, await loadMission(id)] as const))
   return Object.fromEntries(entries.flatMap(([id, mission]) => (mission === null ? [] : [[id, mission]])))
 }

@@ -2,6 +2,8 @@
 
 import { config } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/round-metrics.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
+import { recordedMissionId } from '#shared/recording/format.ts'
 
 // The Content-Security-Policy forbids the code generation that Zod uses by default.
 config({ jitless: true })
@@ -17,7 +19,9 @@ export type TermResponse = RoundMetrics | null
 async function handleRequest({ text, storedFacts }: TermRequest): Promise<TermResponse> {
   // The import is dynamic so that Zod is configured before the schemas are defined.
   const { computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
-  return computeRoundMetrics(text, storedFacts)
+  const id = recordedMissionId(text)
+  const mission = Object.hasOwn(missionRegistry, id) ? await missionRegistry[id]?.en() : undefined
+  return mission === undefined ? null : computeRoundMetrics(mission, text, storedFacts)
 }
 
 export function receive({ data }: MessageEvent<TermRequest>): void {

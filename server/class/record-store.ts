@@ -3,6 +3,7 @@ import { syncSession } from '#shared/lesson/sessions/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
+import { missions } from '#shared/missions/index.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { StoreError } from '../store/types.ts'
@@ -125,7 +126,7 @@ export class RecordStore {
     if (!change.ok || change.record === this.#record) return change
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
-    const record = syncSession(this.#reconcile(change.record), nowMs)
+    const record = syncSession(missions, this.#reconcile(change.record), nowMs)
     try {
       const owned = { store: this.#store, id: this.#classId, ownerEpoch: this.#ownerEpoch }
       const written = await writeRecord(owned, this.#record, record, nowMs)

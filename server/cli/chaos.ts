@@ -3,6 +3,7 @@ import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlanTarget } from '#shared/chaos/validate-plan.ts'
+import { missions } from '#shared/missions/index.ts'
 import { readText } from './files.ts'
 import { UsageError } from './usage.ts'
 
@@ -14,7 +15,7 @@ export const BUILT_IN_PLANS = ['default', 'none', 'random'] as const
  * does not fit `target` (the mission, cluster size and start position it is meant for).
  */
 export function readPlanFile(file: string, target: PlanTarget = {}): FaultPlan {
-  const result = parsePlan(readText(file), target)
+  const result = parsePlan(missions, readText(file), target)
   if (!result.ok) throw new UsageError(`${file}: ${formatPlanError(result.error)}`)
   return result.plan
 }

@@ -23,7 +23,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 export function versionLines(replayed: ReplayResult): string[] {
   if (replayed.version === 'same') return []
   const { header } = replayed.recording
-  const { recorded, current } = versionsOf(header)
+  const { recorded, current } = versionsOf(replayed.mission, header)
   const formatVersions = ({ simulation, mission }: RecordedAndCurrentVersions['current']): string =>
     `simulation ${simulation} and ${header.missionId} ${mission}`
   return [

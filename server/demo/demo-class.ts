@@ -14,6 +14,7 @@ import { formatServerReason } from '#shared/wire/error-text.ts'
 import type { ErrorBody } from '#shared/wire/errors.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { firstMission } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
@@ -53,7 +54,7 @@ export class DemoClass {
       classId: DEMO_CODE,
       ownerEpoch: 1,
       instructorSecretHash: hashSecret(this.#secret),
-      record: createClassRecord(title),
+      record: createClassRecord(firstMission, title),
       memory: new MemoryBudget(),
       disk: createDiskLimits(),
       now: () => clock.nowMs,

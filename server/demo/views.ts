@@ -3,14 +3,17 @@
 import type { PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
-import { extractSeq, parseMessage } from '#shared/wire/parse.ts'
+import { extractSeq, createMessageParser } from '#shared/wire/parse.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
+import { missions } from '#shared/missions/index.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
 import type { Identity } from '../class/attendance/admission.ts'
 import { checkPermission } from '../class/attendance/permissions.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { writeLobby } from '../class/lobby.ts'
 import type { Page } from '../round/page.ts'
+
+const parseMessage = createMessageParser(missions)
 
 /** Decides whether the class gets a page's message: calls `deliver`, or else the message is only acknowledged. */
 export type Interceptor = (message: BrowserMessage, deliver: () => Promise<void>) => Promise<'delivered' | 'taken'>

@@ -8,6 +8,7 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { firstMission } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
@@ -319,7 +320,7 @@ export class ClassRegistry {
     if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: SERVER_FULL }
     const secret = newSecret()
     const instructorSecretHash = hashSecret(secret)
-    const record = createClassRecord(title.name, hashDerivedKeys(secret))
+    const record = createClassRecord(firstMission, title.name, hashDerivedKeys(secret))
     for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
       const code = newCode()
       const createdAtMs = this.clock.nowMs()

@@ -2,6 +2,7 @@ import { dropUnknownParameters } from '#shared/classroom/class-phases.ts'
 import { upgradeResultSlides } from '#shared/sim/model/stored-names.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
+import { missions } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
 import type { ClassSessionOptions } from '../class/class-session.ts'
 import type { Lease } from './lease.ts'
@@ -50,7 +51,7 @@ export async function restoreClass(
       return null
     }
     // The cast is safe because this program stored the body, which carries its own version.
-    const record = dropUnknownParameters(upgradeResultSlides(row.body) as ClassRecord)
+    const record = dropUnknownParameters(missions, upgradeResultSlides(row.body) as ClassRecord)
     const session = new ClassSession({
       store,
       classId,

@@ -5,9 +5,10 @@ import { seatOf } from '#shared/classroom/seats.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
-import { parseJoinOptions, parseMessage, extractSeq } from '#shared/wire/parse.ts'
+import { parseJoinOptions, createMessageParser, extractSeq } from '#shared/wire/parse.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { encodeReason } from '#shared/wire/errors.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { recordDisconnect } from './disconnect-log.ts'
 import type { DisconnectReason } from './disconnect-log.ts'
@@ -20,6 +21,8 @@ import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 import { networkOfSocket } from './transport.ts'
+
+const parseMessage = createMessageParser(missions)
 
 /** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200

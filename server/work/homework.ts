@@ -10,13 +10,13 @@ import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import type { ExerciseChange, HomeworkPass } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { findMission } from '#shared/sim/model/missions-by-id.ts'
 import type { ReplayPool, ReplaySender } from './replay/pool.ts'
 
 export const UNKNOWN_HOMEWORK: ServerError = { code: 'homework-not-found' }
@@ -31,13 +31,11 @@ export const newExerciseId = (): string => randomBytes(5).toString('hex')
 export const derivePass = ({ tokenHash }: StoredToken, { id }: Exercise): HomeworkPass =>
   createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
 
-const findMission = (id: string): Mission | undefined => (Object.hasOwn(missions, id) ? missions[id] : undefined)
-
 /** Adds an exercise to the record, or refuses if its settings are not valid for the mission. */
 export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSpec): ClassChange {
   const { exercises = [] } = record
   const { nodes, role, sheets } = wanted
-  const mission = findMission(wanted.mission)
+  const mission = findMission(missions, wanted.mission)
   if (exercises.length >= EXERCISES_MAX) return rejectChange({ code: 'too-many-assignments', max: EXERCISES_MAX })
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   if (nodes < mission.setup.nodes.min || nodes > mission.setup.nodes.max)
@@ -78,7 +76,7 @@ export async function checkHomeworkRound(submission: {
 }): Promise<{ ok: true; summary: VerifiedResult } | { ok: false; reason: ServerError }> {
   const { record, item, content, sender, replays } = submission
   const exercise = record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
-  const mission = findMission(item.name)
+  const mission = findMission(missions, item.name)
   if (exercise === undefined || mission === undefined) return { ok: false, reason: UNKNOWN_HOMEWORK }
   const verdict = await replays.verify(sender, { exercise, mission }, typeof content === 'string' ? content : '')
   if (verdict.ok) return { ok: true, summary: verdict.result }

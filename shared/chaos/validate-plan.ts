@@ -10,7 +10,6 @@ import { PLAN_FORMAT } from './plan.ts'
 import type { FaultPlan } from './plan.ts'
 import type { ActualValue, PlanError, PlanExpectedValue } from './plan-errors.ts'
 import { decodeExpected, PLAN_CHARS_MAX, planSchema } from './plan-schema.ts'
-import { missions } from '../missions/index.ts'
 import { nodeIds } from '../sim/create-world.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
@@ -21,6 +20,8 @@ import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 import { upgradeFaultPlan } from '../sim/model/stored-names.ts'
+import { findMission } from '../sim/model/missions-by-id.ts'
+import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
 export type ParsePlanResult = { ok: true; plan: FaultPlan } | { ok: false; error: PlanError }
 /**
@@ -98,7 +99,7 @@ function toPlanError(error: z.ZodError, value: unknown): PlanError {
  * `shared/describe/plan-errors.ts` formats the error, e.g. `steps[2].params.share must be a whole number from 1 to 100
  * %, not 120.`
  */
-export function parsePlan(input: unknown, target: PlanTarget = {}): ParsePlanResult {
+export function parsePlan(missions: MissionsById, input: unknown, target: PlanTarget = {}): ParsePlanResult {
   const value = typeof input === 'string' ? parseJson(input) : { ok: true as const, value: input }
   if (!value.ok) return value
   const format = valueAt(value.value, ['format'])
@@ -108,8 +109,15 @@ export function parsePlan(input: unknown, target: PlanTarget = {}): ParsePlanRes
   const result = planSchema.safeParse(upgraded)
   if (!result.success) return { ok: false, error: toPlanError(result.error, upgraded) }
   const plan: FaultPlan = result.data
-  const error = validatePlan(plan, target)
+  const error = validatePlan(missions, plan, target)
   return error === null ? { ok: true, plan } : { ok: false, error }
+}
+
+/** Returns the id of the mission that the text of a plan names, so that it can be loaded, or null if it names none. */
+export function plannedMissionId(text: string): string | null {
+  const json = parseJson(text)
+  const id = json.ok ? valueAt(upgradeFaultPlan(json.value), ['missionId']) : null
+  return typeof id === 'string' ? id : null
 }
 
 function parseJson(text: string): { ok: true; value: unknown } | { ok: false; error: PlanError } {
@@ -123,10 +131,13 @@ function parseJson(text: string): { ok: true; value: unknown } | { ok: false; er
   }
 }
 
-/** Validates a plan that matches the schema against its intended use. Returns the first error, or null. */
-export function validatePlan(plan: FaultPlan, target: PlanTarget = {}): PlanError | null {
+/**
+ * Validates a plan that matches the schema against its intended use. Returns the first error, or null. `missions` are
+ * those that the plan may name, or be valid in if neither it nor the target names one.
+ */
+export function validatePlan(missions: MissionsById, plan: FaultPlan, target: PlanTarget = {}): PlanError | null {
   const { missionId, steps } = plan
-  const planMission = missionId === null ? undefined : Object.hasOwn(missions, missionId) ? missions[missionId] : null
+  const planMission = missionId === null ? undefined : (findMission(missions, missionId) ?? null)
   if (planMission === null)
     return mustBeError(['missionId'], { code: 'one-of-or-null', options: Object.keys(missions) }, missionId)
   if (planMission !== undefined && target.mission !== undefined && planMission.id !== target.mission.id)
@@ -139,7 +150,15 @@ export function validatePlan(plan: FaultPlan, target: PlanTarget = {}): PlanErro
     const conditionError =
       step.when === undefined
         ? null
-        : validateCondition(step.when, ['steps', stepIndex, 'when'], steps, stepIndex, mission, target.position)
+        : validateCondition(
+            missions,
+            step.when,
+            ['steps', stepIndex, 'when'],
+            steps,
+            stepIndex,
+            mission,
+            target.position,
+          )
     if (step.do === 'halt') {
       if (conditionError !== null) return conditionError
       continue
@@ -254,6 +273,7 @@ function validateParamsFor(fault: Fault, step: PlannedFault, path: Path, ids: re
 }
 
 function validateCondition(
+  missions: MissionsById,
   when: PlanCondition,
   path: Path,
   steps: readonly PlanStep[],

@@ -1,22 +1,23 @@
 // Phase transitions of a class: lobby, briefing, round, debrief and closed.
 
 import type { FaultPlan } from '../chaos/plan.ts'
-import { FIRST_MISSION_ID, missions } from '../missions/index.ts'
 import { parameterRange, nodeCountOf } from '../sim/create-world.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RoundRecord, RoundSetup } from './class-record.ts'
-import { CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
+import { CLUSTERS_MAX } from './limits.ts'
 import { isPracticeRound, roundNumberOf } from './practice.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, minutesToSimulatedMs } from './round-length.ts'
 import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { moveToPreferredSeats, formClusters } from './seats.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import { findMission } from '../sim/model/missions-by-id.ts'
+import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
-/** Returns a new class in the lobby, set up for the first mission. */
-export function createClassRecord(title: string, keys?: ClassRecord['keys']): ClassRecord {
-  const first = missions[FIRST_MISSION_ID]
+/** Returns a new class in the lobby, set up for `mission`. */
+export function createClassRecord(mission: Mission, title: string, keys?: ClassRecord['keys']): ClassRecord {
   return {
     version: 1,
     title,
@@ -28,9 +29,9 @@ export function createClassRecord(title: string, keys?: ClassRecord['keys']): Cl
     applied: [],
     ...(keys === undefined ? {} : { keys }),
     setup: {
-      missionId: first?.id ?? '',
-      level: first?.setup.defaultLevel ?? 'L2',
-      clusterSize: first?.setup.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
+      missionId: mission.id,
+      level: mission.setup.defaultLevel ?? 'L2',
+      clusterSize: mission.setup.nodes.defaultCount,
     },
   }
 }
@@ -39,9 +40,9 @@ export function createClassRecord(title: string, keys?: ClassRecord['keys']): Cl
  * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because
  * the briefing may no longer apply.
  */
-export function configureRound(record: ClassRecord, setup: RoundSetup): ClassChange {
+export function configureRound(missions: MissionsById, record: ClassRecord, setup: RoundSetup): ClassChange {
   if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'mission-locked' })
-  const mission = Object.hasOwn(missions, setup.missionId) ? missions[setup.missionId] : undefined
+  const mission = findMission(missions, setup.missionId)
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const { min, max } = clusterSizeRange(mission)
   if (setup.position === undefined && (setup.clusterSize < min || setup.clusterSize > max))
@@ -72,7 +73,7 @@ export function configureRound(record: ClassRecord, setup: RoundSetup): ClassCha
 }
 
 /** Removes from a stored class's setup the parameters that its mission no longer has. */
-export function dropUnknownParameters(record: ClassRecord): ClassRecord {
+export function dropUnknownParameters(missions: MissionsById, record: ClassRecord): ClassRecord {
   const { missionId, chosen } = record.setup
   if (chosen === undefined) return record
   const known = missions[missionId]?.setup.parameters ?? {}
@@ -91,7 +92,7 @@ export function setFaultPlan(record: ClassRecord, plan: FaultPlan | null): Class
 }
 
 /** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students. */
-export function startBriefing(record: ClassRecord, connected: readonly string[]): ClassChange {
+export function startBriefing(missions: MissionsById, record: ClassRecord, connected: readonly string[]): ClassChange {
   if (record.phase !== 'lobby' && record.phase !== 'debrief') return rejectChange({ code: 'briefing-not-allowed' })
   const { clusterSize, missionId, position } = record.setup
   const clusters = formClusters(connected, clusterSize, record.clusters)
@@ -110,7 +111,7 @@ export function startBriefing(record: ClassRecord, connected: readonly string[])
  * Returns whether all clusters of a round get the same seed. They never do in a mission with secret roles, which are
  * drawn from the seed: a neighbour's screen would name the traitor of one's own cluster.
  */
-export const sharesSeed = ({ sameSeed, missionId }: RoundSetup): boolean =>
+export const sharesSeed = (missions: MissionsById, { sameSeed, missionId }: RoundSetup): boolean =>
   sameSeed === true && missions[missionId]?.setup.secretRoles === undefined
 
 /**
@@ -118,6 +119,7 @@ export const sharesSeed = ({ sameSeed, missionId }: RoundSetup): boolean =>
  * `connected` play their seats from the start, and bots play the others.
  */
 export function startRound(
+  missions: MissionsById,
   record: ClassRecord,
   clusters: readonly { recordingId: string; seed: Seed }[],
   chaos: boolean,

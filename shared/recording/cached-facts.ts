@@ -12,6 +12,7 @@ import type { ReplayResult } from './replay.ts'
 import { FactsDigest } from '../sim/engine/digest.ts'
 import { FACT_KINDS } from '../sim/model/facts.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { Mission } from '../sim/model/mission.ts'
 
 const causes = z.array(z.int().min(0))
 const factSchema = z.looseObject({
@@ -58,7 +59,12 @@ export function parseCachedFacts(text: string, header: RecordingHeader): Fact[] 
  * Builds a replay result from cached facts, without running the simulation. The digests are recomputed and compared
  * with the recording's. The result has no checkpoints, so node state is unavailable.
  */
-export function replayFromCache(recording: Recording, damage: string | null, facts: readonly Fact[]): ReplayResult {
+export function replayFromCache(
+  mission: Mission,
+  recording: Recording,
+  damage: string | null,
+  facts: readonly Fact[],
+): ReplayResult {
   const digests = new DigestVerifier(recording.entries)
   const running = new FactsDigest()
   for (const fact of facts) {
@@ -68,6 +74,7 @@ export function replayFromCache(recording: Recording, damage: string | null, fac
   const end = recording.entries.findLast(entry => entry.t === 'closed')
   if (end?.t === 'closed') digests.compare(end.facts, end.digest === running.hex && end.facts === facts.length)
   return {
+    mission,
     recording,
     facts,
     damage,
@@ -79,7 +86,7 @@ export function replayFromCache(recording: Recording, damage: string | null, fac
     digestsCompared: digests.compared,
     divergedAtFact: digests.divergedAt,
     endMs: Math.max(recordingEndMs(recording), facts[facts.length - 1]?.atMs ?? 0),
-    version: compareVersion(recording.header),
+    version: compareVersion(mission, recording.header),
     closed: end !== undefined,
   }
 }

@@ -1,10 +1,9 @@
-import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
 import { ReplaySeeker } from './seek.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
-import type { Mission } from '../sim/model/mission.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
+import type { Mission } from '../sim/model/mission.ts'
 
 /** The true state of every node at one instant, indexed by seat. */
 export interface ClusterState {
@@ -25,13 +24,10 @@ export interface ReplayCursor {
   at(ms: SimMs): ClusterState
 }
 
-/**
- * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
- * badges and defaults to the recording's mission.
- */
-export function createReplayCursor(replayed: ReplayResult, badgeSource?: Pick<Mission, 'view'>): ReplayCursor {
+/** Creates an independent cursor over `replayed`. Times outside the round are clamped. */
+export function createReplayCursor(replayed: ReplayResult): ReplayCursor {
   if (replayed.fromCache) return createCacheCursor(replayed)
-  const mission = missionOf(replayed.recording.header)
+  const { mission } = replayed
   const seeker = new ReplaySeeker(replayed)
   let badges: NodeBadge[] = []
   let badgesOfWorld: World | null = null
@@ -42,7 +38,7 @@ export function createReplayCursor(replayed: ReplayResult, badgeSource?: Pick<Mi
       const sim = seeker.seek(ms)
       const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.factCount) {
-        badges = allBadges(badgeSource ?? mission, world)
+        badges = allBadges(mission, world)
         badgesOfWorld = world
         badgesFacts = world.factCount
       }

@@ -85,6 +85,13 @@ function decodeLine(line: string): unknown {
   }
 }
 
+/** Returns the id of the mission that a recording names, so that it can be loaded, or '' if the header is damaged. */
+export function recordedMissionId(text: string): string {
+  const [firstLine = ''] = text.split(/\r?\n/, 1)
+  const id: unknown = Reflect.get(Object(decodeLine(firstLine)), 'missionId')
+  return typeof id === 'string' ? id : ''
+}
+
 /**
  * Parses a recording file up to the first damaged line. Fails only if the header is bad. `validateHeader` and
  * `validateEntry` check a parsed line and return an error message, or null if it is valid.

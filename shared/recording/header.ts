@@ -77,8 +77,8 @@ export function simVersionMismatch(header: unknown): SimVersions | null {
  * Parses a recording of `mission` that this program wrote, on the server or in the browser. Returns null if it is
  * damaged, or if it is from another mission or version and so would not replay exactly.
  *
- * The checksums stand in for a schema, which spares a student's page the validator and all other missions. For a file
- * from anywhere else, use `parseRecording`.
+ * The checksums stand in for a schema, which spares a student's page the validator. For a file from anywhere else,
+ * use `parseRecording`.
  */
 export function parseOwnRecording(text: string, mission: Mission): Recording | null {
   const expected = {

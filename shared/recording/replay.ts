@@ -7,14 +7,14 @@ import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, REPLAY_FACTS_MAX,
 import type { RecordingEntry, RecordingHeader, Recording, SimVersions } from './format.ts'
 import { simVersionMismatch } from './header.ts'
 import { createEntryValidator, validateHeader } from './validate.ts'
-import { missions } from '../missions/index.ts'
-import { assert, AssertionFailed } from '../sim/model/assert.ts'
+import { assert, AssertionFailed, fail } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { runToCompletion } from './run-to-completion.ts'
 import { SIM_VERSION, startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
+import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
 /** Number of facts between checkpoints, which bounds the work that a seek has to repeat. */
 const FACTS_PER_CHECKPOINT = 1_000
@@ -28,6 +28,7 @@ const SLICE_MS = 1_000
 
 /** The result of replaying a recording. */
 export interface ReplayResult {
+  mission: Mission
   recording: Recording
   facts: readonly Fact[]
   violations: readonly FactOf<'violated'>[]
@@ -66,18 +67,27 @@ export interface Checkpoint {
  * that another version of the simulation made it.
  */
 export type ParseRecordingResult =
-  | { ok: true; recording: Recording; damage: string | null }
+  | { ok: true; mission: Mission; recording: Recording; damage: string | null }
   | { ok: false; error: string; simVersions?: SimVersions }
 
 /**
  * Parses and validates a recording. If it is damaged, returns the entries before the damage and a description of it.
+ *
+ * `missions` needs to hold only the one that `recordedMissionId` names. A caller that has not loaded the others passes
+ * `knownIds`, which the error for an unknown mission lists.
  */
-export function parseRecording(text: string): ParseRecordingResult {
+export function parseRecording(
+  missions: MissionsById,
+  text: string,
+  knownIds: readonly string[] = Object.keys(missions),
+): ParseRecordingResult {
   if (text.length > RECORDING_CHARS_MAX)
     return {
       ok: false,
       error: `This is too long for a recording: more than ${RECORDING_CHARS_MAX / 1_000_000} million characters.`,
     }
+  const missionOf = ({ missionId }: RecordingHeader): Mission =>
+    missions[missionId] ?? fail(`there is no mission ${missionId}`)
   let check: (value: unknown) => string | null = () => 'there is no header'
   let simVersions = null as SimVersions | null
   const result = decodeRecording(
@@ -86,12 +96,15 @@ export function parseRecording(text: string): ParseRecordingResult {
       // Check the version first, because the header of another version may have other fields.
       simVersions = simVersionMismatch(value)
       if (simVersions !== null) return 'another version'
-      const error = validateHeader(value)
-      if (error === null) check = createEntryValidator(value as RecordingHeader)
-      return error
+      const error = validateHeader(missions, value, knownIds)
+      if (error !== null) return error
+      const header = value as RecordingHeader
+      check = createEntryValidator(missionOf(header), header)
+      return null
     },
     value => check(value),
   )
+  if (result.ok) return { ...result, mission: missionOf(result.recording.header) }
   if (simVersions === null) return result
   const { recorded, current } = simVersions
   return {
@@ -101,13 +114,6 @@ export function parseRecording(text: string): ParseRecordingResult {
   }
 }
 
-/** Returns the mission of a validated header. Throws if the mission is unknown. */
-export function missionOf(header: Pick<RecordingHeader, 'missionId'>): Mission {
-  const mission = Object.hasOwn(missions, header.missionId) ? missions[header.missionId] : undefined
-  assert(mission !== undefined, `there is no mission ${header.missionId}`)
-  return mission
-}
-
 /** The simulation and mission versions of a recording and of this program. */
 export interface RecordedAndCurrentVersions {
   recorded: { simulation: number; mission: number }
@@ -115,17 +121,18 @@ export interface RecordedAndCurrentVersions {
 }
 
 export function versionsOf(
-  header: Pick<RecordingHeader, 'simVersion' | 'missionId' | 'missionVersion'>,
+  mission: Mission,
+  header: Pick<RecordingHeader, 'simVersion' | 'missionVersion'>,
 ): RecordedAndCurrentVersions {
   return {
     recorded: { simulation: header.simVersion, mission: header.missionVersion },
-    current: { simulation: SIM_VERSION, mission: missionOf(header).version },
+    current: { simulation: SIM_VERSION, mission: mission.version },
   }
 }
 
 /** Returns `same` if this program has the simulation and mission versions that made the recording. */
-export function compareVersion(header: RecordingHeader): ReplayResult['version'] {
-  const { recorded, current } = versionsOf(header)
+export function compareVersion(mission: Mission, header: RecordingHeader): ReplayResult['version'] {
+  const { recorded, current } = versionsOf(mission, header)
   return recorded.simulation === current.simulation && recorded.mission === current.mission ? 'same' : 'other'
 }
 
@@ -175,15 +182,16 @@ export class DigestVerifier {
  * simulated time and yields the progress, from 0 to 1. A failed assertion stops the replay and is reported as `damage`.
  */
 export function* replayIncrementally(
+  mission: Mission,
   recording: Recording,
   damage: string | null = null,
 ): Generator<number, ReplayResult, void> {
   const { header, entries } = recording
+  assert(mission.id === header.missionId, `${mission.id} cannot replay a recording of ${header.missionId}`)
   const facts: Fact[] = []
   const violations: FactOf<'violated'>[] = []
   let checkpoints: Checkpoint[] = []
   const digests = new DigestVerifier(entries)
-  const mission = missionOf(header)
   const recordedMs = recordingEndMs(recording)
   const sim: Simulation = startSimulation(
     {
@@ -264,6 +272,7 @@ export function* replayIncrementally(
   if (facts.length <= digests.last) digests.compare(digests.last, false)
 
   return {
+    mission,
     recording,
     facts,
     violations,
@@ -275,12 +284,12 @@ export function* replayIncrementally(
     digestsCompared: digests.compared,
     divergedAtFact: digests.divergedAt,
     endMs: sim.world.nowMs,
-    version: compareVersion(header),
+    version: compareVersion(mission, header),
     fromCache: false,
   }
 }
 
 /** Replays a recording synchronously and compares every digest. `damage` is the value from `parseRecording`. */
-export function replay(recording: Recording, damage: string | null = null): ReplayResult {
-  return runToCompletion(replayIncrementally(recording, damage))
+export function replay(mission: Mission, recording: Recording, damage: string | null = null): ReplayResult {
+  return runToCompletion(replayIncrementally(mission, recording, damage))
 }

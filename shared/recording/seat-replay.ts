@@ -1,4 +1,3 @@
-import { missionOf } from './replay.ts'
 import type { ReplayResult } from './replay.ts'
 import { ReplaySeeker } from './seek.ts'
 import { addToTally, EMPTY_TALLY } from '../seat/client-tally.ts'
@@ -111,7 +110,7 @@ export class SeatReplay {
     const sim = fromMs < 0 ? this.#seeker.rewind() : this.#seeker.seek(fromMs)
     const { past, clockMinMs, tally } = this.#historyUntil(fromMs)
     const visible = past.map(entry => entry.fact)
-    const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, visible, tally)
+    const view = new SeatView({ header, mission: this.#replayed.mission, sim }, this.#seat, visible, tally)
     page.setTime(Math.max(0, fromMs))
     // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
     view.sendSnapshot({
@@ -155,10 +154,10 @@ export class SeatReplay {
         kind: 'student',
         node: this.#node,
         clock,
-        hiddenFields: missionOf(header).protocol.hiddenFields,
+        hiddenFields: this.#replayed.mission.protocol.hiddenFields,
       })
       if (visible === null) continue
-      tally = addToTally(missionOf(header), tally, visible)
+      tally = addToTally(this.#replayed.mission, tally, visible)
       past.push({ fact: visible, atMs: fact.atMs })
       if (visible.kind === 'restarted') restartedAtMs = fact.atMs
       // The snapshot also includes what the node did at the moment of its restart.

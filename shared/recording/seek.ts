@@ -1,6 +1,5 @@
 import { faults } from '../faults/index.ts'
 import { inputsOf } from './format.ts'
-import { missionOf } from './replay.ts'
 import type { Checkpoint, ReplayResult } from './replay.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
@@ -70,7 +69,7 @@ export class ReplaySeeker {
   #restore(checkpoint: Checkpoint): SeekPosition {
     // Seeking verifies nothing, so skip computing the digest.
     const deps = {
-      mission: missionOf(this.#replayed.recording.header),
+      mission: this.#replayed.mission,
       faults,
       skipDigest: true as const,
       sink: (fact: Fact) => {

@@ -7,13 +7,15 @@ import { decodeExpected, flatRecordSchema, planFieldSchemas } from '../chaos/pla
 import { formatExpectation } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { RecordingHeader } from './format.ts'
-import { missions } from '../missions/index.ts'
 import { nodeIds, validateSettings, seatCountOf } from '../sim/create-world.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS } from '../sim/model/types.ts'
 import { betFieldSchemas } from '../seat/bet-schema.ts'
+import type { Mission } from '../sim/model/mission.ts'
+import { findMission } from '../sim/model/missions-by-id.ts'
+import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
 // The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it and causing a violation report.
 z.config({ jitless: true })
@@ -164,19 +166,19 @@ function formatFirstIssue(error: z.ZodError): string {
 }
 
 /**
- * Returns an error message if `value` is not a valid header, or null. The mission must be known, but its version may
- * differ from this program's.
+ * Returns an error message if `value` is not a valid header, or null. The mission must be one of `missions`, but its
+ * version may differ. The message for any other mission lists `knownIds`.
  */
-export function validateHeader(value: unknown): string | null {
+export function validateHeader(missions: MissionsById, value: unknown, knownIds: readonly string[]): string | null {
   if (value !== null && typeof value === 'object' && 'format' in value && value.format !== RECORDING_FORMAT) {
     return `the format is ${JSON.stringify(value.format)?.slice(0, 60)}; this program reads ${RECORDING_FORMAT}.`
   }
   const parsed = header.safeParse(value)
   if (!parsed.success) return `the header is invalid (${formatFirstIssue(parsed.error)}).`
   const { missionId: id, seed, settings: headerSettings, nodes } = parsed.data
-  const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
+  const mission = findMission(missions, id)
   if (mission === undefined)
-    return `there is no mission ${JSON.stringify(id)} here; the missions are ${Object.keys(missions).join(', ')}.`
+    return `there is no mission ${JSON.stringify(id)} here; the missions are ${knownIds.join(', ')}.`
   const { latency: shape } = headerSettings
   if ('minMs' in shape && shape.minMs > shape.maxMs) return 'the shortest latency is longer than the longest.'
   const error = validateSettings(mission, seed, headerSettings satisfies Settings)
@@ -192,12 +194,12 @@ export function validateHeader(value: unknown): string | null {
  * an error message, or null for a valid entry.
  */
 export function createEntryValidator(
+  mission: Mission,
   context: Pick<RecordingHeader, 'settings' | 'missionId'>,
 ): (value: unknown) => string | null {
   const { nodes } = context.settings
-  const mission = missions[context.missionId]
-  const misconceptions = mission?.protocol.misconceptions ?? {}
-  const seatCount = mission === undefined ? nodes : seatCountOf(mission, nodes)
+  const { misconceptions } = mission.protocol
+  const seatCount = seatCountOf(mission, nodes)
   // An action that was being persisted when the round ended follows the `end` input and has no effect.
   let inputMs = 0
   let endMs: number | null = null

@@ -85,7 +85,7 @@ export function* buildReportInSteps(
     endMs,
     closed: replayed.closed,
     isVerified: replayed.digestOk && replayed.damage === null,
-    versions: versionsOf(header),
+    versions: versionsOf(mission, header),
     factsOnly: fromCache,
     damage: replayed.damage,
     result: watcher?.result() ?? null,

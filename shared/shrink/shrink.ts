@@ -90,10 +90,10 @@ function sizeOf({ header, entries }: ReturnType<typeof recordInputs>): RunSize {
  * Parses and replays a recording. Returns null if it reproduces the failure, and otherwise the reason why it does not.
  */
 export function validateReproduction(mission: Mission, text: string, failure: Failure): string | null {
-  const parsed = parseRecording(text)
+  const parsed = parseRecording({ [mission.id]: mission }, text)
   if (!parsed.ok) return `cannot be read: ${parsed.error}`
   const { header } = parsed.recording
-  const replayed = replay(parsed.recording, parsed.damage)
+  const replayed = replay(mission, parsed.recording, parsed.damage)
   if (replayed.damage !== null) return `is damaged: ${replayed.damage}`
   if (!replayed.digestOk) return `replays to another digest from fact ${replayed.divergedAtFact} on`
   const inputs = inputsOf(parsed.recording)

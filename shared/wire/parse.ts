@@ -29,6 +29,7 @@ import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFieldSchemas } from '../seat/bet-schema.ts'
 import type { ServerError } from './errors.ts'
+import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
 export type ParseResult<T> = { ok: true; value: T } | { ok: false; reason: ServerError }
 
@@ -57,12 +58,13 @@ function isJson(value: unknown, depth = 0): value is Json {
 }
 const json = z.custom<Json>(value => isJson(value), 'must be plain JSON')
 
-const plan = z.unknown().transform((value, context): FaultPlan => {
-  const result = parsePlan(value)
-  if (result.ok) return result.plan
-  context.addIssue({ code: 'custom', message: formatPlanError(result.error) })
-  return z.NEVER
-})
+const planSchema = (missions: MissionsById) =>
+  z.unknown().transform((value, context): FaultPlan => {
+    const result = parsePlan(missions, value)
+    if (result.ok) return result.plan
+    context.addIssue({ code: 'custom', message: formatPlanError(result.error) })
+    return z.NEVER
+  })
 
 const option = z
   .int()
@@ -70,84 +72,89 @@ const option = z
   .max(OPTIONS_MAX - 1)
 const correctAnswer = z.strictObject({ option, why: singleLineTextSchema(EXPLANATION_LENGTH_MAX, 0) })
 
-const command = z.discriminatedUnion('kind', [
-  z.strictObject({
-    kind: z.literal('set-up'),
-    missionId: id,
-    level: z.enum(LEVELS),
-    clusterSize: z.int().min(1).max(99),
-    minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
-    sameSeed: z.boolean().optional(),
-    position: id.optional(),
-    chosen: boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` })
-      .pipe(z.record(id, z.int()))
-      .optional(),
-  }),
-  z.strictObject({ kind: z.literal('brief') }),
-  z.strictObject({ kind: z.literal('plan'), plan: plan.nullable() }),
-  z.strictObject({ kind: z.literal('start'), chaos: z.boolean() }),
-  z.strictObject({ kind: z.literal('pause') }),
-  z.strictObject({ kind: z.literal('resume') }),
-  z.strictObject({
-    kind: z.literal('speed'),
-    speed: z.number().refine(speed => SPEEDS.includes(speed), `must be one of ${SPEEDS.join(', ')}`),
-  }),
-  z.strictObject({ kind: z.literal('step'), cluster: cluster.nullable() }),
-  z.strictObject({ kind: z.literal('extend') }),
-  z.strictObject({ kind: z.literal('end') }),
-  z.strictObject({
-    kind: z.literal('fault'),
-    cluster: cluster.nullable(),
-    type: id,
-    params: json,
-    durationMs: z.int().min(1).nullable(),
-  }),
-  z.strictObject({ kind: z.literal('heal'), cluster, id }),
-  z.strictObject({
-    kind: z.literal('catch'),
-    cluster,
-    message: z.string().min(1).max(TEXT_LENGTH_MAX),
-    duplicateIndex: z.int().min(0).max(99),
-    how: z.enum(INTERCEPT_MODES),
-  }),
-  z.strictObject({ kind: z.literal('halt'), cluster: cluster.nullable() }),
-  z.strictObject({
-    kind: z.literal('run-plan'),
-    cluster: cluster.nullable(),
-    plan,
-    replace: z.literal(true).exactOptional(),
-  }),
-  z.strictObject({ kind: z.literal('set-clocks'), cluster: cluster.nullable() }),
-  z.strictObject({ kind: z.literal('bookmark') }),
-  z.strictObject({ kind: z.literal('rename'), student: id, name: z.string().max(TEXT_LENGTH_MAX * 2) }),
-  z.strictObject({ kind: z.literal('remove'), student: id, alike: z.literal(true).exactOptional() }),
-  z.strictObject({ kind: z.literal('move'), student: id, cluster, seat: z.int().min(0).max(99) }),
-  z.strictObject({ kind: z.literal('bot'), student: id, on: z.boolean() }),
-  z.strictObject({
-    kind: z.literal('stand-in'),
-    afterS: z
-      .int()
-      .refine(afterS => STAND_IN_OPTIONS_S.includes(afterS), `must be one of ${STAND_IN_OPTIONS_S.join(', ')}`),
-  }),
-  z.strictObject({ kind: z.literal('message'), student: id.nullable(), text: singleLineTextSchema(NOTICE_LENGTH_MAX) }),
-  z.strictObject({
-    kind: z.literal('ask'),
-    text: singleLineTextSchema(QUESTION_LENGTH_MAX),
-    options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
-    right: correctAnswer.exactOptional(),
-  }),
-  z.strictObject({ kind: z.literal('close-question'), disclosure: z.enum(DISCLOSURES).exactOptional() }),
-  z.strictObject({ kind: z.literal('vote-again') }),
-  z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswer.nullable() }),
-  z.strictObject({ kind: z.literal('dismiss') }),
-  z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
-  z.strictObject({ kind: z.literal('discard-survey'), time: z.enum(SURVEY_TIMES) }),
-  z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
-  z.strictObject({ kind: z.literal('real-names'), on: z.boolean() }),
-  z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
-  z.strictObject({ kind: z.literal('close') }),
-  ...sessionCommandSchemas,
-]) satisfies z.ZodType<InstructorCommand>
+const commandSchema = (plan: z.ZodType<FaultPlan>) =>
+  z.discriminatedUnion('kind', [
+    z.strictObject({
+      kind: z.literal('set-up'),
+      missionId: id,
+      level: z.enum(LEVELS),
+      clusterSize: z.int().min(1).max(99),
+      minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
+      sameSeed: z.boolean().optional(),
+      position: id.optional(),
+      chosen: boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` })
+        .pipe(z.record(id, z.int()))
+        .optional(),
+    }),
+    z.strictObject({ kind: z.literal('brief') }),
+    z.strictObject({ kind: z.literal('plan'), plan: plan.nullable() }),
+    z.strictObject({ kind: z.literal('start'), chaos: z.boolean() }),
+    z.strictObject({ kind: z.literal('pause') }),
+    z.strictObject({ kind: z.literal('resume') }),
+    z.strictObject({
+      kind: z.literal('speed'),
+      speed: z.number().refine(speed => SPEEDS.includes(speed), `must be one of ${SPEEDS.join(', ')}`),
+    }),
+    z.strictObject({ kind: z.literal('step'), cluster: cluster.nullable() }),
+    z.strictObject({ kind: z.literal('extend') }),
+    z.strictObject({ kind: z.literal('end') }),
+    z.strictObject({
+      kind: z.literal('fault'),
+      cluster: cluster.nullable(),
+      type: id,
+      params: json,
+      durationMs: z.int().min(1).nullable(),
+    }),
+    z.strictObject({ kind: z.literal('heal'), cluster, id }),
+    z.strictObject({
+      kind: z.literal('catch'),
+      cluster,
+      message: z.string().min(1).max(TEXT_LENGTH_MAX),
+      duplicateIndex: z.int().min(0).max(99),
+      how: z.enum(INTERCEPT_MODES),
+    }),
+    z.strictObject({ kind: z.literal('halt'), cluster: cluster.nullable() }),
+    z.strictObject({
+      kind: z.literal('run-plan'),
+      cluster: cluster.nullable(),
+      plan,
+      replace: z.literal(true).exactOptional(),
+    }),
+    z.strictObject({ kind: z.literal('set-clocks'), cluster: cluster.nullable() }),
+    z.strictObject({ kind: z.literal('bookmark') }),
+    z.strictObject({ kind: z.literal('rename'), student: id, name: z.string().max(TEXT_LENGTH_MAX * 2) }),
+    z.strictObject({ kind: z.literal('remove'), student: id, alike: z.literal(true).exactOptional() }),
+    z.strictObject({ kind: z.literal('move'), student: id, cluster, seat: z.int().min(0).max(99) }),
+    z.strictObject({ kind: z.literal('bot'), student: id, on: z.boolean() }),
+    z.strictObject({
+      kind: z.literal('stand-in'),
+      afterS: z
+        .int()
+        .refine(afterS => STAND_IN_OPTIONS_S.includes(afterS), `must be one of ${STAND_IN_OPTIONS_S.join(', ')}`),
+    }),
+    z.strictObject({
+      kind: z.literal('message'),
+      student: id.nullable(),
+      text: singleLineTextSchema(NOTICE_LENGTH_MAX),
+    }),
+    z.strictObject({
+      kind: z.literal('ask'),
+      text: singleLineTextSchema(QUESTION_LENGTH_MAX),
+      options: z.array(singleLineTextSchema(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
+      right: correctAnswer.exactOptional(),
+    }),
+    z.strictObject({ kind: z.literal('close-question'), disclosure: z.enum(DISCLOSURES).exactOptional() }),
+    z.strictObject({ kind: z.literal('vote-again') }),
+    z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswer.nullable() }),
+    z.strictObject({ kind: z.literal('dismiss') }),
+    z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
+    z.strictObject({ kind: z.literal('discard-survey'), time: z.enum(SURVEY_TIMES) }),
+    z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
+    z.strictObject({ kind: z.literal('real-names'), on: z.boolean() }),
+    z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
+    z.strictObject({ kind: z.literal('close') }),
+    ...sessionCommandSchemas,
+  ]) satisfies z.ZodType<InstructorCommand>
 
 const action = z.custom<MessagesToServer['act']['action']>(
   value =>
@@ -176,7 +183,6 @@ const messageSchemas = {
   }),
   act: z.strictObject({ seq, action }),
   play: z.strictObject({ seq }),
-  command: z.strictObject({ seq, command }),
   look: z.strictObject({ cluster, seat: z.int().min(0).max(99) }),
   alike: z.strictObject({ student: id }),
   ping: z.strictObject({ n: z.number() }),
@@ -200,31 +206,39 @@ function validate<T>(schema: z.ZodType<T>, value: unknown): ParseResult<T> {
   return result.success ? { ok: true, value: result.data } : { ok: false, reason: toServerError(result.error) }
 }
 
-/** Validates the untrusted type and body of a message. Never throws. */
-export function parseMessage(type: unknown, body: unknown): ParseResult<BrowserMessage> {
-  switch (type) {
-    case 'act':
-      return withType('act', validate(messageSchemas.act, body))
-    case 'bet':
-      return withType('bet', validate(messageSchemas.bet, body))
-    case 'answer':
-      return withType('answer', validate(messageSchemas.answer, body))
-    case 'survey':
-      return withType('survey', validate(messageSchemas.survey, body))
-    case 'play':
-      return withType('play', validate(messageSchemas.play, body))
-    case 'command':
-      return withType('command', validate(messageSchemas.command, body))
-    case 'look':
-      return withType('look', validate(messageSchemas.look, body))
-    case 'alike':
-      return withType('alike', validate(messageSchemas.alike, body))
-    case 'ping':
-      return withType('ping', validate(messageSchemas.ping, body))
-    case 'resync':
-      return withType('resync', validate(messageSchemas.resync, body ?? {}))
-    default:
-      return { ok: false, reason: { code: 'unknown-message-type' } }
+/**
+ * Returns a function that validates the untrusted type and body of a message, and never throws. Fault plans are checked
+ * against `missions`.
+ */
+export function createMessageParser(
+  missions: MissionsById,
+): (type: unknown, body: unknown) => ParseResult<BrowserMessage> {
+  const command = z.strictObject({ seq, command: commandSchema(planSchema(missions)) })
+  return (type, body) => {
+    switch (type) {
+      case 'act':
+        return withType('act', validate(messageSchemas.act, body))
+      case 'bet':
+        return withType('bet', validate(messageSchemas.bet, body))
+      case 'answer':
+        return withType('answer', validate(messageSchemas.answer, body))
+      case 'survey':
+        return withType('survey', validate(messageSchemas.survey, body))
+      case 'play':
+        return withType('play', validate(messageSchemas.play, body))
+      case 'command':
+        return withType('command', validate(command, body))
+      case 'look':
+        return withType('look', validate(messageSchemas.look, body))
+      case 'alike':
+        return withType('alike', validate(messageSchemas.alike, body))
+      case 'ping':
+        return withType('ping', validate(messageSchemas.ping, body))
+      case 'resync':
+        return withType('resync', validate(messageSchemas.resync, body ?? {}))
+      default:
+        return { ok: false, reason: { code: 'unknown-message-type' } }
+    }
   }
 }
 

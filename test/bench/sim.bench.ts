@@ -1,9 +1,9 @@
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { assessMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
 import { checkRatio, hashLoop, runInterleaved, parseJsonFlag, printReport, rateOf, formatCompact } from './measure.ts'
+import { replay } from '../recordings.ts'
 
 /**
  * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,

@@ -6,11 +6,11 @@ import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { answerCarelessly, playDecisionCards } from '../shared/missions/card-students.ts'
 import { median, printReport, runInterleaved } from './measure.ts'
 import { parseMissionArgs } from './sim/mission-args.ts'
+import { replay } from '../recordings.ts'
 
 const { json, missions, rounds } = parseMissionArgs(9)
 const WARM_UPS = 3
@@ -27,7 +27,7 @@ function measure(mission: Mission) {
     {
       seed: () => runAndSummarize(mission, { ...options, chaos: 'random', seed: ++count }).facts,
       future: () => runFuture(count).length,
-      term: () => computeRoundMetrics(text)?.seats.length ?? 0,
+      term: () => computeRoundMetrics(mission, text)?.seats.length ?? 0,
     },
     WARM_UPS,
     rounds,

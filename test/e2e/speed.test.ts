@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../needs.ts'
 import { createTestClass, expectOk, startRound, until } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
 import { setUpFlakyStudent, waitUntilSeated, describeFirstSeat } from './student/flaky-student.ts'
 import { waitForRound } from './student/steps.ts'
+import { replay } from '../recordings.ts'
 
 /**
  * Latency tests in a real browser. They run alone on the machine, and no other page test asserts on wall-clock time.

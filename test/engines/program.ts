@@ -1,9 +1,10 @@
 import { faults } from '#shared/faults/index.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
-import { missionOf, parseRecording } from '#shared/recording/replay.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { missionOf } from '#shared/missions/index.ts'
 import type { EngineResult, ReplayJob, History, ReplayResult } from './protocol.ts'
 import { tables } from './tables.ts'
+import { parseRecording } from '../recordings.ts'
 
 /**
  * The program that every engine runs: it replays recordings and reports their digests. It uses no clock, files or

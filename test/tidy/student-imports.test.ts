@@ -1,5 +1,5 @@
-// A student's page downloads one mission, through the loaders of the registry. One import of a module that knows all
-// missions would double its weight.
+// A page downloads only the mission that it shows, through the loaders of the registry. One import of a module that
+// knows all missions would double its weight.
 
 import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -8,10 +8,10 @@ import { readFiles } from './sources.ts'
 const REGISTRY = 'shared/missions/registry.ts'
 const STATIC_IMPORT = /^(?:import|export) (?!type )(?:[^'=]* from )?'([^']+)'/gm
 const DYNAMIC_IMPORT = /\bimport\('([^']+)'\)/g
-/** Matches the modules that load every mission, and a mission's own modules apart from its metadata. */
-const MISSION_CODE = /^client\/localized\/all-missions|^shared\/missions\/(index\.ts|(?!kit\/)[\w-]+\/(?!meta\.ts))/
+/** Matches the module that loads every mission, and a mission's own modules apart from its metadata. */
+const MISSION_CODE = /^shared\/missions\/(index\.ts|(?!kit\/)[\w-]+\/(?!meta\.ts))/
 
-const sources = new Map(readFiles('{client,shared}/**/*.{ts,tsx}').map(({ path, text }) => [path, text]))
+const sources = new Map(readFiles('{client,server,shared}/**/*.{ts,tsx}').map(({ path, text }) => [path, text]))
 
 function importsOf(path: string): string[] {
   const text = sources.get(path) ?? ''
@@ -32,12 +32,15 @@ function findMissionImports(entry: string): string[] {
 }
 
 describe('missions in pages', () => {
-  test.each(['join', 'play', 'solo'])('the %s page imports none directly', page => {
-    const entry = `client/pages/${page}/main.tsx`
-    expect(importsOf(entry)).not.toEqual([])
-    expect(findMissionImports(entry)).toEqual([])
-  })
+  test.each(['join', 'play', 'solo', 'homework', 'replay', 'report', 'projector'])(
+    'the %s page imports none directly',
+    page => {
+      const entry = `client/pages/${page}/main.tsx`
+      expect(importsOf(entry)).not.toEqual([])
+      expect(findMissionImports(entry)).toEqual([])
+    },
+  )
 
-  test('reports the replay page, which opens recordings of every mission', () =>
-    expect(findMissionImports('client/pages/replay/main.tsx').join('\n')).toContain('> shared/missions/index.ts'))
+  test('reports the library, which runs every mission', () =>
+    expect(findMissionImports('server/library.ts').join('\n')).toContain('> shared/missions/index.ts'))
 })

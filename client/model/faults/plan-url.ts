@@ -4,6 +4,7 @@ import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { encodeFragment, decodeFragment } from '../../link/storage/packed-fragment.ts'
+import { readPlan } from './read-plan.ts'
 
 const PREFIX = '#plan='
 
@@ -20,7 +21,5 @@ export async function decodePlanFragment(hash: string): Promise<PlanLinkResult |
   if (!hash.startsWith(PREFIX)) return null
   const text = await decodeFragment(PREFIX, hash)
   if (text === null) return { ok: false, error: null }
-  // Load the validator lazily: it imports every mission, and few URLs need it.
-  const validator = await import('#shared/chaos/validate-plan.ts').catch(() => null)
-  return validator?.parsePlan(text) ?? { ok: false, error: null }
+  return readPlan(text).catch(() => ({ ok: false, error: null }))
 }

@@ -29,7 +29,7 @@ export class KnownScene {
   constructor(round: ReplayRound, knowledge: CausalHistory) {
     this.#round = round
     this.#knowledge = knowledge
-    this.#cursor = createReplayCursor(round.replayed, round.mission)
+    this.#cursor = createReplayCursor(round.replayed)
   }
 
   /** Returns `scene`, the true state at or shortly after fact `until`, as `node` could know it. */

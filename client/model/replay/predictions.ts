@@ -1,9 +1,9 @@
 import { FIRST_CRASH_QUESTION_NUMBER, crashQuestionOf } from '#shared/seat/prediction.ts'
 import type { CrashQuestion } from '#shared/seat/prediction.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { ReplayRound } from './replay.ts'
 
 /**
@@ -23,15 +23,17 @@ export interface CrashPrediction {
  * Returns the last prediction for each crash, in time order. Recordings store answers in English, so each question is
  * rebuilt from the node's state in order to translate its answer.
  */
-export function crashPredictions({
+export async function crashPredictions({
   replayed,
   mission,
   cursor,
-}: Pick<ReplayRound, 'replayed' | 'mission' | 'cursor'>): CrashPrediction[] {
+}: Pick<ReplayRound, 'replayed' | 'mission' | 'cursor'>): Promise<CrashPrediction[]> {
   const { header } = replayed.recording
   const lastAnswers = new Map<number, Extract<Input, { kind: 'prediction' }>>()
   for (const input of inputsOf(replayed.recording))
     if (input.kind === 'prediction' && input.n >= FIRST_CRASH_QUESTION_NUMBER) lastAnswers.set(input.n, input)
+  if (lastAnswers.size === 0) return []
+  const englishMission = (await missionRegistry[mission.id]?.en()) ?? mission
   return [...lastAnswers.values()]
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, seat, answer, confidence }) => {
@@ -41,7 +43,7 @@ export function crashPredictions({
       const [recordedQuestion, localizedQuestion] =
         self === undefined
           ? []
-          : [missionOf(header), mission].map(mission => crashQuestionOf(mission.view.student(self).statePanel))
+          : [englishMission, mission].map(mission => crashQuestionOf(mission.view.student(self).statePanel))
       const optionIndex = recordedQuestion?.options.indexOf(answer) ?? -1
       return {
         atMs,

@@ -36,13 +36,14 @@ export function replayWarnings(
     | 'version'
     | 'closed'
     | 'fromCache'
+    | 'mission'
     | 'recording'
     | 'facts'
   >,
 ): string[] {
   // A replay that hits the fact limit stops before its last digests, although the recording is intact.
   if (replayed.facts.length >= REPLAY_FACTS_MAX && replayed.version === 'same') return [texts.full]
-  const versions = describeVersions(versionsOf(replayed.recording.header))
+  const versions = describeVersions(versionsOf(replayed.mission, replayed.recording.header))
   return [
     replayed.divergedAtFact === null ? '' : texts.differs(replayed.divergedAtFact),
     replayed.damage === null ? '' : texts.damaged(replayed.damage),

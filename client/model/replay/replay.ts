@@ -7,7 +7,6 @@ import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -18,7 +17,6 @@ import type { TimeBand } from '../timeline-layout.ts'
 import { faultBandLabel } from './replay-text.ts'
 import { createClusterObserver } from '../cluster/observer.ts'
 import type { ClusterObserver } from '../cluster/observer.ts'
-import { allMissions as missions } from '../../localized/all-missions.ts'
 import { texts as instructorViewTexts } from '../../texts/instructor-view.ts'
 
 /** A violation with the steps that explain it. */
@@ -74,7 +72,7 @@ const FACTS_PER_SLICE = 2_000
 /** Builds a round from a replayed recording, yielding after every slice of facts. */
 export function* buildReplayRound(replayed: ReplayResult): Generator<void, ReplayRound, void> {
   const { header } = replayed.recording
-  const mission = missions[header.missionId] ?? missionOf(header)
+  const { mission } = replayed
   const coverage = watchCoverage(mission, header)
   const observer = createClusterObserver(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
   for (let offset = 0; offset < replayed.facts.length; offset += FACTS_PER_SLICE) {
@@ -100,7 +98,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     mission,
     observer,
     isExercised: coverage.isSafetyExercised(),
-    cursor: createReplayCursor(replayed, mission),
+    cursor: createReplayCursor(replayed),
     endMs: replayed.endMs,
     violations: replayed.violations.map(violation => buildWalkthrough(violation, replayed.facts, mission)),
     bands: buildFaultBands(observer, replayed.endMs),

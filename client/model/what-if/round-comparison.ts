@@ -76,7 +76,7 @@ export function* buildForkComparison(
   const inputs = inputsOf(round.replayed.recording)
   const origin = forkOriginOf(round.mission, round.replayed, atMs)
   const forked = yield* discardProgress(runForkIncrementally(origin, plan))
-  const replayed = yield* discardProgress(replayIncrementally(forkToRecording(origin, forked)))
+  const replayed = yield* discardProgress(replayIncrementally(round.mission, forkToRecording(origin, forked)))
   const other = yield* buildReplayRound(replayed)
   const cursor = createReplayCursor(replayed)
   const actionLabel = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {

@@ -4,7 +4,7 @@ import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { courseEntries } from '../../localized/course.ts'
-import { loadAllMissions } from '../../localized/missions.ts'
+import { loadMissions, missionIds } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { language } from '../../texts/language.ts'
@@ -24,7 +24,7 @@ export function Glossary() {
   const searchInput = useRef<HTMLInputElement>(null)
   useEffect(() => {
     searchInput.current?.focus()
-    loadAllMissions().then(
+    loadMissions(missionIds).then(
       all =>
         setMissionGlossaries(Object.fromEntries(Object.entries(all).map(([id, { lesson }]) => [id, lesson.glossary]))),
       () => setMissionGlossaries('failed'),

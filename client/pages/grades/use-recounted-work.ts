@@ -10,6 +10,7 @@ import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchSubmission, retryWithBackoff } from '../../link/api/work.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
+import { loadMission } from '../../localized/missions.ts'
 
 const keyOf = ({ student, item, submission }: SubmittedPiece): string => `${student} ${itemKey(item)} ${submission.n}`
 
@@ -20,15 +21,15 @@ async function recount(
   piece: SubmittedPiece,
   signal: AbortSignal,
 ): Promise<VerifiedResult | null> {
-  const [{ verifyCodeInSteps, verifiedResultOf }, { allMissions }, response] = await Promise.all([
+  const exercise = work.exercises.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(piece.item))
+  if (exercise === undefined) return null
+  const [{ verifyCodeInSteps, verifiedResultOf }, mission, response] = await Promise.all([
     import('#shared/lesson/homework/check.ts'),
-    import('../../localized/all-missions.ts'),
+    loadMission(exercise.mission),
     retryWithBackoff(() => fetchSubmission(access, piece)),
   ])
-  const exercise = work.exercises.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(piece.item))
-  const mission = allMissions[exercise?.mission ?? '']
   const code = response.ok ? response.value.content : null
-  if (exercise === undefined || mission === undefined || typeof code !== 'string') return null
+  if (mission === null || typeof code !== 'string') return null
   const checked = await runInSlices(verifyCodeInSteps(code, [{ exercise, mission }]), signal, () => undefined)
   return checked.ok ? verifiedResultOf(checked) : null
 }

@@ -9,7 +9,7 @@ import type { ProjectorView } from '#shared/wire/messages.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
-import { allMissions } from '../../localized/all-missions.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { readKey } from '../../model/read-key.ts'
 import { texts } from '../../texts/projector.ts'
 import { CauseAnswer, CauseQuestion } from './cause.tsx'
@@ -83,7 +83,7 @@ export function ProjectorDebrief({ view, part: selectedPart, cause, hasKeys }: P
     event.preventDefault()
     setOwnPart(current => RESULT_PARTS[RESULT_PARTS.indexOf(current) + direction] ?? current)
   })
-  const mission = allMissions[view.mission]
+  const mission = getMissionIfLoaded(view.mission) ?? undefined
   const position = findStartPosition(mission, view.position)
   // During the vote, only its disclosure shows the answer.
   const votedPart = question?.disclosure === 'answer' ? 'answer' : 'cause'

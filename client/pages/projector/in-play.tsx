@@ -4,7 +4,7 @@ import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { Stars } from '../../components/stars.tsx'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
-import { allMissions } from '../../localized/all-missions.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { texts } from '../../texts/projector.ts'
 import { percentServed } from './chart-layout.ts'
 import { JoinAddress, Screen } from './screen.tsx'
@@ -39,7 +39,7 @@ export function ServedShare({ name, availability, result }: ProjectorCluster) {
 /** The projector view during a round. It shows no faults or violations, which the students must not learn from it. */
 export function InPlay({ view, link }: { view: ProjectorView; link: ProjectorConnection }) {
   useTick(TICK_MS)
-  const hasSecretRoles = allMissions[view.mission]?.setup.secretRoles !== undefined
+  const hasSecretRoles = getMissionIfLoaded(view.mission)?.setup.secretRoles !== undefined
   const rows = Math.max(1, Math.ceil(view.clusters.length / COLUMNS_MAX))
   return (
     <Screen

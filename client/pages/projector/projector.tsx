@@ -4,7 +4,7 @@ import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { allMissions } from '../../localized/all-missions.ts'
+import { getMissionIfLoaded, isMissionLoading } from '../../localized/missions.ts'
 import { describeLoadState, texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/projector.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
@@ -85,7 +85,8 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   const isAboutRound = slide === null || slide.kind === 'result'
   // The search starts as soon as the round ends, while the class looks at the chart.
   const recordingIds = view.position === undefined ? view.clusters.flatMap(({ recording }) => recording ?? []) : []
-  const cause = useChosenCause(allMissions[view.mission], recordingIds)
+  const mission = getMissionIfLoaded(view.mission) ?? undefined
+  const cause = useChosenCause(mission, recordingIds)
   // A vote on the cause cannot be answered without its picture, so it waits for the search.
   const isCauseVote =
     question !== null &&
@@ -106,6 +107,7 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
   if (view.loadState !== '')
     return <ProjectorNotice title={describeRound(view)} note={describeLoadState(view.loadState, view.simVersions)} />
   if (phase === 'lobby') return <ProjectorLobby view={view} />
+  if (isMissionLoading(view.mission)) return <ProjectorNotice title={describeRound(view)} />
   if (phase === 'briefing') return <Briefing view={view} />
   if (phase === 'round') return <InPlay view={view} link={link} />
   return <ProjectorDebrief key={view.round} view={view} part={slide?.part ?? null} cause={cause} hasKeys={hasKeys} />
@@ -129,7 +131,7 @@ function Header({ view, showsMission = true }: HeaderProps) {
     <header class="projector-head">
       <span class="projector-mission">
         <Logo sizePx={42} />
-        <b>{showsMission ? (allMissions[view.mission]?.title ?? '') : view.title}</b>{' '}
+        <b>{showsMission ? (getMissionIfLoaded(view.mission)?.title ?? '') : view.title}</b>{' '}
         {showsMission && <span class="projector-round">{round}</span>}
       </span>
       <span class="projector-code">
@@ -141,7 +143,7 @@ function Header({ view, showsMission = true }: HeaderProps) {
 
 /** Shows the mission and its rules during the briefing. */
 function Briefing({ view }: { view: ProjectorView }) {
-  const mission = allMissions[view.mission]
+  const mission = getMissionIfLoaded(view.mission) ?? undefined
   const position = findStartPosition(mission, view.position)
   const seats = view.clusters[0]?.seats
   const parameters = mission && seats ? listParameters(mission, nodeCountOf(mission, seats.length), view.chosen) : []

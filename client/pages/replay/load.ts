@@ -1,9 +1,10 @@
 import { config } from 'zod'
-import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
+import { RECORDING_CHARS_MAX, recordedMissionId } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
 import { isVerified, parseRecording, replayIncrementally, compareVersion } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { isGzip, gunzip } from '../../link/storage/gzip.ts'
 import { resolveKeyHeadersFor } from '../../link/api/recording-info.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
@@ -13,6 +14,7 @@ import { texts } from '../../texts/replay.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts as common } from '../../texts/common.ts'
 import { download } from '../../link/loader/download.ts'
+import { loadMissions, missionIds } from '../../localized/missions.ts'
 
 // Our Content-Security-Policy forbids `eval`, and even zod's probe for it would be reported as a violation.
 config({ jitless: true })
@@ -162,7 +164,11 @@ async function openRecording(
   signal: AbortSignal,
   id: string | null = null,
 ): Promise<void> {
-  const result = parseRecording(text)
+  const missions = await loadMissions([recordedMissionId(text)]).catch(() => {
+    throw new LoadError(texts.failed.network, true)
+  })
+  signal.throwIfAborted()
+  const result = parseRecording(missions, text, missionIds)
   if (!result.ok) {
     const { simVersions, error } = result
     throw new LoadError(
@@ -179,13 +185,13 @@ async function openRecording(
  * facts where they exist.
  */
 async function replayOrUseStoredFacts(
-  { recording, damage }: { recording: Recording; damage: string | null },
+  { mission, recording, damage }: { mission: Mission; recording: Recording; damage: string | null },
   id: string | null,
   onState: (state: LoadState) => void,
   signal: AbortSignal,
 ): Promise<ReplayResult> {
-  const isSameVersion = compareVersion(recording.header) === 'same'
-  const simulated = await runInSlices(replayIncrementally(recording, damage), signal, share =>
+  const isSameVersion = compareVersion(mission, recording.header) === 'same'
+  const simulated = await runInSlices(replayIncrementally(mission, recording, damage), signal, share =>
     onState({ state: 'replaying', statusText: texts.replaying(share) }),
   ).catch((error: unknown) => {
     // If another version's inputs fail to replay, its stored facts may still be available.
@@ -194,7 +200,7 @@ async function replayOrUseStoredFacts(
   })
   if (simulated !== null && (isSameVersion || isVerified(simulated))) return simulated
   const facts = id === null ? null : parseCachedFacts((await fetchStoredFacts(id, signal)) ?? '', recording.header)
-  if (facts !== null) return replayFromCache(recording, damage, facts)
+  if (facts !== null) return replayFromCache(mission, recording, damage, facts)
   if (simulated === null) throw new LoadError(texts.failed.broken)
   return simulated
 }

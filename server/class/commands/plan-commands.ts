@@ -48,7 +48,7 @@ export function validateCustomPlan({ plan, setup }: ClassRecord): Rejection | nu
   const problem =
     plan === undefined || mission === undefined
       ? null
-      : validatePlan(plan, {
+      : validatePlan(missions, plan, {
           mission,
           nodes: nodeCountOf(mission, setup.clusterSize),
           position: setup.position ?? null,
@@ -70,7 +70,7 @@ export async function startFaultPlan(
     return { code: 'too-many-active-plans', max: PLANS_MAX }
   // The clusters of a round have the same mission, size and start position.
   for (const { mission, sim, header } of clusters.slice(0, 1)) {
-    const problem = validatePlan(plan, {
+    const problem = validatePlan(missions, plan, {
       mission,
       nodes: sim.ids.length,
       position: header.settings.position ?? null,

@@ -31,6 +31,7 @@ import { beginSession, blankProjector, goToCue, shortenStep, showSlide } from '#
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { ClassContext } from '../context.ts'
 
 type SessionCommandContext = Pick<
@@ -52,7 +53,7 @@ async function runSessionCommand(
   const previousQuestion = context.record.question
   const refusal = await applyChange(context, commandId, record => {
     const connected = studentsToSeat(record, context.connectedIds)
-    return applySessionCommand(record, command, { connected, nowMs: context.recordStore.wallMs() })
+    return applySessionCommand(record, command, { missions, connected, nowMs: context.recordStore.wallMs() })
   })
   // A step that starts a briefing dismisses the question.
   if (context.record.question !== previousQuestion) context.questions.sendToAll()
@@ -98,12 +99,12 @@ export async function runCommand(
   switch (command.kind) {
     case 'set-up': {
       const { kind: _kind, ...settings } = command
-      return applyChange(context, commandId, record => configureRound(record, settings))
+      return applyChange(context, commandId, record => configureRound(missions, record, settings))
     }
     case 'brief': {
       const hadQuestion = context.record.question !== undefined
       const refusal = await applyChange(context, commandId, record =>
-        startBriefing(record, studentsToSeat(record, context.connectedIds)),
+        startBriefing(missions, record, studentsToSeat(record, context.connectedIds)),
       )
       // Starting a briefing dismisses the previous phase's question.
       if (hadQuestion && refusal === null) context.questions.sendToAll()
@@ -196,10 +197,11 @@ async function runStartCommand(
     commandId,
     record =>
       startRound(
+        missions,
         record,
         record.clusters.map(() => ({
           recordingId: newSecret(),
-          seed: sharesSeed(record.setup) ? sameSeed : context.newSeed(),
+          seed: sharesSeed(missions, record.setup) ? sameSeed : context.newSeed(),
         })),
         chaos,
         context.connectedIds,

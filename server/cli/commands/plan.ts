@@ -7,7 +7,6 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { describeCondition, describeStep } from '#shared/describe/plans.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { formatFaultCatalogue } from '../fault-catalogue.ts'
 import { readPlanFile } from '../chaos.ts'
@@ -18,6 +17,7 @@ import { integerOption } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { UsageError, parseInteger } from '../usage.ts'
 import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
+import { missions, missionOf } from '#shared/missions/index.ts'
 
 const DESCRIPTION = `Validates a fault plan and prints it as a timeline. With --random, generates a
 plan that you can edit and share: \`sim --chaos FILE\` plays it, and the
@@ -84,7 +84,7 @@ function runPlan(file: string | undefined, options: OptionsOf<typeof declarePlan
     steps: randomStepsForRound(mission, seed, nodes, durationMs),
   }
   const text = encodePlan(plan)
-  const read = parsePlan(text, { mission, nodes })
+  const read = parsePlan(missions, text, { mission, nodes })
   if (!read.ok)
     throw new UsageError(`This random plan is too long for a file: ${formatPlanError(read.error)} Use fewer minutes.`)
   return { lines: [text.trimEnd()], status: 0 }

@@ -4,7 +4,7 @@ import { verifiedResultOf, verifyCodeInSteps } from '#shared/lesson/homework/che
 import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { missionOf } from '#shared/recording/replay.ts'
+import { missionOf } from '#shared/missions/index.ts'
 import { startThreadCpuTimer } from '../../infra/thread-cpu.ts'
 
 export interface ReplayJob {

@@ -56,7 +56,7 @@ export function variationsOf(
  * from there, because the students' later presses would be mistakes that they never made in a round that has diverged.
  */
 export function* failingFuturesInSteps(mission: Mission, recording: Recording, move: FactOf<'acted'>): Search {
-  const replaying = replayIncrementally(recording)
+  const replaying = replayIncrementally(mission, recording)
   let step = replaying.next()
   for (; step.done !== true; step = replaying.next()) yield null
   const atMs = move.atMs + 1

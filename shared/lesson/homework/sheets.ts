@@ -17,7 +17,7 @@ export function* createBlankSheetsInSteps(
 ): Generator<unknown, SheetWork[], void> {
   if (exercise.sheets.length === 0) return []
   const { header } = recording
-  const { facts } = yield* replayIncrementally(recording)
+  const { facts } = yield* replayIncrementally(mission, recording)
   const round = { header, mission: mission, facts, node: header.nodes[studentSeatOf(mission)] ?? '' }
   return exercise.sheets.filter(isSheetId).map(id => createSheetWork(id, round))
 }

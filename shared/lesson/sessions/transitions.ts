@@ -10,7 +10,6 @@ import type { Cue, CuePosition, RunningSession, SessionPlan } from '../../classr
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/slides.ts'
 import type { Slide } from '../../classroom/session/slides.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
-import { missions } from '../../missions/index.ts'
 import {
   cueAt,
   isSameCue,
@@ -29,9 +28,12 @@ import { faultPlanFor } from './round-faults.ts'
 import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
 import type { ServerError } from '../../wire/errors.ts'
 import { fitClusterSize } from '../../classroom/cluster-size.ts'
+import { findMission } from '../../sim/model/missions-by-id.ts'
+import type { MissionsById } from '../../sim/model/missions-by-id.ts'
 
 /** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
 export interface SessionContext {
+  missions: MissionsById
   connected: readonly string[]
   nowMs: number
 }
@@ -68,9 +70,9 @@ export function blankProjector(record: ClassRecord, isOn: boolean, nowMs: number
  */
 export function beginSession(record: ClassRecord, plan: SessionPlan | null, context: SessionContext): ClassChange {
   const { session: _before, ...rest } = record
-  const { nowMs } = context
+  const { missions, nowMs } = context
   if (plan === null) return showSlide(rest, null, nowMs)
-  const error = findUnknownIdInPlan(plan) === null ? validateRounds(record, plan) : UNKNOWN_ID
+  const error = findUnknownIdInPlan(plan) === null ? validateRounds(missions, record, plan) : UNKNOWN_ID
   if (error !== null) return rejectChange(error)
   const firstRound = cuePositionsOf(plan).find(at => {
     const cue = roundCueAt(plan, at)
@@ -83,12 +85,19 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, cont
     ...rest,
     session: { plan, at: position, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen: lastSynced },
   }
-  return record.phase === 'round' ? acceptChange(syncSession(started, nowMs)) : goToCue(started, position, context)
+  return record.phase === 'round'
+    ? acceptChange(syncSession(missions, started, nowMs))
+    : goToCue(started, position, context)
 }
 
 /** Returns the cluster size for a round: the class's current size, or the closest one that the round allows. */
-function clusterSizeFor({ setup }: ClassRecord, missionId: string, position: string | undefined): number {
-  const mission = Object.hasOwn(missions, missionId) ? missions[missionId] : undefined
+function clusterSizeFor(
+  missions: MissionsById,
+  { setup }: ClassRecord,
+  missionId: string,
+  position: string | undefined,
+): number {
+  const mission = findMission(missions, missionId)
   return mission === undefined ? setup.clusterSize : fitClusterSize(mission, position, setup.clusterSize)
 }
 
@@ -97,13 +106,18 @@ function clusterSizeFor({ setup }: ClassRecord, missionId: string, position: str
  * it.
  */
 function validateRounds(
+  missions: MissionsById,
   record: ClassRecord,
   { mission: { faults, ...mission }, steps }: SessionPlan,
 ): ServerError | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
-    const clusterSize = clusterSizeFor(record, mission.missionId, position)
-    const configured = configureRound({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
+    const clusterSize = clusterSizeFor(missions, record, mission.missionId, position)
+    const configured = configureRound(
+      missions,
+      { ...record, phase: 'lobby' },
+      { ...mission, clusterSize, minutes, position },
+    )
     if (!configured.ok) return configured.reason
   }
   return faults === 'leader-paused' && missions[mission.missionId]?.faults.leaderTracker === undefined
@@ -118,7 +132,11 @@ const movedTo = (running: RunningSession, position: CuePosition, nowMs: number):
 })
 
 /** Moves to a cue between rounds and performs it: shows its slide, or sets up its round and starts the briefing. */
-export function goToCue(record: ClassRecord, position: CuePosition, { connected, nowMs }: SessionContext): ClassChange {
+export function goToCue(
+  record: ClassRecord,
+  position: CuePosition,
+  { missions, connected, nowMs }: SessionContext,
+): ClassChange {
   if (record.session === undefined) return rejectChange(NO_SESSION)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   const session = movedTo(record.session, position, nowMs)
@@ -132,7 +150,7 @@ export function goToCue(record: ClassRecord, position: CuePosition, { connected,
       ? wasPlayed(session, position)
       : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
   return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
-    ? briefRound(moved, session, round, connected)
+    ? briefRound(missions, moved, session, round, connected)
     : showSlide(moved, slideOf(session, cue), nowMs)
 }
 
@@ -165,6 +183,7 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
  * are unchanged.
  */
 function briefRound(
+  missions: MissionsById,
   record: ClassRecord,
   running: RunningSession,
   cuePosition: CuePosition | undefined,
@@ -175,10 +194,10 @@ function briefRound(
   const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
   const minutes = isShort ? shortenedCueMinutes(cue) : (cue?.minutes ?? ROUND_MINUTES_DEFAULT)
   const startPosition = cue?.position
-  const clusterSize = clusterSizeFor(record, mission.missionId, startPosition)
+  const clusterSize = clusterSizeFor(missions, record, mission.missionId, startPosition)
   const { chosen, missionId } = record.setup
   const isSameSetup = missionId === mission.missionId && clusterSize === record.setup.clusterSize
-  const configured = configureRound(record, {
+  const configured = configureRound(missions, record, {
     ...mission,
     clusterSize,
     minutes,
@@ -195,7 +214,7 @@ function briefRound(
     planned.record.clusters[0]?.seats.length === clusterSize &&
     startPosition === record.setup.position
     ? showSlide({ ...planned.record, phase: 'briefing' }, null, 0)
-    : startBriefing(planned.record, connected)
+    : startBriefing(missions, planned.record, connected)
 }
 
 /** Shortens a step as its plan specifies, or undoes that. The current slide is updated immediately. */
@@ -219,7 +238,7 @@ export function shortenStep(record: ClassRecord, step: number, isOn: boolean, co
  * following result slide is shown. After a practice round, any following cue is. Returns the same record if nothing
  * changed.
  */
-export function syncSession(record: ClassRecord, nowMs: number): ClassRecord {
+export function syncSession(missions: MissionsById, record: ClassRecord, nowMs: number): ClassRecord {
   const { session, round } = record
   const isPlaying = record.phase === 'round'
   if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
@@ -242,6 +261,6 @@ export function syncSession(record: ClassRecord, nowMs: number): ClassRecord {
   if (last === undefined || !isSameCue(last, running.at) || next === undefined) return synced
   if (cueAt(running.plan, next)?.kind !== 'result' && !isPracticeRound(record, round)) return synced
   const seated = record.clusters.flatMap(({ seats }) => seats.filter(student => student !== null))
-  const advanced = goToCue(synced, next, { connected: seated, nowMs })
+  const advanced = goToCue(synced, next, { missions, connected: seated, nowMs })
   return advanced.ok ? advanced.record : synced
 }

@@ -3,10 +3,11 @@ import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import { replayFromCache, parseCachedFacts } from '../../recording/cached-facts.ts'
-import { isVerified, missionOf, parseRecording, replay, compareVersion } from '../../recording/replay.ts'
+import { isVerified, parseRecording, replay, compareVersion } from '../../recording/replay.ts'
 import type { ReplayResult } from '../../recording/replay.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 
 /** What the table of results over the school term needs from one recording: about 600 bytes, with no names. */
 export interface RoundMetrics {
@@ -26,12 +27,12 @@ interface SeatMetrics {
 }
 
 /** Parses and replays a recording. Returns null unless this version reproduces it exactly. */
-function replayFromText(text: string): ReplayResult | null {
-  const parsed = parseRecording(text)
+function replayFromText(mission: Mission, text: string): ReplayResult | null {
+  const parsed = parseRecording({ [mission.id]: mission }, text)
   if (!parsed.ok || parsed.damage !== null) return null
-  const isSameVersion = compareVersion(parsed.recording.header) === 'same'
+  const isSameVersion = compareVersion(mission, parsed.recording.header) === 'same'
   try {
-    const replayed = replay(parsed.recording)
+    const replayed = replay(mission, parsed.recording)
     return replayed.damage === null && (isSameVersion ? replayed.digestOk : isVerified(replayed)) ? replayed : null
   } catch (error) {
     // This version may be unable to interpret another version's inputs.
@@ -41,11 +42,11 @@ function replayFromText(text: string): ReplayResult | null {
 }
 
 /** Reconstructs a round from the server's cached facts. Returns null unless they match the recording's digests. */
-function replayFromCachedFacts(text: string, cachedFacts: string): ReplayResult | null {
-  const parsed = parseRecording(text)
+function replayFromCachedFacts(mission: Mission, text: string, cachedFacts: string): ReplayResult | null {
+  const parsed = parseRecording({ [mission.id]: mission }, text)
   const facts = parsed.ok ? parseCachedFacts(cachedFacts, parsed.recording.header) : null
   if (!parsed.ok || facts === null) return null
-  const cached = replayFromCache(parsed.recording, parsed.damage, facts)
+  const cached = replayFromCache(mission, parsed.recording, parsed.damage, facts)
   return cached.digestOk ? cached : null
 }
 
@@ -66,12 +67,12 @@ function playedMs({ recording, facts, endMs }: ReplayResult, seat: number): SimM
  * Computes the metrics of a recording from its text. Returns null if it is damaged or its mission has changed since. In
  * that case, call again with the server's `cachedFacts`, which yield only the time played.
  */
-export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMetrics | null {
-  const round = cachedFacts === undefined ? replayFromText(text) : replayFromCachedFacts(text, cachedFacts)
+export function computeRoundMetrics(mission: Mission, text: string, cachedFacts?: string): RoundMetrics | null {
+  const round =
+    cachedFacts === undefined ? replayFromText(mission, text) : replayFromCachedFacts(mission, text, cachedFacts)
   if (round === null) return null
   const { recording, endMs } = round
   const { header } = recording
-  const mission = missionOf(header)
   const watcher = round.fromCache ? null : runToCompletion(computeResultInSteps(recording, mission, endMs))
   const quality = watcher?.quality.result() ?? []
   return {

@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
+import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { drawPartition, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
@@ -170,7 +171,7 @@ describe.skipIf(isMissing('chromium'))('fault injection in the instructor view',
     expect(download.suggestedFilename()).toMatch(/^distributed-systems-round-1-heron\.plan\.json$/)
     const file = join(app.folder, download.suggestedFilename())
     await download.saveAs(file)
-    const read = parsePlan(readFileSync(file, 'utf8'))
+    const read = parsePlan(missions, readFileSync(file, 'utf8'))
     expect(read).toMatchObject({
       ok: true,
       plan: { missionId: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },

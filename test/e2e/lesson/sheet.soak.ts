@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { missionOf } from '#shared/recording/replay.ts'
+import { missionOf } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { expectOk, joinAt } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/debrief/students.ts'

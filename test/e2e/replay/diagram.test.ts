@@ -9,13 +9,13 @@ import { defaultRange, pageToPosition, fullRange, clampRange, zoomRange } from '
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { isMissing } from '../../needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { findLayoutProblems } from '../../shots/layout-problems.ts'
 import { setUpApp } from '../browser.ts'
+import { replay } from '../../recordings.ts'
 
 const round = runToCompletion(
   buildReplayRound(

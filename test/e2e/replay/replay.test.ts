@@ -10,7 +10,6 @@ import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isMissing } from '../../needs.ts'
@@ -20,6 +19,7 @@ import { memoryStore } from '../../server/store/memory.ts'
 import { LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { fileStem } from '#client/link/storage/document-name.ts'
 import { BUILT_PROGRAM } from '../../tools/built-program.ts'
+import { replay } from '../../recordings.ts'
 
 /** Tests the replay page in a real browser, with recordings from a real server and from local files. */
 

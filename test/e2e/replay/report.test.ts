@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { formatMoves } from '#shared/describe/results.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
@@ -21,6 +20,7 @@ import { sampleCases } from '../../sample-sizes.ts'
 import { openDetails, waitForDebrief } from '../student/steps.ts'
 import { hideAdvanced, showClassActions, showDrawerSection } from '../instructor/steps.ts'
 import { endRound, showSection } from '../instructor/round-steps.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const texts = encodeClassRecordings()
 function reportOn(id: string): Report {

@@ -7,13 +7,13 @@ import { NO_FUTURES, countFuture, createFutureRunner } from '#shared/fork/future
 import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../needs.ts'
 import { play } from '../../shared/analysis/scripted-students.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { sampleCases } from '../../sample-sizes.ts'
+import { replay } from '../../recordings.ts'
 
 const election = missions['election']!
 /**

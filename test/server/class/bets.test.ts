@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
@@ -8,6 +7,7 @@ import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames } from '../harness/frames.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 let server: TestServer
 beforeAll(startRecordingFrames)

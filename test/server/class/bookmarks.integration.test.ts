@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { BOOKMARKS_MAX } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 let server: TestServer
 beforeAll(async () => {

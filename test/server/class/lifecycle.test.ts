@@ -1,5 +1,4 @@
 import { parseCachedFacts } from '#shared/recording/cached-facts.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { decodeRecording } from '#shared/recording/format.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -14,6 +13,7 @@ import {
   textOf,
 } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 let server: TestServer
 beforeAll(async () => {

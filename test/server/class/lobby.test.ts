@@ -6,7 +6,7 @@ import { writeLobby } from '#server/class/lobby.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, firstMission } from '#shared/missions/index.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { createTestSession } from '../harness/session.ts'
@@ -17,7 +17,10 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
   const lobby = new Lobby()
   const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
   const connectedIds = new Set<string>()
-  const record = { ...createClassRecord('Title', { coInstructorHash: '', projectorHash: '' }), phase: 'round' }
+  const record = {
+    ...createClassRecord(firstMission, 'Title', { coInstructorHash: '', projectorHash: '' }),
+    phase: 'round',
+  }
   const elapsedAfter = (elapsedMs: number, isRead = false): number => {
     round.elapsedMs = elapsedMs
     writeLobby(

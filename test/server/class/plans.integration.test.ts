@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
 import { createTestClass, expectOk, factsOf, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { Reply, TestServer } from '../harness/classroom.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const registry = missions as { [id: string]: Mission }
 let server: TestServer

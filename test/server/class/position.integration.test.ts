@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { startedFaults, endedFaultIds, waitForSimTime, refusedWith } from '../harness/chaos.ts'
 import { createTestClass, expectOk, joinAt, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
 const programs = new ServerProcesses(folder)

@@ -8,6 +8,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
+import { missions } from '#shared/missions/index.ts'
 
 let folder = ''
 beforeAll(() => {
@@ -106,7 +107,7 @@ describe('netsplit plan', () => {
   test("writes a seed's random plan, which gives the same run as random faults with that seed", async () => {
     const written = await netsplit(['plan', '--random', '7'])
     expect(written.status).toBe(0)
-    expect(parsePlan(written.out)).toMatchObject({
+    expect(parsePlan(missions, written.out)).toMatchObject({
       ok: true,
       plan: { title: 'Random faults 7', missionId: 'election', seed: 7 },
     })

@@ -8,6 +8,7 @@ import { hashSecret } from '#server/infra/secrets.ts'
 import type { Page } from '#server/round/page.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
+import { firstMission } from '#shared/missions/index.ts'
 import { memoryStore } from '../store/memory.ts'
 import { textOf } from './classroom.ts'
 
@@ -21,7 +22,7 @@ export async function createTestSession(
   overrides: Partial<ClassSessionOptions & { store: Store }> = {},
 ): Promise<ClassSession> {
   const store = overrides.store ?? memoryStore()
-  const record = createClassRecord('Thursday group')
+  const record = createClassRecord(firstMission, 'Thursday group')
   const { ownerEpoch } = await store.createClass({
     classId: CODE,
     createdAtMs: 1,

@@ -4,6 +4,7 @@ import { hashSecret } from '#server/infra/secrets.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
+import { firstMission } from '#shared/missions/index.ts'
 import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import {
@@ -40,7 +41,7 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
   })
   const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
   const info = metadataFor(
-    { stored, record: createClassRecord('A class'), round },
+    { stored, record: createClassRecord(firstMission, 'A class'), round },
     { role: 'instructor', rank: 'primary', coInstructorKey: '' },
   )
   expect(info.clusters).toEqual([

@@ -4,7 +4,6 @@ import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { hashSecret } from '#server/infra/secrets.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { ClassRetention, RetentionOption } from '#shared/wire/retention.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { createTestClass, expectOk, openClassAt, startTestServer, startRound, until } from '../harness/classroom.ts'
@@ -12,6 +11,7 @@ import type { TestServer } from '../harness/classroom.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/played-class.ts'
 import type { HttpResult, PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 /** Tests the retention of a class, and the deletion of a class or its names. */
 

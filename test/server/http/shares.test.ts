@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashSecret } from '#server/infra/secrets.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { SHARE_DAYS_MAX, SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { createTestClass, expectOk, startTestServer, startRound } from '../harness/classroom.ts'
@@ -15,6 +14,7 @@ import {
 } from '../harness/played-class.ts'
 import type { PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const DAY_MS = 86_400_000
 const store = memoryStore()

@@ -7,10 +7,10 @@ import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until, textOf } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 let folder: string
 let programs: ServerProcesses

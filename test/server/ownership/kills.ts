@@ -1,10 +1,10 @@
 import { performance } from 'node:perf_hooks'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
 import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import type { ServerProcesses } from '../harness/server-process.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 /**
  * Runs a class while its server is killed repeatedly. Students click continuously, rounds end and start, faults are

@@ -1,6 +1,5 @@
 import { performance } from 'node:perf_hooks'
 import { inputsOf } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { LoadBalancer } from '../harness/load-balancer.ts'
 import { expectOk, retryUntilAdmitted, joinAt, openClassAt } from '../harness/classroom.ts'
@@ -9,6 +8,7 @@ import { Clicker } from './kills.ts'
 import { checkOwnership } from './one-holder.ts'
 import type { Ownership } from './one-holder.ts'
 import type { ServerProcess, ServerProcesses } from '../harness/server-process.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 /**
  * Runs classes on two servers that share a database and a load balancer. The servers take turns being killed, or

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { replay } from '#shared/recording/replay.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { createTestClass, expectOk, startTestServer, startRound } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 import { parseReplayable } from '../../shared/recording/parse-replayable.ts'
+import { replay } from '../../recordings.ts'
 
 test('an unfinished round can be replayed once its class is closed for its age', async () => {
   const store = { ...memoryStore(), async close() {} }

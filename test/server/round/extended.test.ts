@@ -11,12 +11,12 @@ import { encodeRecording, inputsOf, plannedDurationMs, REPLAY_FACTS_MAX } from '
 import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const mission = missions['quorum-store'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])

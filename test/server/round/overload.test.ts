@@ -5,8 +5,8 @@ import { Cluster } from '#server/round/cluster/cluster.ts'
 import { InstructorFeed } from '#server/round/instructor-feed.ts'
 import type { Page } from '#server/round/page.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
+import { missionOf } from '#shared/missions/index.ts'
 
 const DURATION_MS = 300_000
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { unpackFacts } from '#shared/recording/packed-facts.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 let server: TestServer
 beforeAll(async () => {

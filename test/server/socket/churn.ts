@@ -1,10 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { inputsOf } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { expectOk, joinAt, openClassAt } from '../harness/classroom.ts'
 import { Laptops, LEAVE_MODES } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
 import type { ServerProcesses } from '../harness/server-process.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 /** Runs a class in which students continually disconnect and return while the others play. */
 

@@ -5,12 +5,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { connectToRoom } from '#client/link/room/connection.ts'
 import type { RoomConnection } from '#client/link/room/connection.ts'
 import { createDialer } from '#client/link/room/join-room.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { expectOk, joinAt, openClassAt, startTestServer, startRound, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { Laptops } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 /**
  * Tests reconnecting with the browser's connection code (`client/link`), real sockets, and laptops suspended by a

@@ -11,7 +11,6 @@ import { openSqliteStore } from '#server/store/sqlite.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
-import { parseRecording } from '#shared/recording/replay.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
 import {
   upgradeClassRecord,
@@ -20,6 +19,8 @@ import {
   upgradeSheetWork,
 } from '#shared/sim/model/stored-names.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
+import { missions, missionOf } from '#shared/missions/index.ts'
+import { recordedMissionId } from '#shared/recording/format.ts'
 import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import {
   CODE,
@@ -38,6 +39,7 @@ import {
   worksheets,
 } from './schema-6.ts'
 import { netsplit } from '../cli/run.ts'
+import { parseRecording } from '../../recordings.ts'
 
 const simVersions = { recorded: 6, current: SIM_VERSION }
 
@@ -110,13 +112,14 @@ describe('a recording of simulation version 6', () => {
   })
 
   test('has no metrics for the term table, even with cached facts', () => {
-    expect([computeRoundMetrics(text), computeRoundMetrics(text, '[]')]).toEqual([null, null])
+    const mission = missionOf({ missionId: recordedMissionId(text) })
+    expect([computeRoundMetrics(mission, text), computeRoundMetrics(mission, text, '[]')]).toEqual([null, null])
   })
 })
 
 describe('files and browser storage with the previous names', () => {
   test('upgrades a fault plan', () => {
-    expect(parsePlan(JSON.stringify(oldPlan))).toEqual({ ok: true, plan: newPlan })
+    expect(parsePlan(missions, JSON.stringify(oldPlan))).toEqual({ ok: true, plan: newPlan })
   })
 
   test('upgrades a session plan', () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { hashSecret, newSeatToken } from '#server/infra/secrets.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
+import { firstMission } from '#shared/missions/index.ts'
 import { startTestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -10,7 +11,10 @@ import { ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const DAY_MS = 86_400_000
 const { id, token } = newSeatToken()
-const body = { ...createClassRecord('Term'), students: [{ id, name: 'Ada', tokenHash: hashSecret(token) }] }
+const body = {
+  ...createClassRecord(firstMission, 'Term'),
+  students: [{ id, name: 'Ada', tokenHash: hashSecret(token) }],
+}
 const aClass = (classId: string, createdAtMs: number) => ({
   classId,
   createdAtMs,

@@ -3,7 +3,6 @@ import { countMoves, qualitySummaryForSeat } from '#shared/analysis/decisions/de
 import type { SeatDecisionQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import { DECISION_TIMEOUT_MS } from '#shared/analysis/decisions/offers.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -12,6 +11,7 @@ import type { PlayOptions } from './scripted-students.ts'
 import { fastSample, sampleCases } from '../../sample-sizes.ts'
 import { sampledMissions } from '../../missions.ts'
 import { computeDecisionQuality } from './decisions.ts'
+import { replay } from '../../recordings.ts'
 
 const SEEDS = sampleCases([1, 3, 2, 4, 5, 6], 2)
 const testedMissions = Object.entries(sampledMissions)

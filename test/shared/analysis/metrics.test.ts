@@ -12,7 +12,6 @@ import {
   WINDOW_BUCKETS,
 } from '#shared/analysis/metrics.ts'
 import type { MetricsState } from '#shared/analysis/metrics.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -21,6 +20,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/sim/model/histogram.ts'
 import { fastSample } from '../../sample-sizes.ts'
+import { replay } from '../../recordings.ts'
 
 const mission = missions['election']!
 

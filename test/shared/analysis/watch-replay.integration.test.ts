@@ -3,9 +3,9 @@ import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import { missionOf } from '#shared/missions/index.ts'
 
 /** Returns the facts that a watcher sees until `endMs`, if the nodes take turns to start elections at `timesMs`. */
 function watchElections(timesMs: number[], endMs: number): Fact[] {

@@ -4,6 +4,7 @@ import { resolveSelectors } from '#shared/chaos/selectors.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { oneWay } from '#shared/faults/network/one-way.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
+import { missions } from '#shared/missions/index.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
 const list = (value: unknown): string[] => value as string[]
@@ -40,7 +41,8 @@ test('resolves a role selector to its nodes, and accepts it only in a mission wi
   })
   const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }]
   const fits = (missionId: string): boolean =>
-    parsePlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps })).ok
+    parsePlan(missions, JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps }))
+      .ok
   expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
 })
 

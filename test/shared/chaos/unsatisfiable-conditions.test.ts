@@ -11,7 +11,7 @@ test('rejects a plan with a condition that can never hold in its round', () => {
   const errorFor = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
     const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Waits', missionId: null, seed: 1, steps }
-    const error = validatePlan(plan, { mission: missions[id] as Mission, position })
+    const error = validatePlan(missions, plan, { mission: missions[id] as Mission, position })
     return error && formatPlanError(error)
   }
   const repaired = { kind: 'reached', milestone: 'logs-repaired' } as const

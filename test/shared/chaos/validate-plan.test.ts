@@ -51,7 +51,7 @@ const plan: FaultPlan = {
 }
 
 const errorTextOf = (value: unknown, target = {}): string => {
-  const result = parsePlan(value, target)
+  const result = parsePlan(missions, value, target)
   return result.ok ? 'it was taken' : formatPlanError(result.error)
 }
 
@@ -128,7 +128,7 @@ describe('plan files', () => {
     let accepted = 0
     fc.assert(
       fc.property(plans, item => {
-        const result = parsePlan(encodePlan(item), { mission: lenient })
+        const result = parsePlan(missions, encodePlan(item), { mission: lenient })
         // Random nodes may form invalid parameters. An accepted plan must round-trip unchanged.
         expect(result.ok ? 'steps[0].params' : formatPlanError(result.error)).toMatch(/^steps\[\d\]\.params/)
         if (!result.ok) return
@@ -152,7 +152,7 @@ describe('plan files', () => {
               .toReversed()
               .map(([name, item]) => [name, reverseKeys(item)]),
           )
-    const result = parsePlan(JSON.stringify(reverseKeys(plan)))
+    const result = parsePlan(missions, JSON.stringify(reverseKeys(plan)))
     expect(result).toEqual({ ok: true, plan })
     expect(result.ok && encodePlan(result.plan)).toBe(encodePlan(plan))
     expect(encodePlan(plan).split('\n')).toHaveLength(12)
@@ -161,7 +161,9 @@ describe('plan files', () => {
   test('accept the default and random plans of every mission', () => {
     for (const [id, mission] of Object.entries(missions)) {
       for (let nodes = mission.setup.nodes.min; nodes <= mission.setup.nodes.max; nodes++) {
-        expect(validatePlan({ ...plan, missionId: id, steps: mission.faults.plan }, { mission, nodes })).toBeNull()
+        expect(
+          validatePlan(missions, { ...plan, missionId: id, steps: mission.faults.plan }, { mission, nodes }),
+        ).toBeNull()
         for (const seed of fastSample(seedsUpTo(40), 3))
           expect(
             errorTextOf(
@@ -444,7 +446,7 @@ describe('plan errors name the offending path', () => {
     ['a list as long as a page', step({ params: { side: Array.from({ length: 99 }, () => 'A') } }), ''],
   ]
   const errors = [...cases, ...more].flatMap(([, value]) => {
-    const result = parsePlan(typeof value === 'string' ? value : JSON.stringify(value))
+    const result = parsePlan(missions, typeof value === 'string' ? value : JSON.stringify(value))
     return result.ok ? [] : [result.error]
   })
   const otherErrors: readonly PlanError[] = [
@@ -570,7 +572,7 @@ describe('parsing corrupted plans', () => {
           } catch {
             return
           }
-          const result = parsePlan(damaged)
+          const result = parsePlan(missions, damaged)
           if (result.ok) return
           refused++
           const errorText = formatPlanError(result.error)
@@ -591,14 +593,14 @@ describe('parsing corrupted plans', () => {
     const text = encodePlan(plan)
     fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, deleteCount, inserted) => {
-        const result = parsePlan(text.slice(0, at) + inserted + text.slice(at + deleteCount))
+        const result = parsePlan(missions, text.slice(0, at) + inserted + text.slice(at + deleteCount))
         expect(result.ok ? '.' : formatPlanError(result.error)).toMatch(/\.$/)
       }),
       propertyRuns({ test: 2_000, soak: 20_000 }),
     )
     fc.assert(
       fc.property(fc.anything(), value => {
-        expect(parsePlan(value).ok).toBe(false)
+        expect(parsePlan(missions, value).ok).toBe(false)
       }),
       propertyRuns({ test: 1_000, soak: 10_000 }),
     )
@@ -615,7 +617,9 @@ test.each([
     for (let n = 0; n < fieldCount; n++)
       Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ result: ++reads }) })
     const wrong = Array.from({ length: stepCount }, () => ({ ...partitionStep, params }))
-    expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', missionId: null, seed: null, steps: wrong }).ok).toBe(false)
+    expect(
+      parsePlan(missions, { format: PLAN_FORMAT, title: 'Wrong', missionId: null, seed: null, steps: wrong }).ok,
+    ).toBe(false)
     return reads
   }
   expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))

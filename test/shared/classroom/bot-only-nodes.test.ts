@@ -5,7 +5,7 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { findFreeSeat } from '#shared/classroom/seats.ts'
 import { joinClass } from '#shared/classroom/students.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, firstMission, missionOf } from '#shared/missions/index.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'
 import { validateSettings } from '#shared/sim/create-world.ts'
 import { fail } from '#shared/sim/model/assert.ts'
@@ -17,10 +17,10 @@ const unwrap = (change: ClassChange): ClassRecord => (change.ok ? change.record 
 function startFullCluster(): ClassRecord {
   const students = ['s1', 's2', 's3', 's4', 's5']
   const setup = { missionId: truetime.id, level: 'L2', clusterSize: 5 } as const
-  const configured = unwrap(configureRound(createClassRecord('A class'), setup))
+  const configured = unwrap(configureRound(missions, createClassRecord(firstMission, 'A class'), setup))
   const joined = students.reduce((record, id) => unwrap(joinClass(record, id, id, 'hash')), configured)
-  const briefed = unwrap(startBriefing(joined, students))
-  return unwrap(startRound(briefed, [{ recordingId: 'r', seed: 1 }], false, new Set(students)))
+  const briefed = unwrap(startBriefing(missions, joined, students))
+  return unwrap(startRound(missions, briefed, [{ recordingId: 'r', seed: 1 }], false, new Set(students)))
 }
 
 describe('a mission with two bot-only nodes', () => {
@@ -46,6 +46,6 @@ describe('a mission with two bot-only nodes', () => {
 
   test('refuses a recording in which a student takes one over', () => {
     const input = { kind: 'seat', atMs: 0, seat: 6, playedBy: 'student' }
-    expect(createEntryValidator(header)({ t: 'input', input })).toContain('only the first 5 nodes')
+    expect(createEntryValidator(missionOf(header), header)({ t: 'input', input })).toContain('only the first 5 nodes')
   })
 })

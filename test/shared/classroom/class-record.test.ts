@@ -17,7 +17,7 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, firstMission } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
@@ -31,7 +31,11 @@ const unwrap = (change: ClassChange): ClassRecord => {
 const rejectionOf = (change: ClassChange): string => (change.ok ? '' : formatServerReason(change.reason))
 const createClass = (students: number, size = 5): ClassRecord => {
   let record = unwrap(
-    configureRound(createClassRecord('A class'), { missionId: 'election', level: 'L1', clusterSize: size }),
+    configureRound(missions, createClassRecord(firstMission, 'A class'), {
+      missionId: 'election',
+      level: 'L1',
+      clusterSize: size,
+    }),
   )
   for (let n = 0; n < students; n++) record = unwrap(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
   return record
@@ -85,12 +89,12 @@ describe('ClassRecord', () => {
         fc.array(fc.integer({ min: 0, max: 39 }), { maxLength: 20 }),
         fc.integer({ min: 0, max: 10 }),
         (count, size, leaving, joining) => {
-          let record = unwrap(startBriefing(createClass(count, size), ids(createClass(count, size))))
-          record = unwrap(startDebrief(unwrap(startRound(record, recordingsFor(record), false, new Set()))))
+          let record = unwrap(startBriefing(missions, createClass(count, size), ids(createClass(count, size))))
+          record = unwrap(startDebrief(unwrap(startRound(missions, record, recordingsFor(record), false, new Set()))))
           const before = record
           for (let n = 0; n < joining; n++) record = unwrap(joinClass(record, `late${n}`, 'Late', 'hash'))
           const connected = ids(record).filter(id => !leaving.includes(Number(id.slice(1))))
-          const next = unwrap(startBriefing(record, connected))
+          const next = unwrap(startBriefing(missions, record, connected))
           for (const id of connected) {
             const location = seatOf(next, id)
             expect(location).not.toBeNull()
@@ -105,8 +109,8 @@ describe('ClassRecord', () => {
   })
 
   test("gives a latecomer a bot's seat in the cluster with the fewest students", () => {
-    let record = unwrap(startBriefing(createClass(5, 3), ['s0', 's1', 's2', 's3', 's4']))
-    record = unwrap(startRound(record, recordingsFor(record), true, new Set(['s0'])))
+    let record = unwrap(startBriefing(missions, createClass(5, 3), ['s0', 's1', 's2', 's3', 's4']))
+    record = unwrap(startRound(missions, record, recordingsFor(record), true, new Set(['s0'])))
     expect(findFreeSeat(record)).toEqual({ cluster: 1, seat: 2 })
     record = unwrap(joinClass(record, 'late', 'Late', 'hash'))
     expect(seatOf(record, 'late')).toEqual({ cluster: 1, seat: 2 })
@@ -119,13 +123,16 @@ describe('ClassRecord', () => {
 
   test('allows only valid phase transitions', () => {
     const lobby = createClass(3)
-    expect(rejectionOf(startRound(lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
+    expect(rejectionOf(startRound(missions, lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
     expect(rejectionOf(startDebrief(lobby))).toBe('No round is being played.')
-    const briefing = unwrap(startBriefing(lobby, ids(lobby)))
-    expect(rejectionOf(startBriefing(briefing, []))).toMatch(/after the lobby or a debrief/)
-    expect(unwrap(configureRound(briefing, lobby.setup))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
-    const round = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set(['s0'])))
-    expect(rejectionOf(configureRound(round, lobby.setup))).toMatch(/between rounds/)
+    const briefing = unwrap(startBriefing(missions, lobby, ids(lobby)))
+    expect(rejectionOf(startBriefing(missions, briefing, []))).toMatch(/after the lobby or a debrief/)
+    expect(unwrap(configureRound(missions, briefing, lobby.setup))).toMatchObject({
+      phase: 'lobby',
+      clusters: briefing.clusters,
+    })
+    const round = unwrap(startRound(missions, briefing, recordingsFor(briefing), true, new Set(['s0'])))
+    expect(rejectionOf(configureRound(missions, round, lobby.setup))).toMatch(/between rounds/)
     expect(round).toMatchObject({
       phase: 'round',
       round: 1,
@@ -138,6 +145,7 @@ describe('ClassRecord', () => {
     expect(
       unwrap(
         startRound(
+          missions,
           { ...briefing, setup: { ...briefing.setup, minutes: 60 } },
           recordingsFor(briefing),
           true,
@@ -157,11 +165,20 @@ describe('ClassRecord', () => {
         for (const minutes of [undefined, 3, 10]) {
           const record = unwrap(
             startBriefing(
-              unwrap(configureRound(createClassRecord('A class'), { missionId, level, clusterSize: 5, minutes })),
+              missions,
+              unwrap(
+                configureRound(missions, createClassRecord(firstMission, 'A class'), {
+                  missionId,
+                  level,
+                  clusterSize: 5,
+                  minutes,
+                }),
+              ),
               [],
             ),
           )
-          const { durationMs = 0 } = unwrap(startRound(record, recordingsFor(record), true, new Set())).playing ?? {}
+          const { durationMs = 0 } =
+            unwrap(startRound(missions, record, recordingsFor(record), true, new Set())).playing ?? {}
           expect([level, durationMs / mission.setup.speed(level)]).toEqual([level, (minutes ?? 5) * 60_000])
         }
       }
@@ -170,7 +187,12 @@ describe('ClassRecord', () => {
 
   test('rejects a round that is too long for its speed, and caps one in an older record', () => {
     const configure = (level: Level, minutes: number) =>
-      configureRound(createClassRecord('A class'), { missionId: 'heartbeat', level, clusterSize: 5, minutes })
+      configureRound(missions, createClassRecord(firstMission, 'A class'), {
+        missionId: 'heartbeat',
+        level,
+        clusterSize: 5,
+        minutes,
+      })
     expect(rejectionOf(configure('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
     expect([
       rejectionOf(configure('L3', 10)),
@@ -179,27 +201,29 @@ describe('ClassRecord', () => {
     ]).toEqual(['', '', ''])
     const old = unwrap(
       startBriefing(
+        missions,
         {
-          ...createClassRecord('A class'),
+          ...createClassRecord(firstMission, 'A class'),
           setup: { missionId: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 },
         },
         [],
       ),
     )
-    expect(unwrap(startRound(old, recordingsFor(old), true, new Set())).playing).toMatchObject({
+    expect(unwrap(startRound(missions, old, recordingsFor(old), true, new Set())).playing).toMatchObject({
       durationMs: ROUND_MS_MAX,
     })
   })
 
   test('stores one answer per student outside a round, until the next briefing', () => {
-    const briefing = unwrap(startBriefing(createClass(3), ['s0', 's1', 's2']))
-    const round = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
+    const briefing = unwrap(startBriefing(missions, createClass(3), ['s0', 's1', 's2']))
+    const round = unwrap(startRound(missions, briefing, recordingsFor(briefing), true, new Set()))
     const over = unwrap(startDebrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
     expect(rejectionOf(openQuestion(unwrap(closeClass(over)), question))).toBe('This class has ended.')
     // Starting a round clears a question from the briefing.
     expect(
-      unwrap(startRound(unwrap(openQuestion(briefing, question)), recordingsFor(briefing), true, new Set())).question,
+      unwrap(startRound(missions, unwrap(openQuestion(briefing, question)), recordingsFor(briefing), true, new Set()))
+        .question,
     ).toBeUndefined()
     // During a round, answers go into the recordings.
     expect(unwrap(openQuestion(round, question)).question).toEqual({ ...question, open: true })
@@ -227,16 +251,16 @@ describe('ClassRecord', () => {
     expect(rejectionOf(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe(
       'This question is closed.',
     )
-    expect(unwrap(startBriefing(closed, ['s0'])).question).toBeUndefined()
+    expect(unwrap(startBriefing(missions, closed, ['s0'])).question).toBeUndefined()
   })
 
   test('rejects invalid settings, names and students with a reason', () => {
     const record = createClass(2)
-    expect(rejectionOf(configureRound(record, { missionId: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
+    expect(rejectionOf(configureRound(missions, record, { missionId: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
       'There is no such mission.',
     )
     for (const clusterSize of [2, 8])
-      expect(rejectionOf(configureRound(record, { missionId: 'election', level: 'L1', clusterSize }))).toBe(
+      expect(rejectionOf(configureRound(missions, record, { missionId: 'election', level: 'L1', clusterSize }))).toBe(
         'A cluster of this mission has 3 to 7 nodes.',
       )
     expect(rejectionOf(renameStudent(record, 's9', 'Ada'))).toBe('That student is not in this class.')
@@ -244,7 +268,7 @@ describe('ClassRecord', () => {
     expect(unwrap(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
     expect(unwrap(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
     expect(rejectionOf(removeStudent(record, 's9'))).toBe('That student is not in this class.')
-    expect(rejectionOf(startBriefing(createClass(40, 3), ids(createClass(40, 3))))).toBe(
+    expect(rejectionOf(startBriefing(missions, createClass(40, 3), ids(createClass(40, 3))))).toBe(
       '40 students do not fit into 12 clusters of 3. Choose larger clusters.',
     )
     expect(rejectionOf(joinClass(createClass(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
@@ -261,19 +285,23 @@ describe('ClassRecord', () => {
   test('validates cluster parameters and passes them to the round', () => {
     const lobby = createClass(3)
     const store = { ...lobby.setup, missionId: 'quorum-store', clusterSize: 5 }
-    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { readQuorum: 6 } }))).toBe(
+    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { readQuorum: 6 } }))).toBe(
       'readQuorum must be a whole number from 1 to 5.',
     )
-    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { lease: 6 } }))).toBe(
+    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { lease: 6 } }))).toBe(
       'quorum-store has no lease to choose.',
     )
-    expect(rejectionOf(configureRound(lobby, { ...store, chosen: { wrongCosts: 9 } }))).toBe(
+    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { wrongCosts: 9 } }))).toBe(
       'quorum-store has no wrongCosts to choose.',
     )
     const briefing = unwrap(
-      startBriefing(unwrap(configureRound(lobby, { ...store, chosen: { readQuorum: 1, writeQuorum: 5 } })), ids(lobby)),
+      startBriefing(
+        missions,
+        unwrap(configureRound(missions, lobby, { ...store, chosen: { readQuorum: 1, writeQuorum: 5 } })),
+        ids(lobby),
+      ),
     )
-    const { playing } = unwrap(startRound(briefing, recordingsFor(briefing), true, new Set()))
+    const { playing } = unwrap(startRound(missions, briefing, recordingsFor(briefing), true, new Set()))
     expect(playing === null ? [] : recordingHeadersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
       { readQuorum: 1, writeQuorum: 5 },
     ])
@@ -282,7 +310,7 @@ describe('ClassRecord', () => {
   test('drops a stored parameter that the mission no longer has, and retains the others', () => {
     const lobby = createClass(3)
     const setup = { ...lobby.setup, missionId: 'quorum-store', chosen: { wrongCosts: 9, readQuorum: 2 } }
-    expect(dropUnknownParameters({ ...lobby, setup }).setup.chosen).toEqual({ readQuorum: 2 })
+    expect(dropUnknownParameters(missions, { ...lobby, setup }).setup.chosen).toEqual({ readQuorum: 2 })
   })
 
   test('sets the fault plan only between rounds, without affecting a started round', () => {
@@ -295,7 +323,13 @@ describe('ClassRecord', () => {
     }
     const chosen = unwrap(setFaultPlan(createClass(3), plan))
     const playing = unwrap(
-      startRound(unwrap(startBriefing(chosen, ids(chosen))), [{ recordingId: 'r', seed: 1 }], true, new Set()),
+      startRound(
+        missions,
+        unwrap(startBriefing(missions, chosen, ids(chosen))),
+        [{ recordingId: 'r', seed: 1 }],
+        true,
+        new Set(),
+      ),
     )
     expect(playing.playing?.plan).toEqual(plan)
     expect([
@@ -306,8 +340,15 @@ describe('ClassRecord', () => {
     expect(after).not.toHaveProperty('plan')
     expect(after.playing?.plan).toEqual(plan)
     expect(
-      unwrap(startRound(unwrap(startBriefing(after, ids(after))), [{ recordingId: 's', seed: 2 }], true, new Set()))
-        .playing,
+      unwrap(
+        startRound(
+          missions,
+          unwrap(startBriefing(missions, after, ids(after))),
+          [{ recordingId: 's', seed: 2 }],
+          true,
+          new Set(),
+        ),
+      ).playing,
     ).not.toHaveProperty('plan')
   })
 })

@@ -3,6 +3,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { previousResults, withResults } from '#shared/classroom/round-results.ts'
+import { firstMission } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../analysis/results.ts'
 
 const setup = { missionId: 'quorum-store', level: 'L2', clusterSize: 5 } as const
@@ -19,10 +20,13 @@ const partitionOf = (node: string, atMs = 60_000): Partial<RoundRecord> => ({
 
 /** Finishes one round for each argument, which says how it differs from the usual round. */
 function afterRounds(...rounds: Partial<RoundRecord>[]): ClassRecord {
-  return rounds.reduce((record: ClassRecord, changes, index) => {
-    const playing = { round: index + 1, setup, durationMs: 60_000, chaos: true, clusters: [], ...changes }
-    return withResults({ ...record, playing }, [{ ...INITIAL_RESULT, name: 'Heron', addedFaultCount: 0 }])
-  }, createClassRecord('Class'))
+  return rounds.reduce(
+    (record: ClassRecord, changes, index) => {
+      const playing = { round: index + 1, setup, durationMs: 60_000, chaos: true, clusters: [], ...changes }
+      return withResults({ ...record, playing }, [{ ...INITIAL_RESULT, name: 'Heron', addedFaultCount: 0 }])
+    },
+    createClassRecord(firstMission, 'Class'),
+  )
 }
 
 describe('previousResults', () => {

@@ -11,6 +11,7 @@ import { moveStudent } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
+import { missions, firstMission } from '#shared/missions/index.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason.code)
@@ -20,12 +21,14 @@ const join = (record: ClassRecord, id: string): ClassRecord => unwrap(joinClass(
 const started = (record: ClassRecord): ClassRecord => {
   const briefed = unwrap(
     startBriefing(
+      missions,
       record,
       record.students.map(({ id }) => id),
     ),
   )
   return unwrap(
     startRound(
+      missions,
       briefed,
       briefed.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index })),
       false,
@@ -38,7 +41,13 @@ const playing = (): ClassRecord =>
   started(
     ['ann', 'bob'].reduce(
       join,
-      unwrap(configureRound(createClassRecord('A class'), { missionId: 'election', level: 'L1', clusterSize: 3 })),
+      unwrap(
+        configureRound(missions, createClassRecord(firstMission, 'A class'), {
+          missionId: 'election',
+          level: 'L1',
+          clusterSize: 3,
+        }),
+      ),
     ),
   )
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
@@ -108,7 +117,13 @@ describe('the single-node role', () => {
   const createClass = (students: string[], clusterSize: number): ClassRecord =>
     students.reduce(
       join,
-      unwrap(configureRound(createClassRecord('A class'), { missionId: 'exactly-once', level: 'L2', clusterSize })),
+      unwrap(
+        configureRound(missions, createClassRecord(firstMission, 'A class'), {
+          missionId: 'exactly-once',
+          level: 'L2',
+          clusterSize,
+        }),
+      ),
     )
 
   /** Returns who plays the bank in each cluster over several rounds. `between` runs after each round. */
@@ -138,7 +153,10 @@ describe('the single-node role', () => {
     const other = (record: ClassRecord): ClassRecord =>
       unwrap(
         configureRound(
-          unwrap(startDebrief(started(unwrap(configureRound(record, { ...record.setup, missionId: 'election' }))))),
+          missions,
+          unwrap(
+            startDebrief(started(unwrap(configureRound(missions, record, { ...record.setup, missionId: 'election' })))),
+          ),
           record.setup,
         ),
       )

@@ -5,6 +5,7 @@ import { seatingOf } from '#shared/classroom/seatings.ts'
 import { mergeStudents, nameInGame, removeStudent, renameStudent, toRoster } from '#shared/classroom/students.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { validTokensOf, withCurrentLink } from '#shared/classroom/tokens.ts'
+import { firstMission } from '#shared/missions/index.ts'
 
 const student = (id: string, fields: Partial<Student> = {}): Student => ({ id, name: id, tokenHash: id, ...fields })
 
@@ -14,7 +15,7 @@ function unwrap(change: ClassChange): ClassRecord {
 }
 
 const record: ClassRecord = {
-  ...createClassRecord('Class'),
+  ...createClassRecord(firstMission, 'Class'),
   students: [
     student('ana', { listKey: 'a1' }),
     student('otter', { claims: 'ana' }),

@@ -12,7 +12,6 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { idleGapsOf, playWithStudents } from './students.ts'
 import { chooseHiddenMisconception } from '#client/solo/hidden-misconception.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -21,6 +20,7 @@ import { watchBotLogs } from '#shared/debrief/bot-logs.ts'
 import { fastSample, sampleCases } from '../../sample-sizes.ts'
 import { sampledMissions, thresholds } from '../../missions.ts'
 import { parseReplayable } from '../recording/parse-replayable.ts'
+import { replay } from '../../recordings.ts'
 
 const heartbeat = missions['heartbeat']!
 const election = missions['election']!

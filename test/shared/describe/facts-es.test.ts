@@ -3,7 +3,6 @@ import { describeFact } from '#shared/describe/facts.ts'
 import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { headlessRoundSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
@@ -11,6 +10,7 @@ import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
 import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
+import { replay } from '../../recordings.ts'
 import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
@@ -142,7 +142,7 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const replayed = replay(recording)
   const factsJson = JSON.stringify(replayed.facts)
   const sentences = replayed.facts.map(fact => enEspanol(fact, own))
-  const badges = createReplayCursor(replayed, own).at(30_000).badges
+  const badges = createReplayCursor({ ...replayed, mission: own }).at(30_000).badges
   expect(
     sentences.filter(
       sentence => sentence.includes('Solo un candidato') || sentence.includes('El puente no puede estar'),

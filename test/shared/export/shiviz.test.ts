@@ -6,7 +6,6 @@ import { VectorClocks } from '#shared/analysis/causality/vector-clocks.ts'
 import { missions } from '#shared/missions/index.ts'
 import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { play } from '../analysis/scripted-students.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -14,6 +13,7 @@ import { logErrors, readLog, readPasted } from './shiviz-reader.ts'
 import type { LogEvent } from './shiviz-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
 import { sampledMissions } from '../../missions.ts'
+import { replay } from '../../recordings.ts'
 
 const election = missions['election'] as Mission
 const textFor = (round: RoundToExport): string => exportText(exportFormats.shiviz.write(round, { key: null }))

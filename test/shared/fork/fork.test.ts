@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { validateFork } from '#shared/fork/change.ts'
 import type { ForkChange } from '#shared/fork/change.ts'
@@ -16,6 +15,7 @@ import type { World } from '#shared/sim/model/world.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { fastSample, sampleSize } from '../../sample-sizes.ts'
 import { sampledMissions } from '../../missions.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 interface Branch {
   result: ForkResult

@@ -9,13 +9,13 @@ import {
 } from '#shared/fork/futures.ts'
 import { forkOriginOf, runFork } from '#shared/fork/run.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { sampleSize, sampleCases } from '../../sample-sizes.ts'
 import { sampledMissions } from '../../missions.ts'
+import { replay } from '../../recordings.ts'
 
 const round = (id: string, rules: string, seed: number): ReplayResult =>
   replay(

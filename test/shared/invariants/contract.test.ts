@@ -6,6 +6,7 @@ import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { missionOf } from '#shared/missions/index.ts'
 import { contractErrors, countDifferingSteps } from './contract.ts'
 import type { Example } from './example.ts'
 import type { RunFacts, RecordedRun, Step } from './scripted-run.ts'
@@ -74,7 +75,11 @@ describe('every shared invariant has a violating example and a near miss', () =>
 
 /** Returns the digest at the end of a recording, and the digest from replaying its encoded inputs. */
 function digestsOf({ mission, recording }: RecordedRun): { recorded: string | undefined; again: string } {
-  const read = decodeRecording(encodeRecording(recording), () => null, createEntryValidator(recording.header))
+  const read = decodeRecording(
+    encodeRecording(recording),
+    () => null,
+    createEntryValidator(missionOf(recording.header), recording.header),
+  )
   if (!read.ok || read.damage !== null) throw new Error(read.ok ? (read.damage ?? '') : read.error)
   const { header, entries } = read.recording
   const sim = startSimulation({ mission, faults }, header.seed, header.settings)

@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
 import { textsIn } from '#text/missions/names'
+import { firstMission } from '#shared/missions/index.ts'
 
 test("the course starts with the lesson's missions, and a new class with the first of them", () => {
   expect(courseEntries.slice(0, 3).map(({ id }) => id)).toEqual(['quorum-store', 'heartbeat', 'logical-clocks'])
-  expect(createClassRecord('A class').setup.missionId).toBe('quorum-store')
+  expect(createClassRecord(firstMission, 'A class').setup.missionId).toBe('quorum-store')
 })
 
 describe.each(courseEntries)('course entry $id', entry => {

@@ -3,14 +3,16 @@ import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { missionOf, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import { missionOf } from '#shared/missions/index.ts'
+import { replay } from '../../recordings.ts'
 
 /** Tests the facts that are cached with a recording for readers of another version. */
 
 const facts: Fact[] = []
+const mission = missionOf({ missionId: 'election' })
 const recording = recordHeadlessRound(
-  missionOf({ missionId: 'election' } as Recording['header']),
+  mission,
   { seed: 7, nodes: 5, durationMs: 240_000, rules: 'eager', chaos: 'default' },
   fact => facts.push(fact),
 )
@@ -22,7 +24,7 @@ const changed = (change: (fact: Fact) => object, index = 500): string =>
 describe("replaying another version's recording from cached facts", () => {
   test('gives the original facts, violations and digest, and sets `fromCache`', () => {
     const parsed = parseCachedFacts(cachedJson, older.header)
-    const cached = replayFromCache(older, null, parsed ?? [])
+    const cached = replayFromCache(mission, older, null, parsed ?? [])
     const replayed = replay(recording)
     expect(cached).toMatchObject({
       version: 'other',
@@ -43,12 +45,12 @@ describe("replaying another version's recording from cached facts", () => {
       changed(fact => ({ because: [...fact.because, 0] })),
       older.header,
     )
-    expect(replayFromCache(older, null, altered ?? [])).toMatchObject({ digestOk: false, divergedAtFact: 0 })
-    expect(replayFromCache(older, null, facts.slice(0, -1)).digestOk).toBe(false)
+    expect(replayFromCache(mission, older, null, altered ?? [])).toMatchObject({ digestOk: false, divergedAtFact: 0 })
+    expect(replayFromCache(mission, older, null, facts.slice(0, -1)).digestOk).toBe(false)
   })
 
   test('derives players and crashes from the facts, without node state', () => {
-    const cursor = createReplayCursor(replayFromCache(older, null, facts))
+    const cursor = createReplayCursor(replayFromCache(mission, older, null, facts))
     const replayed = createReplayCursor(replay(recording))
     const crash = facts.find(fact => fact.kind === 'crashed')
     expect(crash).toBeDefined()

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { recordInputs, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeLine, encodeRecording } from '#shared/recording/format.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
@@ -233,7 +233,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
       { kind: 'end', atMs: 60_000 },
     ])
     const parsed = parseRecording(encodeRecording(round))
-    expect(parsed).toEqual({ ok: true, recording: round, damage: null })
+    expect(parsed).toEqual({ ok: true, mission: election, recording: round, damage: null })
     expect(replay(round)).toMatchObject({ digestOk: true, damage: null, closed: true })
   })
 

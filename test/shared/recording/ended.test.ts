@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, missionOf } from '#shared/missions/index.ts'
 
 test('accepts an action persisted after the `end` input, but not a `closed` entry before it', () => {
   const { header } = recordHeadlessRound(missions['election']!, {
@@ -13,7 +13,7 @@ test('accepts an action persisted after the `end` input, but not a `closed` entr
     level: 'L2',
   })
   const errorsFor = (closedMs: number): (string | null)[] => {
-    const check = createEntryValidator(header)
+    const check = createEntryValidator(missionOf(header), header)
     return [
       { t: 'input', input: { kind: 'end', atMs: 5_000 } },
       { t: 'input', input: { kind: 'act', atMs: 5_008, seat: 0, action: { kind: 'start-election' } } },

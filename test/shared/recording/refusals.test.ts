@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { headlessRoundSettings, recordInputs } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
@@ -12,6 +11,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
 import { sampledMissions } from '../../missions.ts'
+import { replay } from '../../recordings.ts'
 
 /** Tests refused actions in recordings. A student may play in one language and the class replay in another. */
 

@@ -5,10 +5,11 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { RecordingEntry, Recording } from '#shared/recording/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { missionOf, parseRecording, replay, replayIncrementally } from '#shared/recording/replay.ts'
-import { missions } from '#shared/missions/index.ts'
+import { replayIncrementally } from '#shared/recording/replay.ts'
+import { missions, missionOf } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')
@@ -89,7 +90,7 @@ describe('a recording replays to the same facts', () => {
     const { recording } = record({ durationMs: 300_000 })
     let steps = 0
     let before = 0
-    for (const share of replayIncrementally(recording)) {
+    for (const share of replayIncrementally(election, recording)) {
       steps++
       expect(share).toBeGreaterThanOrEqual(before)
       before = share

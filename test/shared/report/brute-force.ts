@@ -1,10 +1,10 @@
 import { faults } from '#shared/faults/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { offsetAt } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { missionOf } from '#shared/missions/index.ts'
 
 /**
  * Slow, simple reference implementations of the report's metrics. Each recomputes its value from scratch after every

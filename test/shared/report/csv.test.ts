@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#shared/report/names.ts'
@@ -14,6 +13,7 @@ import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info
 import { inLanguage } from '../../in-language.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
+import { replay } from '../../recordings.ts'
 
 const mission = missions['election']!
 const report = buildReport(

@@ -3,7 +3,6 @@ import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
-import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { watchLoad } from '#shared/report/load.ts'
 import { buildReport } from '#shared/report/index.ts'
@@ -24,6 +23,7 @@ import {
 } from './brute-force.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { sampledMissions } from '../../missions.ts'
+import { replay } from '../../recordings.ts'
 
 const rounds = Object.keys(sampledMissions).flatMap(id =>
   [

@@ -6,7 +6,6 @@ import { runAndSummarize } from '#server/cli/swarm/tally.ts'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { extractMoves, replayAttemptInSteps, studentSeatOf } from '#shared/lesson/homework/play.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
-import { missionOf, replay } from '#shared/recording/replay.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -15,9 +14,11 @@ import { reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { reportJson } from '#shared/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
+import { missionOf } from '#shared/missions/index.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { netsplit } from '../../server/cli/run.ts'
+import { replay } from '../../recordings.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })
 
@@ -60,7 +61,7 @@ test('a round has the same result live, in its report, on the command line, in t
     causes: named.report.causes,
   })
 
-  expect(computeRoundMetrics(encodeRecording(recording))?.result).toEqual(live)
+  expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)
   const moves = extractMoves(mission, recording)
   expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
 })

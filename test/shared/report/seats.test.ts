@@ -4,7 +4,6 @@ import { recordHeadlessRound, recordInputs } from '#shared/recording/play-headle
 import { createSettings } from '#shared/recording/header.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { aggregateMetrics } from '#shared/report/class-metrics.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { metricGroups, totalResult, seatMetricRows, formatMetricValue } from '#shared/report/metric-rows.ts'
@@ -13,6 +12,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../analysis/scripted-students.ts'
 import { percentile } from './brute-force.ts'
+import { parseRecording, replay } from '../../recordings.ts'
 
 const mission = missions['election']!
 const standInInputs: Input[] = [
@@ -144,7 +144,7 @@ describe('seat reports', () => {
   })
 
   test('are the same from cached facts, but the report has no stars, causes or moves and says so', () => {
-    const fromCachedFacts = buildReport(replayFromCache(replayed.recording, null, replayed.facts), mission)
+    const fromCachedFacts = buildReport(replayFromCache(mission, replayed.recording, null, replayed.facts), mission)
     expect(fromCachedFacts).toEqual({
       ...report,
       factsOnly: true,

@@ -4,14 +4,13 @@ import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, SegmentedControl } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
-import { allMissions } from '../../../localized/all-missions.ts'
 import { courseEntries } from '../../../localized/course.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
@@ -29,12 +28,11 @@ const WEEK_MS = 7 * 86_400_000
 type Choice = Pick<ExerciseSpec, 'level' | 'sheets' | 'role'> & { mission: Mission }
 
 /** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
-function defaultChoice(id: string, submittedSheets: ReadonlySet<string>): Choice {
-  const mission = allMissions[id] ?? fail(`there is no mission ${id}`)
+function defaultChoice(mission: Mission, submittedSheets: ReadonlySet<string>): Choice {
   return {
     mission,
     level: mission.setup.defaultLevel ?? 'L2',
-    sheets: sheetsForMission(id)
+    sheets: sheetsForMission(mission.id)
       .filter(sheet => !submittedSheets.has(sheet))
       .slice(0, 1),
   }
@@ -48,13 +46,23 @@ export function AssignForm({
   onAssigned,
 }: GradesTabProps & { onAssigned: (id: string) => void }) {
   const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [choice, setChoice] = useState(() => defaultChoice(courseEntries[0]?.id ?? '', submittedSheets))
+  const [missionId, setMissionId] = useState(courseEntries[0]?.id ?? '')
+  const [lastChoice, setChoice] = useState<Choice | null>(null)
   const [minutes, setMinutes] = useState(3)
   const [seedText, setSeedText] = useState(() => String(randomSeed()))
   const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
   const [siteText, setSiteText] = useState(work.exercises.at(-1)?.site ?? '')
   const [isBusy, setBusy] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
+  // While the selected mission loads, the form shows the previous one's options and cannot be submitted.
+  const selected = getMissionIfLoaded(missionId)
+  const choice =
+    selected === null || selected === lastChoice?.mission ? lastChoice : defaultChoice(selected, submittedSheets)
+  if (choice === null) return null
+  const selectMission = (id: string): void => {
+    setChoice(choice)
+    setMissionId(id)
+  }
   const { mission, level, sheets } = choice
   const seed = Number(seedText)
   const site = siteText.trim() === '' ? undefined : parseSiteUrl(siteText)
@@ -62,7 +70,7 @@ export function AssignForm({
   const toggle = (id: string): void =>
     setChoice({ ...choice, sheets: offered.filter(sheetId => sheets.includes(sheetId) !== (sheetId === id)) })
   const submit = async (): Promise<void> => {
-    if (isBusy || !isSeed(seed) || site === null) return
+    if (isBusy || selected === null || !isSeed(seed) || site === null) return
     setBusy(true)
     const response = await createExercise(access, {
       mission: mission.id,
@@ -93,11 +101,7 @@ export function AssignForm({
       <div class="homework-row">
         <label class="homework-field">
           <span>{soloTexts.mission}</span>
-          <select
-            class="field"
-            value={mission.id}
-            onChange={event => setChoice(defaultChoice(event.currentTarget.value, submittedSheets))}
-          >
+          <select class="field" value={missionId} onChange={event => selectMission(event.currentTarget.value)}>
             {courseEntries.map(entry => (
               <option value={entry.id}>
                 {missionHeading(entry.id).name}: {missionHeading(entry.id).question}

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -6,7 +6,7 @@ import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
-import { allMissions } from '../../../localized/all-missions.ts'
+import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import { findPieceInUrl } from '../piece-url.ts'
 import type { GradesTabProps } from '../tab.ts'
@@ -20,10 +20,18 @@ type View = 'form' | 'codes' | { exercise: string }
 
 /** The homework tab: assigns exercises, shows their results and imports codes. */
 export function HomeworkTab(props: GradesTabProps) {
+  const loading = props.work.exercises.filter(({ mission }) => isMissionLoading(mission))
+  // The tab waits for its missions only once, so that an exercise assigned elsewhere does not reset it.
+  const isReady = useRef(false)
+  isReady.current ||= loading.length === 0
+  return isReady.current ? <Exercises {...props} /> : null
+}
+
+function Exercises(props: GradesTabProps) {
   const { work } = props
   const tasks = work.exercises.toReversed().flatMap((exercise): HomeworkTask[] => {
-    const mission = allMissions[exercise.mission]
-    return mission === undefined ? [] : [{ exercise, mission }]
+    const mission = getMissionIfLoaded(exercise.mission)
+    return mission === null ? [] : [{ exercise, mission }]
   })
   const linkedPiece = findPieceInUrl(work.pieces)
   const initialTask =

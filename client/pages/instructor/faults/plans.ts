@@ -12,6 +12,7 @@ import { describePlanError } from '../../../localized/plan-errors.ts'
 import { decodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
+import { readPlan } from '../../../model/faults/read-plan.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 
 const STORAGE_KEY = 'netsplit-host-plan'
@@ -67,14 +68,11 @@ export function createRandomPlan(mission: Mission, clusterSize: number): FaultPl
   }
 }
 
-/** Loads the plan validator on demand, because it imports every mission. */
-export const importPlanValidator = () => import('#shared/chaos/validate-plan.ts')
-
 /** Reads and validates a plan from a local file. A validation error includes the path of the field. */
 export async function readPlanFile(file: File, use: PlanTarget): Promise<LoadedPlan> {
   const text = await file.text().catch(() => null)
   if (text === null) return { plan: null, error: texts.plans.unreadable(file.name) }
-  const result = (await importPlanValidator()).parsePlan(text, use)
+  const result = await readPlan(text, use)
   return result.ok
     ? { plan: result.plan, error: null }
     : { plan: null, error: `${file.name}: ${describePlanError(result.error)}` }

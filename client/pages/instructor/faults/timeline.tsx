@@ -1,5 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { encodePlan } from '#shared/chaos/plan.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import { Button, CopyableLink, FilePicker, Dialog, Timeline } from '../../../components/index.ts'
 import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
@@ -11,7 +12,7 @@ import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcomi
 import { texts } from '../../../texts/instructor.ts'
 import { describePlanError } from '../../../localized/plan-errors.ts'
 import { faultName, targetsAllClusters, faults } from './fault-commands.ts'
-import { downloadPlan, loadedPlan, importPlanValidator, readPlanFile } from './plans.ts'
+import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { texts as common } from '../../../texts/common.ts'
@@ -22,6 +23,7 @@ import { canUndo, selectedStep, upcomingSteps, moveStep, removeStep } from './pl
 import { formatClock, formatSeconds, formatDuration } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
+import { readPlan } from '../../../model/faults/read-plan.ts'
 
 /** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
 const tickIntervalMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
@@ -65,9 +67,9 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       loadedPlan.value = { plan: null, error: texts.plans.nothing }
       return
     }
-    const error = (await importPlanValidator()).validatePlan(plan)
-    if (error === null) downloadPlan(plan)
-    else loadedPlan.value = { plan: null, error: describePlanError(error) }
+    const checked = await readPlan(encodePlan(plan))
+    if (checked.ok) downloadPlan(plan)
+    else loadedPlan.value = { plan: null, error: describePlanError(checked.error) }
   }
   const load = async (file: File): Promise<void> => {
     loadedPlan.value = await readPlanFile(file, {

@@ -59,7 +59,7 @@ export function BottomPanel({ page, states, name }: { page: ReplayPageState; sta
         </div>
       ) : !page.canFork ? (
         <p class="quiet what-if-none">
-          {texts.whatIf.cache(...describeVersions(versionsOf(replayed.recording.header)))}
+          {texts.whatIf.cache(...describeVersions(versionsOf(replayed.mission, replayed.recording.header)))}
         </p>
       ) : (
         <WhatIfPanel

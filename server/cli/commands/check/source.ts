@@ -25,13 +25,14 @@ export async function readHistorySource(file: string, options: HistoryParseOptio
   if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
   if (!RECORDING_START.test(input.text)) return parseHistory(input.text, options)
   // Imported lazily, because it loads all missions.
-  const { missionOf, parseRecording, replay } = await import('#shared/recording/replay.ts')
-  const read = parseRecording(input.text)
+  const { missions } = await import('#shared/missions/index.ts')
+  const { parseRecording, replay } = await import('#shared/recording/replay.ts')
+  const read = parseRecording(missions, input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
-  const mission = missionOf(read.recording.header)
+  const { mission } = read
   const missionError = validateMissionHistory(mission, options)
   return missionError === null
-    ? buildClientHistory(replay(read.recording, read.damage), mission, options)
+    ? buildClientHistory(replay(mission, read.recording, read.damage), mission, options)
     : { ok: false, line: null, error: missionError }
 }
 

@@ -1,5 +1,4 @@
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
@@ -8,6 +7,7 @@ import { fetchRecordingInfo, httpRequest } from '../../../server/harness/played-
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { readCsv } from '../../../shared/export/csv-reader.ts'
+import { parseRecording, replay } from '../../../recordings.ts'
 
 /** Spreadsheets evaluate these. The last one needs a semicolon as the delimiter, as in Spanish locales. */
 const NAMES = ['=1+1', '+1+1', '-1+1', '@SUM(1)', '\t=1+1', '\uff1d1+1', 'Ada;=1+1;,=1+1,']

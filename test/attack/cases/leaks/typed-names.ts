@@ -1,4 +1,4 @@
-import { isVerified, replay } from '#shared/recording/replay.ts'
+import { isVerified } from '#shared/recording/replay.ts'
 import { expectOk } from '../../../server/harness/classroom.ts'
 import {
   fetchAllRecordingRoutes,
@@ -9,6 +9,7 @@ import {
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { parseReplayable } from '../../../shared/recording/parse-replayable.ts'
+import { replay } from '../../../recordings.ts'
 
 export const typedNames: Attack = {
   description: 'a round that was shared without names is searched for those that were typed into a question',

@@ -1,9 +1,10 @@
-import { isVerified, replay } from '#shared/recording/replay.ts'
+import { isVerified } from '#shared/recording/replay.ts'
 import { createTestClass, expectOk, joinAt, startRound } from '../../../server/harness/classroom.ts'
 import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { parseReplayable } from '../../../shared/recording/parse-replayable.ts'
+import { replay } from '../../../recordings.ts'
 
 /** Far more than a replay can hold: each move requests votes from six nodes. */
 const MOVES_MAX = 40_000

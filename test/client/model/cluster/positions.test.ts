@@ -10,12 +10,12 @@ import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
+import { replay } from '../../../recordings.ts'
 
 const figure8 = mission.setup.positions?.['figure-8'] as StartPosition
 

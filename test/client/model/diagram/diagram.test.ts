@@ -29,11 +29,11 @@ import { describeFact } from '#client/localized/fact-text.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { fastSample } from '../../../sample-sizes.ts'
+import { replay } from '../../../recordings.ts'
 
 function createRound(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
   const mission = missions[id]

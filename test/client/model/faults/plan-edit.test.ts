@@ -87,14 +87,14 @@ describe('editing pending steps', () => {
           const visibleSteps = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
           const replacement = pendingStepsToPlan('x'.repeat(80), visibleSteps, [], nowMs)
           expect(visibleSteps.length).toBeGreaterThan(8)
-          expect(parsePlan(replacement, { mission, nodes })).toMatchObject({ ok: true })
+          expect(parsePlan(missions, replacement, { mission, nodes })).toMatchObject({ ok: true })
         }
       }
     }
   })
   test('converts to a valid plan with the same steps at the same absolute times', () => {
     const replacement = pendingStepsToPlan('Rest', pending, [], 50_000)
-    expect(parsePlan(replacement, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: replacement })
+    expect(parsePlan(missions, replacement, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: replacement })
     expect(replacement.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
     expect(replacement.steps[2]).toEqual({ do: 'halt', atMs: 150_000 })
     expect(replacement.steps[0]).toMatchObject({ type: 'partition', params: { side: ['leader'] }, durationMs: 20_000 })
@@ -126,7 +126,7 @@ describe('editing pending steps', () => {
       endsAtMs: 30_000,
     } as never
     const replacement = pendingStepsToPlan('Rest', pendingSteps(waiting, [fault], 20_000, endMs), [fault], 20_000)
-    expect(parsePlan(replacement, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    expect(parsePlan(missions, replacement, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
     const [freed, conditionalSteps, second] = replacement.steps as [PlannedFault, PlannedFault, PlannedFault]
     expect([freed.when, freed.atMs]).toEqual([undefined, 15_000])
     expect(conditionalSteps.when).toEqual({ kind: 'after', fault: second.id, ms: 3_000 })
@@ -137,7 +137,7 @@ describe('editing pending steps', () => {
       [],
       5_000,
     )
-    expect(parsePlan(other, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    expect(parsePlan(missions, other, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
     const named = other.steps.find(
       step => step.do === 'fault' && step.when?.kind === 'after' && step.when.ms === 5_000,
     ) as PlannedFault
@@ -221,7 +221,7 @@ describe('editing pending steps', () => {
       'plan1',
       'plan1-2',
     ])
-    expect(parsePlan(early, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    expect(parsePlan(missions, early, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
   })
 })
 

@@ -36,7 +36,7 @@ describe('exportPlan', () => {
   test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
     const { facts, observer } = simulate('random', seed)
     const saved = buildPlanFromRound('Monday', 'election', observer.faults, [], endMs, endMs)
-    const parsed = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
+    const parsed = parsePlan(missions, encodePlan(saved), { mission: election, nodes: 5 })
     expect(parsed).toEqual({ ok: true, plan: saved })
     expect(faultStarts(facts).length).toBeGreaterThan(5)
     expect(faultStarts(simulate(saved, seed + 1).facts)).toEqual(faultStarts(facts))
@@ -120,7 +120,7 @@ describe('exportPlan', () => {
       { ...crash('s4', 30_000, { kind: 'after', fault: 's2', ms: 500 }) },
       { do: 'halt', atMs: 70_000 },
     ])
-    expect(parsePlan(encodePlan(saved), { mission: election, nodes: 5 }).ok).toBe(true)
+    expect(parsePlan(missions, encodePlan(saved), { mission: election, nodes: 5 }).ok).toBe(true)
   })
   test("lists the mission's steps as upcoming until each has started", () => {
     const { observer } = simulate('default')

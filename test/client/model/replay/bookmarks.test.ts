@@ -16,10 +16,10 @@ import {
 import type { Bookmark, BookmarkStorage } from '#client/model/replay/bookmarks.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
+import { parseRecording, replay } from '../../../recordings.ts'
 
 const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number | null): Input => ({
   kind: 'prediction',

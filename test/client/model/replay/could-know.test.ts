@@ -5,11 +5,11 @@ import { pathToHops } from '#client/model/diagram/causal-path.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { causalPast } from '../../../shared/sim/causal-past.ts'
+import { replay } from '../../../recordings.ts'
 
 describe.each([
   ['election', 'eager', 7],

@@ -5,7 +5,6 @@ import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
@@ -13,6 +12,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { causalPast } from '../../../shared/sim/causal-past.ts'
 import { sampledMissions } from '../../../missions.ts'
+import { replay } from '../../../recordings.ts'
 
 const createRound = (id: string, seed: number): ReplayRound =>
   runToCompletion(
@@ -49,7 +49,7 @@ test.each(Object.keys(sampledMissions))(
       },
     } = round.replayed
     const knownScene = new KnownScene(round, new CausalHistory(facts, nodes))
-    const cursor = createReplayCursor(round.replayed, round.mission)
+    const cursor = createReplayCursor(round.replayed)
     const appearanceAt = (atMs: number, node: string): string => {
       const { fill, isLeader, badge, state } = round.observer
         .nodesAt(atMs, cursor.at(atMs).badges, {})

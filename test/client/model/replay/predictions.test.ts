@@ -4,13 +4,13 @@ import { crashPredictions } from '#client/model/replay/predictions.ts'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { FIRST_CRASH_QUESTION_NUMBER } from '#shared/seat/prediction.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { spanishMissions } from '../../../shared/missions/spanish-missions.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
+import { replay } from '../../../recordings.ts'
 
 const election = missions['election']!
 const crash: Input = {
@@ -31,19 +31,19 @@ const prediction = (atMs: number, answer: string, confidence: number): Input => 
   confidence,
 })
 
-function replayWith(inputs: readonly Input[], mission: Mission = election) {
+async function replayWith(inputs: readonly Input[], mission: Mission = election) {
   const replayed = replay(
     play(election, { seed: 2, level: 'L2', strategy: 'idle', minutes: 1, chaos: false, extraInputs: inputs }).recording,
   )
   return {
-    predictions: crashPredictions({ replayed, mission, cursor: createReplayCursor(replayed) }),
+    predictions: await crashPredictions({ replayed, mission, cursor: createReplayCursor(replayed) }),
     questions: recordedQuestions(replayed.recording),
   }
 }
 
 describe('crashPredictions', () => {
-  test("grades the last answer against the node's state, and is not listed as a class question", () => {
-    const { predictions, questions } = replayWith([
+  test("grades the last answer against the node's state, and is not listed as a class question", async () => {
+    const { predictions, questions } = await replayWith([
       crash,
       prediction(22_000, 'Term', 50),
       prediction(23_000, 'Timeout', 95),
@@ -52,20 +52,20 @@ describe('crashPredictions', () => {
       { atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', isCorrect: true, confidencePercent: 95 },
     ])
     expect(questions).toEqual([])
-    expect(replayWith([crash, prediction(22_000, 'Term', 50)]).predictions).toMatchObject([
+    expect((await replayWith([crash, prediction(22_000, 'Term', 50)])).predictions).toMatchObject([
       { answer: 'Term', isCorrect: false },
     ])
   })
 
-  test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
-    expect(replayWith([crash, prediction(22_000, 'Term', 50)], spanishMissions['election']).predictions).toMatchObject([
-      { answer: 'Mandato', isCorrect: false },
-    ])
-    expect(replayWith([crash, prediction(22_000, 'Lease', 50)]).predictions).toMatchObject([
+  test('translates the answer, and leaves an unknown answer as it is and ungraded', async () => {
+    expect(
+      (await replayWith([crash, prediction(22_000, 'Term', 50)], spanishMissions['election'])).predictions,
+    ).toMatchObject([{ answer: 'Mandato', isCorrect: false }])
+    expect((await replayWith([crash, prediction(22_000, 'Lease', 50)])).predictions).toMatchObject([
       { answer: 'Lease', isCorrect: null },
     ])
     // There is no question before a crash.
-    expect(replayWith([prediction(10_000, 'Term', 50)]).predictions).toMatchObject([
+    expect((await replayWith([prediction(10_000, 'Term', 50)])).predictions).toMatchObject([
       { asks: null, answer: 'Term', isCorrect: null },
     ])
   })

@@ -16,11 +16,11 @@ import { describeDigest, replayWarnings } from '#client/model/replay/replay-text
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
+import { replay } from '../../../recordings.ts'
 
 const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')
@@ -204,6 +204,7 @@ describe('replay warnings', () => {
     version: 'same',
     closed: true,
     fromCache: false,
+    mission: round.mission,
     recording: round.replayed.recording,
   } as const
   test('are empty for an intact recording', () => {

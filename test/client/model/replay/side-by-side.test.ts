@@ -6,13 +6,13 @@ import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
+import { replay } from '../../../recordings.ts'
 
 const election = missions['election']!
 const createRound = (recording: Recording, cluster: string): ReplayRound =>

@@ -6,7 +6,6 @@ import type { StudentModel } from '#client/model/student/student-types.ts'
 import { faults } from '#shared/faults/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { SeatReplay } from '#shared/recording/seat-replay.ts'
@@ -21,6 +20,7 @@ import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { sampledMissions } from '../../../missions.ts'
+import { replay } from '../../../recordings.ts'
 
 interface TestPage {
   page: TimedPage

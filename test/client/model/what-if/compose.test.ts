@@ -22,12 +22,12 @@ import { faults } from '#client/localized/faults.ts'
 import { simulationBeforeInput, forkOriginOf, toSavedFork } from '#shared/fork/run.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
+import { parseRecording, replay } from '../../../recordings.ts'
 
 const election = missions['election']!
 const replayed = replay(play(election, { seed: 3, level: 'L1', strategy: 'good' }).recording)

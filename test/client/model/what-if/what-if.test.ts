@@ -20,11 +20,11 @@ import { NO_FUTURES, countFuture, createFutureRunner } from '#shared/fork/future
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
+import { replay } from '../../../recordings.ts'
 
 const election = missions['election']!
 /** The student at A votes twice, which violates `one-vote`. */

@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
-import { parseRecording } from '#shared/recording/replay.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../../harness/classroom.ts'
 import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/played-class.ts'
+import { parseRecording } from '../../../recordings.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
 let server: TestServer

@@ -3,10 +3,11 @@ import { createLocalConnection } from '#client/link/room/local-connection.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { MOVES_MAX, MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
-import { isVerified, replay } from '#shared/recording/replay.ts'
+import { isVerified } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { setUpSoloRound } from '#shared/recording/solo-round.ts'
 import { check, taskOf } from './solved.ts'
+import { replay } from '../../../recordings.ts'
 
 const task = taskOf('election')
 const action = { kind: 'heartbeat' }

@@ -6,11 +6,12 @@ import { fingerprintOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves, studentSeatOf } from '#shared/lesson/homework/play.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { missionOf, replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
+import { missionOf } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
+import { replay } from '../../../recordings.ts'
 
 /** Solves homework as a student would. It plays the round without the homework module's own replay. */
 

@@ -16,6 +16,7 @@ import {
 } from '#shared/lesson/survey/lifecycle.ts'
 import { surveyText } from '#shared/lesson/survey/text/en.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
+import { firstMission } from '#shared/missions/index.ts'
 
 function unwrap(change: ClassChange): ClassRecord {
   if (!change.ok) throw new Error(change.reason.code)
@@ -35,7 +36,7 @@ const answered = (record: ClassRecord, time: SurveyTime, all: readonly (readonly
   )
 const completed = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
   unwrap(closeSurvey(answered(record, time, all), time))
-const empty = createClassRecord('Class')
+const empty = createClassRecord(firstMission, 'Class')
 
 describe('survey', () => {
   test('the answer key points at the correct options', () => {

@@ -12,7 +12,7 @@ import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
 import { answers as english } from '#shared/lesson/questions/answers-en.ts'
 import { answers as spanish } from '#shared/lesson/questions/answers-es.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, firstMission } from '#shared/missions/index.ts'
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 
@@ -26,11 +26,11 @@ describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
   const correctAnswer = { option: 1, why: 'It has the lease.' }
   const students = ['ann', 'bob'].map(id => ({ id, name: id, tokenHash: '' }))
-  const withQuestion = unwrap(openQuestion({ ...createClassRecord('Class'), students }, question))
+  const withQuestion = unwrap(openQuestion({ ...createClassRecord(firstMission, 'Class'), students }, question))
 
   test('requires the correct answer to be an option, and to be set before disclosure', () => {
     const wrong = { option: 2, why: '' }
-    expect(rejectionOf(openQuestion(createClassRecord('Class'), { ...question, right: wrong }))).toMatch(
+    expect(rejectionOf(openQuestion(createClassRecord(firstMission, 'Class'), { ...question, right: wrong }))).toMatch(
       /one of the answers/,
     )
     expect(rejectionOf(setCorrectAnswer(withQuestion, wrong))).toMatch(/one of the answers/)

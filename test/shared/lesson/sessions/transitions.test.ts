@@ -22,31 +22,33 @@ import {
   missionLesson,
 } from '#shared/lesson/sessions/presets.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
-import { missions } from '#shared/missions/index.ts'
+import { missions, firstMission } from '#shared/missions/index.ts'
 import { courseEntries } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const election = missionLesson('election')
 const missionLessons = courseEntries.map(({ id }) => missionLesson(id))
-const atMinute = (minute: number) => ({ connected: ['ada'], nowMs: minute * 60_000 })
+const atMinute = (minute: number) => ({ missions, connected: ['ada'], nowMs: minute * 60_000 })
 
 /** Unwraps a change and synchronises the session, as the server does. */
 function commit(change: ClassChange, minute = 0): ClassRecord {
   if (!change.ok) throw new Error(change.reason.code)
-  return syncSession(change.record, minute * 60_000)
+  return syncSession(missions, change.record, minute * 60_000)
 }
-const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(createClassRecord('Tuesday'), plan, atMinute(0)))
+const begun = (plan: SessionPlan): ClassRecord =>
+  commit(beginSession(createClassRecord(firstMission, 'Tuesday'), plan, atMinute(0)))
 const go = (record: ClassRecord, step: number, cue = 0, minute = 0): ClassRecord =>
   commit(goToCue(record, { step, cue }, atMinute(minute)), minute)
 const started = (record: ClassRecord, minute = 0): ClassRecord =>
-  commit(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
+  commit(startRound(missions, record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
 const sessionOf = ({ session }: ClassRecord): RunningSession => session as RunningSession
 
 /** Returns the session's steps while the instructor runs rounds without using the session controls. */
 function stepsByHand(first: ClassRecord, rounds: number): number[] {
   let record = first
   const moves = [
-    (current: ClassRecord) => (current.phase === 'briefing' ? current : commit(startBriefing(current, ['ada']))),
+    (current: ClassRecord) =>
+      current.phase === 'briefing' ? current : commit(startBriefing(missions, current, ['ada'])),
     started,
     (current: ClassRecord) => commit(startDebrief(current)),
   ]
@@ -69,7 +71,7 @@ test('a round that starts at a manually chosen cue belongs to that cue', () => {
 
 test("a step's timer runs across all its cues", () => {
   const playing = started(go(begun(lesson), 2, 0, 15), 16)
-  expect(syncSession(playing, 17 * 60_000)).toBe(playing)
+  expect(syncSession(missions, playing, 17 * 60_000)).toBe(playing)
   expect(stepLeftMs(sessionOf(go(commit(startDebrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
 })
 
@@ -131,7 +133,9 @@ test('shortening updates the slide at once, and assigns a shortened worksheet as
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
   const writing = go(begun(lesson), 4)
   expect(commit(blankProjector(commit(blankProjector(writing, true, 5)), false, 9))).toEqual(writing)
-  expect(commit(blankProjector(commit(blankProjector(createClassRecord(''), true, 5)), false, 9)).shown).toBeUndefined()
+  expect(
+    commit(blankProjector(commit(blankProjector(createClassRecord(firstMission, ''), true, 5)), false, 9)).shown,
+  ).toBeUndefined()
   expect(showSlide(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
   expect(showSlide(writing, { kind: 'demo', missionId: 'chess' }, 0).ok).toBe(false)
   expect(goToCue(writing, { step: 2, cue: 9 }, atMinute(0)).ok).toBe(false)
@@ -146,7 +150,7 @@ test('every preset runs to its end, has the right length, and can prefill its wo
       record = go(record, position.step, position.cue)
       expect(cue?.kind !== 'sheet' || (isSheetId(cue.sheet) && canPrefillFrom(cue.sheet, mission.id))).toBe(true)
       if (cue?.kind !== 'round') continue
-      expect(record.plan === undefined ? null : validatePlan(record.plan, { mission, nodes: 5 })).toBeNull()
+      expect(record.plan === undefined ? null : validatePlan(missions, record.plan, { mission, nodes: 5 })).toBeNull()
       record = commit(startDebrief(started(record)))
     }
     expect(sessionOf(record).played).toHaveLength(record.round)
@@ -165,7 +169,7 @@ test('rejects a plan with an unplayable round when the session starts', () => {
   const tryBegin = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
     const steps = [{ kind: 'play', minutes, cues: [{ kind: 'code' }, { kind: 'round', minutes }] }] as const
     return beginSession(
-      createClassRecord(''),
+      createClassRecord(firstMission, ''),
       { ...lesson, mission: { ...lesson.mission, ...mission }, steps },
       atMinute(0),
     )
@@ -193,7 +197,7 @@ test('each preset round but the practice is followed by a result, and no round o
 
 test('the replicated log class plays Figure 8 last with five nodes; unknown positions are rejected', () => {
   const plan = missionLesson('replicated-log')
-  const fresh = createClassRecord('Tuesday')
+  const fresh = createClassRecord(firstMission, 'Tuesday')
   const first = go(commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize: 3 } }, plan, atMinute(0))), 2)
   expect([first.setup.position, first.setup.clusterSize]).toEqual([undefined, 3])
   expect(go(first, 8)).toMatchObject({ phase: 'briefing', setup: { position: 'figure-8', clusterSize: 5 } })
@@ -226,7 +230,7 @@ describe('a practice round', () => {
   })
 
   test('is not what a round in progress becomes when a lesson starts', () => {
-    const playing = started(commit(startBriefing(createClassRecord(''), ['ada'])))
+    const playing = started(commit(startBriefing(missions, createClassRecord(firstMission, ''), ['ada'])))
     expect(commit(startDebrief(commit(beginSession(playing, firstLesson, atMinute(0))))).phase).toBe('debrief')
   })
 })
@@ -242,10 +246,12 @@ test.each([firstLesson, ...missionLessons])(
 
 describe('the first lesson', () => {
   function faultsAt(step: number, clusterSize: number) {
-    const fresh = createClassRecord('')
+    const fresh = createClassRecord(firstMission, '')
     const record = commit(beginSession({ ...fresh, setup: { ...fresh.setup, clusterSize } }, firstLesson, atMinute(0)))
     const { plan } = go(record, step)
-    expect(plan && validatePlan(plan, { mission: missions['quorum-store'] as Mission, nodes: clusterSize })).toBeNull()
+    expect(
+      plan && validatePlan(missions, plan, { mission: missions['quorum-store'] as Mission, nodes: clusterSize }),
+    ).toBeNull()
     return plan?.steps.flatMap(fault => (fault.do === 'fault' ? [fault] : [])) ?? []
   }
 

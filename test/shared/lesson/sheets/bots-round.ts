@@ -2,8 +2,8 @@ import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { createHeader } from '#shared/recording/header.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { missionOf } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import { missionOf } from '#shared/missions/index.ts'
 
 /** Returns a round played by bots, from the perspective of node B. */
 export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): StudentRound {

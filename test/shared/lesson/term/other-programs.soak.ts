@@ -9,13 +9,13 @@ import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
 import { termText as spanish } from '#shared/lesson/term/text-es.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { isMissing } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { gradebookFor, labelContext, POINTS, term } from './small-term.ts'
+import { replay } from '../../../recordings.ts'
 
 /** Checks the exported files with third-party programs. */
 

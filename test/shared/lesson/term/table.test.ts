@@ -9,7 +9,6 @@ import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/l
 import { parsePoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summarizeStudent, buildTermTable } from '#shared/lesson/term/table.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -18,6 +17,7 @@ import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { homework, labelContext, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
 import { packFacts } from '../../recording/pack-facts.ts'
+import { replay } from '../../../recordings.ts'
 
 describe('computeRoundMetrics', () => {
   const mission = missions['election']!
@@ -25,7 +25,7 @@ describe('computeRoundMetrics', () => {
     play(mission, { seed: 4, level: 'L0', strategy: 'eager', minutes: 1, extraInputs }).recording
   const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' })
   const replayed = replay(recording)
-  const metrics = computeRoundMetrics(encodeRecording(recording))
+  const metrics = computeRoundMetrics(mission, encodeRecording(recording))
 
   test("matches the report, and gives a bot's seat no time or decisions", () => {
     const report = buildReport(replayed, mission)
@@ -43,7 +43,7 @@ describe('computeRoundMetrics', () => {
       { kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' },
       { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
     )
-    expect(computeRoundMetrics(encodeRecording(late))?.seats[0]?.played).toBe(10)
+    expect(computeRoundMetrics(mission, encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
   test('falls back to cached facts without stars or moves, and returns null for damaged input', () => {
@@ -53,12 +53,12 @@ describe('computeRoundMetrics', () => {
       header: { ...header, missionVersion: header.missionVersion + 1, seed: 5 },
     })
     const facts = JSON.stringify(packFacts(replayed.facts))
-    expect([computeRoundMetrics(other), computeRoundMetrics('nonsense'), computeRoundMetrics(other, '[]')]).toEqual([
-      null,
-      null,
-      null,
-    ])
-    expect(computeRoundMetrics(other, facts)).toEqual({
+    expect([
+      computeRoundMetrics(mission, other),
+      computeRoundMetrics(mission, 'nonsense'),
+      computeRoundMetrics(mission, other, '[]'),
+    ]).toEqual([null, null, null])
+    expect(computeRoundMetrics(mission, other, facts)).toEqual({
       ...metrics,
       result: null,
       seats: metrics?.seats.map(seat => ({ ...seat, moves: null })),

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/metrics.ts'
 import type { MetricDefinition } from '#shared/missions/kit/checks.ts'
@@ -9,6 +8,7 @@ import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactDraft } from '../invariant-harness.ts'
+import { replay } from '../../../recordings.ts'
 
 const heartbeat = missions['heartbeat'] as Mission
 const cluster = { nodes: nodeIds(3), timings: heartbeat.setup.timings('L2'), majority: 2 }

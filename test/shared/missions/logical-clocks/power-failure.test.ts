@@ -7,11 +7,11 @@ import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-h
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { replay } from '../../../recordings.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const all = { nodes: ['A', 'B', 'C', 'D', 'E'] }
@@ -35,7 +35,7 @@ test('refuses power failures, because they make correct bots violate clock-condi
   expect(violated).toContain('clock-condition')
   expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
   expect(faultRefusalText(faults['power-cut'], all, all.nodes, mission)).toBe(refusalText)
-  expect(parsePlan(plan, { mission })).toEqual({
+  expect(parsePlan(missions, plan, { mission })).toEqual({
     ok: false,
     error: { code: 'refused', path: 'steps[0].type', refusal },
   })
@@ -53,5 +53,5 @@ test('replays a recorded power failure, and parses a plan with one if it names n
     kinds.add(fact.kind === 'crashed' && fact.lostWrite ? 'power lost' : fact.kind)
   expect(kinds).toContain('power lost')
   expect(kinds).not.toContain('fault-refused')
-  expect(parsePlan(plan).ok).toBe(true)
+  expect(parsePlan(missions, plan).ok).toBe(true)
 })

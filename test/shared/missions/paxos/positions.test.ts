@@ -22,7 +22,7 @@ describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => 
       seed: null,
       steps: position.faultPlan,
     } as const
-    expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
+    expect(validatePlan(missions, plan, { nodes: position.nodes })).toBeNull()
   })
 
   test('correct bots violate no invariant under random faults', () => {

@@ -13,11 +13,12 @@ import type { StudentSetup } from '../../debrief/students.ts'
 import { playChecked } from '../contract/rounds.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { countingOldTerms, mission } from './counting.ts'
+import { replay } from '../../../recordings.ts'
 import { createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
-import { replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { missions } from '#shared/missions/index.ts'
 
 const positions = mission.setup.positions!
 const { verdicts } = english.figure8
@@ -65,7 +66,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
       seed: null,
       steps: position.faultPlan,
     } as const
-    expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
+    expect(validatePlan(missions, plan, { nodes: position.nodes })).toBeNull()
   })
 
   test('correct bots violate no invariant under random faults', () => {

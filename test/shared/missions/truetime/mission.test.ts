@@ -144,7 +144,7 @@ describe('a crash', () => {
 describe.each(Object.entries(mission.setup.positions!))('the position %s', (id, position) => {
   test('has a short briefing and a valid fault plan', () => {
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
-    expect(validatePlan(planOf(...position.faultPlan), { mission, nodes: position.nodes })).toBeNull()
+    expect(validatePlan(missions, planOf(...position.faultPlan), { mission, nodes: position.nodes })).toBeNull()
   })
 
   test('ends as its closing question says when every node is correct', () => {

@@ -9,6 +9,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { validateStartPosition } from '#shared/sim/model/start-position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { missions } from '#shared/missions/index.ts'
 import { missionOf } from '../../missions/contract/rounds.ts'
 import { fakePosition } from './fake-position.ts'
 
@@ -60,8 +61,8 @@ describe('a start position', () => {
 
   test('lets a plan file name its milestones, and rejects unknown ones', () => {
     const file = { format: PLAN_FORMAT, title: 'Late', missionId: null, seed: null, steps: chaos } as const
-    expect(parsePlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
-    expect(parsePlan(encodePlan(file), { mission: election })).toMatchObject({
+    expect(parsePlan(missions, encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
+    expect(parsePlan(missions, encodePlan(file), { mission: election })).toMatchObject({
       ok: false,
       error: { path: 'steps[1].when.milestone', expected: { code: 'milestone', names: [] } },
     })
