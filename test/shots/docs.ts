@@ -176,7 +176,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
     from: { mission: 'election', recording, cluster: 'Heron', round: 1, node: 'C' },
     // Data that equals the example's would be labelled as the example.
     given: { moments: moments.map(moment => ({ ...moment, atMs: moment.atMs + 1 })) },
-    answers: (await sheet.text.en()).text.example,
+    answers: sheet.exampleAnswers(sheet.text.example),
   }
   const authors = [...classmates.values()].slice(0, 11)
   for (const author of authors) {

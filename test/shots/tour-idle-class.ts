@@ -125,7 +125,7 @@ export async function tourRareDialogs({ url, visit, capture }: TourContext): Pro
   await stop('namesake', `/play?code=${code}#name=Ben`, 'dialog')
 
   const blank = createSheetWork('stamps')
-  const filled = { ...blank, answers: (await timestampsWorksheet.text.en()).text.example }
+  const filled = { ...blank, answers: timestampsWorksheet.exampleAnswers(timestampsWorksheet.text.example) }
   for (const [index, content] of [blank, filled].entries())
     await request(token, 'PUT', '/own/sheet.stamps.r0', {
       baseRevision: index,

@@ -20,5 +20,4 @@ export function exerciseTitle({ mission }: ExerciseSpec): string {
   return missionHeading(mission).name
 }
 
-export const sheetTitles = ({ sheets }: ExerciseSpec): string[] =>
-  sheets.filter(isSheetId).map(id => sheetTitle(id, language))
+export const sheetTitles = ({ sheets }: ExerciseSpec): string[] => sheets.filter(isSheetId).map(sheetTitle)

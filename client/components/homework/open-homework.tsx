@@ -7,7 +7,6 @@ import { seatFragment } from '../../link/storage/seats.ts'
 import { listHomework, gradedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
 import type { GradedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '../../texts/homework.ts'
-import { language } from '../../texts/language.ts'
 import { texts as sheetTexts } from '../../texts/sheet.ts'
 import { exerciseTitle, formatDateTime } from './exercise-text.ts'
 import './open-homework.css'
@@ -46,7 +45,7 @@ export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: Own
       {graded.map(gradedSheet => (
         <li key={gradedSheetPath(code, gradedSheet) + gradedSheet.sheet}>
           <a href={gradedSheetPath(code, gradedSheet)} target="_blank" rel="noopener">
-            {sheetTexts.grade.short}: {sheetTitle(gradedSheet.sheet, language)}
+            {sheetTexts.grade.short}: {sheetTitle(gradedSheet.sheet)}
           </a>{' '}
           {gradedSheet.grade.line !== '' && <small>{texts.open.withComment}</small>}
         </li>

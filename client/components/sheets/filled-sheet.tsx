@@ -1,6 +1,6 @@
 import './sheets.css'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { getSheetText } from '../../localized/sheets.ts'
 import { ExampleBadge, SheetOriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
@@ -14,7 +14,7 @@ export function FilledSheet({ work, isGrading = false }: { work: SheetWork; isGr
     <SheetOriginContext.Provider value={work.from}>
       <div class="ws-paper">
         {work.from === null && <ExampleBadge />}
-        <Paper problem={work.given} answers={work.answers} text={getSheetText(work.sheet)} isGrading={isGrading} />
+        <Paper problem={work.given} answers={work.answers} text={sheetOf(work.sheet).text} isGrading={isGrading} />
       </div>
     </SheetOriginContext.Provider>
   )

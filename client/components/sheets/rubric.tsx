@@ -1,15 +1,15 @@
 import './sheets.css'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { criteriaOf, graderCriteriaOf } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { RUBRIC_LEVELS } from '#shared/lesson/sheets/worksheet.ts'
-import { getSheetText } from '../../localized/sheets.ts'
+import { RUBRIC_LEVELS, describeCriterion } from '#shared/lesson/sheets/worksheet.ts'
 import { texts } from '../../texts/sheet.ts'
 import { Icon } from '../icon.tsx'
 
 /** Shows what a worksheet needs for the levels minimum, target and excellent. */
 export function Rubric({ sheet }: { sheet: SheetId }) {
-  const { rubric } = getSheetText(sheet)
+  const { rubric } = sheetOf(sheet).text
   return (
     <dl class="ws-rubric">
       {RUBRIC_LEVELS.map(level => (
@@ -27,13 +27,13 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
  * correct answers.
  */
 export function RubricChecklist({ work, isGrading = false }: { work: SheetWork; isGrading?: boolean }) {
-  const { criteria } = getSheetText(work.sheet)
+  const { text } = sheetOf(work.sheet)
   return (
     <ul class="ws-counted" aria-label={texts.counted}>
       {(isGrading ? graderCriteriaOf(work) : criteriaOf(work)).map(count => (
         <li key={count.code} class={count.isMet ? 'is-met' : undefined}>
           <span class="ws-box">{count.isMet && <Icon name="check" />}</span>
-          <span>{criteria[count.code]?.(count)}</span>
+          <span>{describeCriterion(text, count)}</span>
           <span class="sr-only">({count.isMet ? texts.met : texts.unmet})</span>
         </li>
       ))}

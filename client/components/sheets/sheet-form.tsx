@@ -1,6 +1,6 @@
 import './sheets.css'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { getSheetText } from '../../localized/sheets.ts'
 import { SheetOriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
@@ -16,7 +16,7 @@ export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work
         <Form
           problem={work.given}
           answers={work.answers}
-          text={getSheetText(work.sheet)}
+          text={sheetOf(work.sheet).text}
           onChange={answers => onChange({ ...work, answers })}
         />
       </div>

@@ -1,7 +1,6 @@
 import './sheet-links.css'
 import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 
 export interface SheetLinksProps {
@@ -22,7 +21,7 @@ export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
       {[...suggested, undefined].map(sheet => (
         // With `rel="opener"` the new tab can read the recording that this tab hands over.
         <a key={sheet} href={pathOf(sheet)} target="_blank" rel="opener" onClick={onFollow}>
-          {sheet === undefined ? (suggested.length > 0 ? texts.all : texts.sheets) : sheetTitle(sheet, language)}
+          {sheet === undefined ? (suggested.length > 0 ? texts.all : texts.sheets) : sheetTitle(sheet)}
         </a>
       ))}
     </p>

@@ -53,7 +53,7 @@ export interface SlideViewProps {
 }
 
 /** Returns a worksheet's title in the page's language, or its id if this version does not know it. */
-export const titleOfSheet = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
+export const titleOfSheet = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
 
 /** The largest 16:9 box that fits its container. Always uses the light theme. */
 export function SlideBox({ children }: { children: ComponentChildren }) {

@@ -5,16 +5,15 @@ import { capitalize } from '#shared/i18n/format.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { texts as resultText } from '#text/results'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { getSheetText } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
 import { texts as identityTexts } from '../../texts/identity.ts'
-import { language } from '../../texts/language.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { texts as errorTexts } from '../../texts/errors.ts'
 import { waitForRefusal } from './enrolment.tsx'
@@ -60,9 +59,9 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
             <>
               <dt>{texts.sheet(index + 1)}</dt>
               <dd>
-                <b>{sheetTitle(sheet, language)}</b>
+                <b>{sheetTitle(sheet)}</b>
                 <br />
-                {getSheetText(sheet).prefillDescription} {getSheetText(sheet).task}
+                {sheetOf(sheet).text.prefillDescription} {sheetOf(sheet).text.task}
               </dd>
             </>
           ))}

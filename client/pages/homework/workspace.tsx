@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
@@ -15,7 +16,6 @@ import { ExampleBadge } from '../../components/sheets/parts/origin.tsx'
 import { Rubric, RubricChecklist } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { getSheetText } from '../../localized/sheets.ts'
 import { texts } from '../../texts/homework.ts'
 import { ExerciseBrief } from './brief.tsx'
 import { EnrolmentQuestion } from './enrolment.tsx'
@@ -25,7 +25,6 @@ import { recordChoice, recordEdit, resolveSheet } from './sheets.ts'
 import type { HomeworkSheet } from './sheets.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { createBlankSheetsInSteps } from '#shared/lesson/homework/sheets.ts'
-import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { SignInNotice } from '../../components/identity/sign-in.tsx'
@@ -121,7 +120,7 @@ function Worksheet({ title, sheet, homework }: { title: string; sheet: HomeworkS
         <h1>{title}</h1>
         <ExampleSheetButton sheet={work.sheet} />
       </header>
-      <p>{getSheetText(work.sheet).task}</p>
+      <p>{sheetOf(work.sheet).text.task}</p>
       {work.from === null && <ExampleBadge />}
       {submission !== undefined && <OwnGrade head={submission} />}
       {seat !== null && submission?.hasHistory === true && (

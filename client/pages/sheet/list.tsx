@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { missionsOfSheet, SHEET_IDS, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { createSheetWork, isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
@@ -14,10 +15,8 @@ import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot } from '../../link/storage/drafts.ts'
-import { getSheetText } from '../../localized/sheets.ts'
 import { parseDraft } from '../../model/sheets/draft.ts'
 import { piecesForSheet } from '../../model/sheets/occasion.ts'
-import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open-sheet.ts'
@@ -100,20 +99,15 @@ export function SheetList({
               <li key={sheet}>
                 <div>
                   <h2>
-                    <a href={sheetPath({ code, sheet, isHandedOver }) + seatFragment(code)}>
-                      {sheetTitle(sheet, language)}
-                    </a>
+                    <a href={sheetPath({ code, sheet, isHandedOver }) + seatFragment(code)}>{sheetTitle(sheet)}</a>
                   </h2>
-                  <p>{getSheetText(sheet).task}</p>
+                  <p>{sheetOf(sheet).text.task}</p>
                   <small>{describeSourceMissions(sheet)}</small>
                 </div>
                 <div>
                   <SheetProgress sheet={sheet} user={user} />
                 </div>
-                <Button
-                  label={t.printBlankOf(sheetTitle(sheet, language))}
-                  onClick={() => setPrinting({ sheets: [sheet] })}
-                >
+                <Button label={t.printBlankOf(sheetTitle(sheet))} onClick={() => setPrinting({ sheets: [sheet] })}>
                   {t.printBlank}
                 </Button>
               </li>

@@ -5,14 +5,13 @@ import { signInFromUrl } from '../../components/identity/sign-in.tsx'
 import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 import { parseSheetAddress } from './address.ts'
 import { App } from './app.tsx'
 
 const address = parseSheetAddress(location.search)
 document.documentElement.dataset['theme'] = loadTheme()
-document.title = `${address.sheet === undefined ? texts.sheets : sheetTitle(address.sheet, language)}, Netsplit`
+document.title = `${address.sheet === undefined ? texts.sheets : sheetTitle(address.sheet)}, Netsplit`
 await signInFromUrl(address.code)
 reportLongPastes()
 mount(<App address={address} />)

@@ -42,19 +42,21 @@ export function atLeastCriterion<Code extends string>(
   return { code, actual, required, isMet: actual >= required, level }
 }
 
-/**
- * The text that every worksheet has, in one language. Each worksheet adds its form's labels. Titles are in `ids.ts`.
- */
-export interface SheetText<Answers = unknown, Code extends string = string> {
+/** The messages that every worksheet's catalogue has. Each adds its form's labels. */
+export interface SheetText {
   task: string
   /** What the worksheet uses from a round: "From your round it takes ..." */
   prefillDescription: string
   rubric: { readonly [level in RubricLevel]: string }
   /** Formats each criterion, met or not, e.g. "2 of 4 rows marked". */
-  criteria: { readonly [code in Code]: (criterion: Criterion) => string }
-  /** Model answers for the example data. They meet all criteria. */
-  example: Answers
+  criteria: { readonly [code: string]: (criterion: Criterion & { excess: number }) => string }
+  /** The text within the model answers. */
+  example: unknown
 }
+
+/** Describes a criterion. Returns undefined if it belongs to another worksheet. */
+export const describeCriterion = ({ criteria }: SheetText, criterion: Criterion): string | undefined =>
+  criteria[criterion.code]?.({ ...criterion, excess: Math.max(0, criterion.actual - criterion.required) })
 
 /**
  * A worksheet. `Prefill` is the data taken from a round and shown in its left half, and `Answers` is what the student
@@ -84,6 +86,8 @@ export interface Worksheet<Prefill = unknown, Answers = unknown, Text extends Sh
    * until it passes.
    */
   check?(prefill: Prefill, answers: Answers): Criterion[]
-  /** Lazy loaders, so that a page loads only one language. */
-  text: { readonly [language in 'en' | 'es']: () => Promise<{ text: Text }> }
+  /** The worksheet's catalogue. Only for display: a grade must not depend on the page's language. */
+  text: Text
+  /** Returns model answers for `examplePrefill`, which meet all criteria. */
+  exampleAnswers(text: Text['example']): Answers
 }

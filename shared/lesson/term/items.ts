@@ -19,7 +19,7 @@ export interface LabelContext {
 
 export function itemTitle({ kind, name }: WorkItem, context: LabelContext): string {
   if (kind === 'round') return missionHeading(name).name
-  return isSheetId(name) ? sheetTitle(name, context.language) : name
+  return isSheetId(name) ? sheetTitle(name) : name
 }
 
 function exerciseOf({ occasion }: WorkItem, { exercises }: LabelContext): Exercise | undefined {

@@ -25,7 +25,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
     from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
     // Data that equals the example's would be labelled as the example.
     given: { states: sheet.examplePrefill.states.map(state => ({ ...state, atMs: state.atMs + 1 })) },
-    answers: (await sheet.text.en()).text.example,
+    answers: sheet.exampleAnswers(sheet.text.example),
   }
   for (const token of tokens.slice(0, SUBMISSION_COUNT)) {
     const body = { baseRevision: 0, writer: 'tour', count: 1, submit: true, content }

@@ -2,18 +2,15 @@ import { useState } from 'preact/hooks'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { getSheetText } from '../../../localized/sheets.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { Dialog } from '../../dialog.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 
-const exampleOf = (sheet: SheetId): SheetWork => ({
-  sheet,
-  from: null,
-  given: sheetOf(sheet).examplePrefill,
-  answers: getSheetText(sheet).example,
-})
+function exampleOf(sheet: SheetId): SheetWork {
+  const { examplePrefill, exampleAnswers, text } = sheetOf(sheet)
+  return { sheet, from: null, given: examplePrefill, answers: exampleAnswers(text.example) }
+}
 
 /** A button that opens a worksheet with model answers. */
 export function ExampleSheetButton({ sheet, label = texts.example }: { sheet: SheetId; label?: string }) {

@@ -1,9 +1,8 @@
 import './printed-sheet.css'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { getSheetText } from '../../../localized/sheets.ts'
-import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Wordmark } from '../../stage/brand.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
@@ -26,8 +25,8 @@ export function PrintedSheet({ work, name = '', classTitle }: { work: SheetWork;
         {classTitle !== '' && <small>{classAndDate(classTitle)}</small>}
         {from !== null && <small>{texts.paper.round(`${missionName(from.mission)}.`, from.round, from.node)}</small>}
       </header>
-      <h2>{sheetTitle(sheet, language)}</h2>
-      <p>{getSheetText(sheet).task}</p>
+      <h2>{sheetTitle(sheet)}</h2>
+      <p>{sheetOf(sheet).text.task}</p>
       <div class="ws-signed">
         <RuledLines label={texts.paper.name} text={name} />
         <RuledLines label={texts.paper.date} text="" />

@@ -2,19 +2,17 @@ import './sheet-editor.css'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { getSheetText } from '../../../localized/sheets.ts'
 import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
-import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { Dialog } from '../../dialog.tsx'
 import { ExampleBadge } from '../parts/origin.tsx'
 import { Rubric, RubricChecklist } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
-import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
 import { FilledSheet } from '../filled-sheet.tsx'
 import { ExampleSheetButton } from './example.tsx'
@@ -123,11 +121,11 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
     <div class="ws-desk">
       <div class="ws-page">
         <div class="ws-head">
-          <h1>{sheetTitle(work.sheet, language)}</h1>
-          <p class="quiet">{getSheetText(work.sheet).task}</p>
+          <h1>{sheetTitle(work.sheet)}</h1>
+          <p class="quiet">{sheetOf(work.sheet).text.task}</p>
           {work.from === null && (
             <small>
-              <ExampleBadge /> {getSheetText(work.sheet).prefillDescription} {texts.noneFound}
+              <ExampleBadge /> {sheetOf(work.sheet).text.prefillDescription} {texts.noneFound}
             </small>
           )}
         </div>

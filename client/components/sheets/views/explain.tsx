@@ -1,8 +1,8 @@
-import type { ExplainText } from '#shared/lesson/sheets/explain/en.ts'
 import { PRODUCT_CHARS_MAX, TEXT_CHARS_MAX } from '#shared/lesson/sheets/explain/schema.ts'
 import type { Prefill } from '#shared/lesson/sheets/explain/schema.ts'
 import { explainWorksheet } from '#shared/lesson/sheets/explain/sheet.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
+import type { ExplainText } from '#text/lesson/sheets/explain'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { TwoColumns, RuledLines, TextField } from '../parts/fields.tsx'
 import { ReplayLink, useOwnNode } from '../parts/origin.tsx'
@@ -13,9 +13,10 @@ function RoundMetrics({ problem, t }: { problem: Prefill; t: ExplainText }) {
     const [first] = problem.unserved.toSorted((a, b) => a.atMs - b.atMs)
     return (
       <>
-        <p>{t.shards(problem.nodes, problem.ranges)}</p>
+        <p>{t.shards({ nodes: problem.nodes, shards: problem.ranges })}</p>
         <p>
-          {t.unserved(problem.unserved.map(({ range }) => String(range)))} {first && <ReplayLink atMs={first.atMs} />}
+          {t.unserved({ count: problem.unserved.length, shards: problem.unserved.map(({ range }) => range) })}{' '}
+          {first && <ReplayLink atMs={first.atMs} />}
         </p>
       </>
     )
@@ -23,12 +24,12 @@ function RoundMetrics({ problem, t }: { problem: Prefill; t: ExplainText }) {
   const { nodes, readMs, writeMs, partition } = problem
   return (
     <>
-      <p>{t.replicas(nodes)}</p>
-      {readMs !== null && <p>{t.read(readMs)}</p>}
-      {writeMs !== null && <p>{t.write(writeMs)}</p>}
+      <p>{t.replicas({ nodes })}</p>
+      {readMs !== null && <p>{t.read({ ms: readMs })}</p>}
+      {writeMs !== null && <p>{t.write({ ms: writeMs })}</p>}
       {partition !== null && (
         <p>
-          {t.partition(partition.outOfReach, nodes)} <ReplayLink atMs={partition.atMs} />
+          {t.partition({ outOfReach: partition.outOfReach, nodes })} <ReplayLink atMs={partition.atMs} />
         </p>
       )}
     </>

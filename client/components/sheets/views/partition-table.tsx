@@ -1,6 +1,6 @@
 import './partition-table.css'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
+import { describeState } from '#shared/lesson/sheets/partition-table/describe.ts'
 import {
   EMPTY_ROW,
   EXPLANATION_CHARS_MAX,
@@ -12,6 +12,7 @@ import {
 import type { Answers, Prefill, ReplicaState, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
 import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
+import type { PartitionTableText } from '#text/lesson/sheets/partition-table'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
 import { useShortcutKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
@@ -25,7 +26,7 @@ import { ExampleBadge, ReplayLink, useOwnNode } from '../parts/origin.tsx'
 import { readKey } from '../../../model/read-key.ts'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
-function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionText }) {
+function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionTableText }) {
   const node = useOwnNode()
   const ownNode = state.isExample ? null : node
   const isNewest = (value: string | null): boolean => value !== null && value === state.newest
@@ -35,7 +36,7 @@ function PartitionStatePicture({ state, t }: { state: ReplicaState; t: Partition
         key={replica.node}
         class="pt-copy"
         role="img"
-        aria-label={t.replica(replica.node, replica.value) + (isNewest(replica.value) ? `, ${t.newest}` : '')}
+        aria-label={t.replica(replica) + (isNewest(replica.value) ? `, ${t.newest}` : '')}
       >
         <NodeGlyph glyph={replica.node} isOwn={replica.node === ownNode} sizePx={58} />
         <span class={isNewest(replica.value) ? 'mono is-newest' : 'mono'}>{replica.value ?? '–'}</span>
@@ -59,8 +60,7 @@ function PartitionStatePicture({ state, t }: { state: ReplicaState; t: Partition
         </div>
       </div>
       <p class="pt-told">
-        {t
-          .describeState(state, ownNode)
+        {describeState(state, ownNode)
           .split('*')
           .map((part, index) => (index % 2 === 0 ? part : <b key={index}>{part}</b>))}
       </p>
@@ -69,11 +69,11 @@ function PartitionStatePicture({ state, t }: { state: ReplicaState; t: Partition
 }
 
 /** Explains how to read the pictures, and why some rows of a student's worksheet are examples. */
-function PartitionLegend({ problem: { states }, t }: { problem: Prefill; t: PartitionText }) {
+function PartitionLegend({ problem: { states }, t }: { problem: Prefill; t: PartitionTableText }) {
   const ownRowCount = states.filter(({ isExample }) => !isExample).length
   return (
     <small class="pt-legend">
-      {t.legend} {ownRowCount > 0 && ownRowCount < states.length && t.tooFew(ownRowCount)}
+      {t.legend} {ownRowCount > 0 && ownRowCount < states.length && t.tooFew({ count: ownRowCount })}
     </small>
   )
 }
@@ -93,7 +93,7 @@ function findInterruptedRow(rows: readonly Row[]): number | null {
 interface AnswerProps {
   row: Row
   isActive: boolean
-  t: PartitionText
+  t: PartitionTableText
   onChoose: (mark: Row['verdict']) => void
   onExplain: (how: string) => void
   onOpen: () => void
@@ -150,7 +150,7 @@ function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) 
 /**
  * One row is active. The keys 1 and 2 answer it and focus its text field, and Enter moves to the next unfinished row.
  */
-function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Prefill, Answers, PartitionText>) {
+function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Prefill, Answers, PartitionTableText>) {
   const [interruptedRow] = useState(() => findInterruptedRow(rows))
   const [activeRow, setActiveRow] = useState(interruptedRow ?? rows.findIndex(row => !isDone(row)))
   /** The element to focus after the next render. */
@@ -195,7 +195,7 @@ function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Pre
             key={index}
             class={index === activeRow ? 'pt-row is-hot' : isDone(row) ? 'pt-row' : 'pt-row is-open'}
             role="group"
-            aria-label={text.row(index + 1)}
+            aria-label={text.row({ number: index + 1 })}
             data-row={index}
             tabIndex={-1}
             onFocusIn={() => isDone(row) || setActiveRow(index)}
@@ -260,7 +260,7 @@ function Paper({
   answers,
   text,
   isGrading,
-}: SheetPaperProps<Prefill, Answers, PartitionText> & { isGrading: boolean }) {
+}: SheetPaperProps<Prefill, Answers, PartitionTableText> & { isGrading: boolean }) {
   return (
     <div>
       <PartitionLegend problem={problem} t={text} />

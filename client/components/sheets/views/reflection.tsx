@@ -1,10 +1,10 @@
 import './reflection.css'
 import { useId } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
-import type { ReflectionText } from '#shared/lesson/sheets/reflection/en.ts'
 import { REFLECTION_QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/reflection/schema.ts'
 import type { Prefill } from '#shared/lesson/sheets/reflection/schema.ts'
 import { reflectionWorksheet } from '#shared/lesson/sheets/reflection/sheet.ts'
+import type { ReflectionText } from '#text/lesson/sheets/reflection'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'
@@ -24,7 +24,7 @@ function Moment({
         <b>{t.moment}</b> <span class="mono quiet">{formatClock(atMs, 'm:ss')}</span> <ReplayLink atMs={atMs} />
       </p>
       {incident.kind === 'left' ? (
-        <p>{t.left(incident.at)}</p>
+        <p>{t.left({ node: incident.at })}</p>
       ) : (
         <p>
           {t.violation}{' '}
@@ -34,12 +34,12 @@ function Moment({
           </b>
         </p>
       )}
-      <p class="quiet">{t.was[nodeState](node)}</p>
+      <p class="quiet">{t.was[nodeState]({ node })}</p>
       <ul class="ws-heard">
         {lastHeard.map(({ peer, agoMs }) => (
           <li key={peer}>
             <NodeGlyph glyph={peer} label={peer} sizePx={48} />
-            <small>{t.ago(agoMs)}</small>
+            <small>{t.ago({ ms: agoMs })}</small>
           </li>
         ))}
       </ul>

@@ -14,7 +14,6 @@ import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
-import { language } from '../../../texts/language.ts'
 import { texts as playTexts } from '../../../texts/play.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
 import { RolePicker, selectedRole } from '../../solo/round-options.tsx'
@@ -143,7 +142,7 @@ export function AssignForm({
               disabled={!sheets.includes(id) && sheets.length >= EXERCISE_SHEETS_MAX}
               onChange={() => toggle(id)}
             />
-            {sheetTitle(id, language)}
+            {sheetTitle(id)}
             {submittedSheets.has(id) && <small>{texts.done}</small>}
           </label>
         ))}

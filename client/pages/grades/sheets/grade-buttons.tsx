@@ -1,8 +1,8 @@
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
 import { ShortcutButton } from '../../../components/index.ts'
-import { getSheetText } from '../../../localized/sheets.ts'
 import { texts as all } from '../../../texts/grades.ts'
 import { readKey } from '../../../model/read-key.ts'
 
@@ -33,7 +33,7 @@ export function GradeButtons({
   onGrade,
   onClearGrade,
 }: GradeButtonsProps) {
-  const rubric = { 'not-yet': texts.belowMinimum, ...getSheetText(sheet).rubric }
+  const rubric = { 'not-yet': texts.belowMinimum, ...sheetOf(sheet).text.rubric }
   return (
     <div class="marking-keys">
       {GRADE_LEVELS.map((level, index) => (

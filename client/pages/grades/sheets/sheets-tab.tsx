@@ -27,7 +27,7 @@ function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
   const when =
     occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
   return [
-    sheetTitle(sheet, language),
+    sheetTitle(sheet),
     `${when}, ${dayFormat.format(submissions[0]?.submission.firstAtMs)}`,
     texts.toGrade(submissions.filter(needsGrading).length),
   ].join(' · ')

@@ -20,7 +20,7 @@ import { texts as scriptTexts } from '../../../texts/session-scripts.ts'
 
 export const conceptCardName = (id: string): string =>
   isConceptCardId(id) ? conceptCardRegistry[id][language].title : id
-export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
+export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
 
 export function missionName(missionId: string): string {
   return missionHeading(missionId).name

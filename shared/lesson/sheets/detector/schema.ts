@@ -51,5 +51,3 @@ export const answersSchema = z.strictObject({
   arrows: z.array(arrowSchema).max(ARROWS_MAX),
 })
 export type Answers = z.infer<typeof answersSchema>
-
-export type CriterionCode = 'ways' | 'states' | 'loose' | 'reasons' | 'time'

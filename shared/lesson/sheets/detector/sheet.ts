@@ -1,8 +1,9 @@
+import { texts } from '#text/lesson/sheets/detector'
+import type { DetectorText } from '#text/lesson/sheets/detector'
 import { hasContent } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { selectBeliefWindow } from './belief.ts'
-import type { DetectorText } from './en.ts'
 import {
   isReachable,
   disconnectedStates,
@@ -67,5 +68,15 @@ export const detectorWorksheet: Worksheet<Prefill, Answers, DetectorText> = {
       atLeastCriterion('time', Number(arrows.some(({ when }) => mentionsDuration(when))), 1, 'target'),
     ]
   },
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: ({ states, arrows }) => ({
+    states: [...states, '', ''],
+    arrows: [
+      { from: 0, to: 1, when: arrows.suspect },
+      { from: 1, to: 0, when: arrows.trust },
+      { from: 1, to: 2, when: arrows.replace },
+      { from: 2, to: 3, when: arrows.rejoin },
+      { from: 3, to: 0, when: arrows.caughtUp },
+    ],
+  }),
 }

@@ -34,5 +34,3 @@ export const answersSchema = z.strictObject({
   text: boundedText(TEXT_CHARS_MAX),
 })
 export type Answers = z.infer<typeof answersSchema>
-
-export type CriterionCode = 'product' | 'terms' | 'words'

@@ -1,7 +1,8 @@
+import { texts } from '#text/lesson/sheets/explain'
+import type { ExplainText } from '#text/lesson/sheets/explain'
 import { hasContent, wordCount } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { StudentRound, Worksheet } from '../worksheet.ts'
-import type { ExplainText } from './en.ts'
 import { recordDuration, createHistogram, percentileMs } from '../../../sim/model/histogram.ts'
 import { SHARD_IDS } from '../../../missions/sharding/state.ts'
 import type { Operation } from '../../../missions/sharding/state.ts'
@@ -43,7 +44,7 @@ function shardingPrefill({ header, facts }: StudentRound): Prefill | null {
 const prefillFromRound = (round: StudentRound): Prefill | null =>
   round.header.missionId === 'sharding' ? shardingPrefill(round) : replicationPrefill(round)
 
-/** Stems of the two terms in both languages, because a student may not write in the page's language. */
+/** Stems of the two terms in English and Spanish, because a student may not write in the page's language. */
 const TERMS = [/r[eé]plic/i, /shard|partition|partici[oó]n|fragment/i]
 
 /** Worksheet: explain replication versus sharding in 200 words. */
@@ -74,5 +75,6 @@ export const explainWorksheet: Worksheet<Prefill, Answers, ExplainText> = {
       atLeastCriterion('product', Number(hasContent(product)), 1, 'target'),
     ]
   },
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: ({ product, text }) => ({ product, text }),
 }

@@ -47,5 +47,3 @@ export type Row = z.infer<typeof rowSchema>
 
 export const answersSchema = z.strictObject({ rows: z.array(rowSchema).length(ROW_COUNT) })
 export type Answers = z.infer<typeof answersSchema>
-
-export type CriterionCode = 'ways' | 'signs' | 'watchers'

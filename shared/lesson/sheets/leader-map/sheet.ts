@@ -1,8 +1,9 @@
+import { texts } from '#text/lesson/sheets/leader-map'
+import type { LeaderMapText } from '#text/lesson/sheets/leader-map'
 import type { Fact } from '../../../sim/model/facts.ts'
 import { hasContent } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { StudentRound, Worksheet } from '../worksheet.ts'
-import type { LeaderMapText } from './en.ts'
 import { blocksLink } from '../../../faults/effects.ts'
 import { foldLeadership } from '../../../missions/election/tracking.ts'
 import type { Leadership as LeadershipState } from '../../../missions/election/tracking.ts'
@@ -104,5 +105,14 @@ export const leaderMapWorksheet: Worksheet<Prefill, Answers, LeaderMapText> = {
     atLeastCriterion('signs', rows.filter(({ symptom }) => hasContent(symptom)).length, ROW_COUNT, 'minimum'),
     atLeastCriterion('watchers', rows.filter(({ observer }) => observer !== null).length, ROW_COUNT, 'target'),
   ],
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: ({ otherWay, symptoms }) => ({
+    rows: [
+      { failureMode: 'two-leaders', other: '', symptom: symptoms.twoLeaders, observer: 'peer' },
+      { failureMode: 'slow-leader', other: '', symptom: symptoms.slowLeader, observer: 'operator' },
+      { failureMode: 'lost-write', other: '', symptom: symptoms.lostWrite, observer: 'client' },
+      { failureMode: 'other', other: otherWay, symptom: symptoms.other, observer: 'peer' },
+      { failureMode: 'old-copies', other: '', symptom: symptoms.oldCopies, observer: 'leader' },
+    ],
+  }),
 }

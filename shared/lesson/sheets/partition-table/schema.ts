@@ -80,8 +80,6 @@ export const answersSchema = z.strictObject({
 })
 export type Answers = z.infer<typeof answersSchema>
 
-export type CriterionCode = 'marked' | 'explained'
-
 /** Splits the nodes by whether their disks hold the row's write. Both lists are sorted. */
 export function holdersOf({ far, near, subject }: ReplicaState): { have: string[]; lack: string[] } {
   const nodes = (has: boolean): string[] =>

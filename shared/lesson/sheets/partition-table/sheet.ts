@@ -1,8 +1,9 @@
+import { texts } from '#text/lesson/sheets/partition-table'
+import type { PartitionTableText } from '#text/lesson/sheets/partition-table'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { hasContent } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { StudentRound, Worksheet } from '../worksheet.ts'
-import type { PartitionText } from './en.ts'
 import type { Answers, Prefill, ReplicaState } from './schema.ts'
 import { answersSchema, EMPTY_ROW, PREFILLED_ROWS, prefillSchema, STATE_KINDS } from './schema.ts'
 import { collectStates } from './states.ts'
@@ -82,7 +83,7 @@ function prefillFromRound(round: StudentRound): Prefill | null {
  * Worksheet: classify replica states during a partition as safe or in need of repair. A good reason can justify either
  * verdict.
  */
-export const partitionTableWorksheet: Worksheet<Prefill, Answers, PartitionText> = {
+export const partitionTableWorksheet: Worksheet<Prefill, Answers, PartitionTableText> = {
   id: 'partition-table',
   prefillSchema,
   answersSchema,
@@ -105,5 +106,13 @@ export const partitionTableWorksheet: Worksheet<Prefill, Answers, PartitionText>
       atLeastCriterion('explained', explained.size, PREFILLED_ROWS, 'target'),
     ]
   },
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: explanations => ({
+    rows: [
+      { state: '', verdict: 'safe', explanation: explanations.underWay },
+      { state: '', verdict: 'repair', explanation: explanations.tooFew },
+      { state: '', verdict: 'safe', explanation: explanations.unacknowledged },
+      { state: '', verdict: 'repair', explanation: explanations.healed },
+    ],
+  }),
 }

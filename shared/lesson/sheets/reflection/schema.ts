@@ -30,5 +30,3 @@ export const answersSchema = z.strictObject({
   text: boundedText(TEXT_CHARS_MAX),
 })
 export type Answers = z.infer<typeof answersSchema>
-
-export type CriterionCode = 'question' | 'words'

@@ -1,7 +1,8 @@
+import { texts } from '#text/lesson/sheets/reflection'
+import type { ReflectionText } from '#text/lesson/sheets/reflection'
 import { wordCount } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { StudentRound, Worksheet } from '../worksheet.ts'
-import type { ReflectionText } from './en.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import type { Answers, Prefill } from './schema.ts'
@@ -93,5 +94,6 @@ export const reflectionWorksheet: Worksheet<Prefill, Answers, ReflectionText> = 
       },
     ]
   },
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: text => ({ question: 'order', text }),
 }

@@ -54,5 +54,3 @@ export const answersSchema = z.strictObject({
   change: boundedText(CHANGE_CHARS_MAX),
 })
 export type Answers = z.infer<typeof answersSchema>
-
-export type CriterionCode = 'steps' | 'change' | 'limits' | 'late' | 'worst'

@@ -1,8 +1,9 @@
+import { texts } from '#text/lesson/sheets/time-budget'
+import type { TimeBudgetText } from '#text/lesson/sheets/time-budget'
 import { hasContent } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { LATE_ONE_IN, toPerMille, isRareEnough, budgetTotalsOf } from './budget.ts'
-import type { TimeBudgetText } from './en.ts'
 import { EMPTY_STEP, STEP_COUNT_RANGE, answersSchema, prefillSchema } from './schema.ts'
 import type { Answers, Prefill } from './schema.ts'
 import { slowestRequest } from './critical-path.ts'
@@ -53,5 +54,16 @@ export const timeBudgetWorksheet: Worksheet<Prefill, Answers, TimeBudgetText> = 
       atLeastCriterion('worst', Number(worst !== null && totals.worst.includes(worst)), 1, 'target'),
     ]
   },
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: ({ steps, change }) => ({
+    objectiveMs: 250,
+    steps: [
+      { name: steps.network, limitMs: 80, lateOneIn: 1_000, calls: null },
+      { name: steps.server, limitMs: 20, lateOneIn: 1_000, calls: null },
+      { name: steps.database, limitMs: 100, lateOneIn: 500, calls: null },
+      { name: steps.caches, limitMs: 50, lateOneIn: 1_000, calls: 3 },
+    ],
+    worst: 3,
+    change,
+  }),
 }

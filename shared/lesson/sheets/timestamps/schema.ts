@@ -35,9 +35,6 @@ export const answersSchema = z.strictObject({
 })
 export type Answers = z.infer<typeof answersSchema>
 
-/** The last two are shown only to graders. */
-export type CriterionCode = 'clocks' | 'vectors' | 'pairs' | 'note' | 'grow' | 'points'
-
 /** The correct answers for the example data, without the note. */
 export const EXAMPLE_SOLUTION: Omit<Answers, 'note'> = {
   timestamps: [

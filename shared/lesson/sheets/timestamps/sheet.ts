@@ -1,11 +1,12 @@
+import { texts } from '#text/lesson/sheets/timestamps'
+import type { TimestampsText } from '#text/lesson/sheets/timestamps'
 import { hasContent } from '../prose.ts'
 import { atLeastCriterion } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import type { TimestampsText } from './en.ts'
 import { selectFourRequests } from './four-requests.ts'
 import { PAIRS, REQUEST_COUNT, hasVector } from './history.ts'
 import { checkTimestamps, pointsOf } from './check-answers.ts'
-import { answersSchema, prefillSchema } from './schema.ts'
+import { answersSchema, prefillSchema, EXAMPLE_SOLUTION } from './schema.ts'
 import type { Answers, Prefill } from './schema.ts'
 
 const events = (...all: (readonly [lane: number, request: number])[]): Prefill['events'] =>
@@ -53,5 +54,6 @@ export const timestampsWorksheet: Worksheet<Prefill, Answers, TimestampsText> = 
       atLeastCriterion('points', earned, of, 'target'),
     ]
   },
-  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: texts,
+  exampleAnswers: ({ note }) => ({ ...EXAMPLE_SOLUTION, note }),
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { canPrefillFrom, missionsOfSheet, SHEET_IDS, sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheets } from '#shared/lesson/sheets/registry.ts'
 import {
   createSheetWork,
@@ -12,9 +13,17 @@ import {
   SHEET_CHARS_MAX,
 } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { atLeastCriterion } from '#shared/lesson/sheets/worksheet.ts'
-import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
+import { atLeastCriterion, describeCriterion } from '#shared/lesson/sheets/worksheet.ts'
+import type { StudentRound, SheetText } from '#shared/lesson/sheets/worksheet.ts'
 import { missions } from '#shared/missions/index.ts'
+import { textsIn as detectorIn } from '#text/lesson/sheets/detector'
+import { textsIn as explainIn } from '#text/lesson/sheets/explain'
+import { textsIn as leaderMapIn } from '#text/lesson/sheets/leader-map'
+import { textsIn as partitionTableIn } from '#text/lesson/sheets/partition-table'
+import { textsIn as reflectionIn } from '#text/lesson/sheets/reflection'
+import { textsIn as timeBudgetIn } from '#text/lesson/sheets/time-budget'
+import { textsIn as timestampsIn } from '#text/lesson/sheets/timestamps'
+import { textsIn as titlesIn } from '#text/lesson/sheets/titles'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
 
@@ -23,15 +32,24 @@ import { botsRound } from './bots-round.ts'
  */
 
 const LANGUAGES = ['en', 'es'] as const
+const CATALOGUES: { [Id in SheetId]: (language: string) => SheetText } = {
+  detector: detectorIn,
+  explain: explainIn,
+  'leader-map': leaderMapIn,
+  'partition-table': partitionTableIn,
+  reflection: reflectionIn,
+  'time-budget': timeBudgetIn,
+  stamps: timestampsIn,
+}
 const jsonRoundTrip = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 const isObject = (value: unknown): value is { [key: string]: unknown } => typeof value === 'object' && value !== null
 
 /** Returns every string in a value, with its path. */
-const textsIn = (value: unknown, path = ''): [string, string][] =>
+const stringsIn = (value: unknown, path = ''): [string, string][] =>
   typeof value === 'string'
     ? [[path, value]]
     : isObject(value)
-      ? Object.entries(value).flatMap(([key, part]) => textsIn(part, `${path}.${key}`))
+      ? Object.entries(value).flatMap(([key, part]) => stringsIn(part, `${path}.${key}`))
       : []
 
 /** Yields the value with one part replaced, for the root and for each nested part in turn. */
@@ -82,11 +100,12 @@ const rounds = (): StudentRound[] =>
   ))
 
 describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (id, sheet) => {
-  const exampleIn = async (language: 'en' | 'es'): Promise<SheetWork> => ({
+  const textsIn = CATALOGUES[id]
+  const exampleIn = (language: string): SheetWork => ({
     sheet: id,
     from: null,
     given: sheet.examplePrefill,
-    answers: (await sheet.text[language]()).text.example,
+    answers: sheet.exampleAnswers(textsIn(language).example),
   })
 
   test('bounds every string, array and object in its schemas', () => {
@@ -101,18 +120,18 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
     expect(highestAttainableLevel(criteriaOf(work))).toBeNull()
   })
 
-  test.each(LANGUAGES)('has an example in %s that meets all criteria', async language => {
-    const work = await exampleIn(language)
+  test.each(LANGUAGES)('has an example in %s that meets all criteria', language => {
+    const work = exampleIn(language)
     expect(parseSheetWork(jsonRoundTrip(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(false)
     expect(graderCriteriaOf(work).filter(({ isMet }) => !isMet)).toEqual([])
   })
 
-  test('translates every criterion, sentence and title', async () => {
-    const [english, spanish] = [(await sheet.text.en()).text, (await sheet.text.es()).text]
-    const criteria = [createSheetWork(id), await exampleIn('en')].flatMap(graderCriteriaOf)
+  test('translates every criterion, sentence and title', () => {
+    const [english, spanish] = [textsIn('en'), textsIn('es')]
+    const criteria = [createSheetWork(id), exampleIn('en')].flatMap(graderCriteriaOf)
     const textsOf = (catalogue: typeof english) =>
-      textsIn([catalogue, criteria.map(criterion => catalogue.criteria[criterion.code]?.(criterion) ?? 'undefined')])
+      stringsIn([catalogue, criteria.map(criterion => describeCriterion(catalogue, criterion) ?? 'undefined')])
     const spanishTexts = new Map(textsOf(spanish))
     expect([...spanishTexts.keys()].toSorted()).toEqual(
       textsOf(english)
@@ -123,11 +142,11 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
     expect(
       textsOf(english).filter(([path, text]) => /[a-z]{2} [a-z]{2}/.test(text) && spanishTexts.get(path) === text),
     ).toEqual([])
-    expect(sheetTitle(id, 'es')).not.toBe(sheetTitle(id, 'en'))
+    expect(titlesIn('es')[id]).not.toBe(sheetTitle(id))
   })
 
-  test('rejects hostile content with its path, or evaluates it safely', async () => {
-    const example = await exampleIn('en')
+  test('rejects hostile content with its path, or evaluates it safely', () => {
+    const example = exampleIn('en')
     const results = HOSTILE_MUTATIONS.flatMap(replace => Array.from(mutations(example, replace), parseSheetWork))
     const errors = results.flatMap(result => (result.ok ? [] : [result.error]))
     const accepted = results.flatMap(result => (result.ok ? [result.work] : []))

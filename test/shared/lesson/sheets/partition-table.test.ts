@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { text } from '#shared/lesson/sheets/partition-table/en.ts'
+import { describeState } from '#shared/lesson/sheets/partition-table/describe.ts'
 import { partitionTableWorksheet, PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/schema.ts'
 import type { ReplicaState, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
@@ -146,8 +146,7 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
     state.newest === (newest?.value ?? UNWRITTEN.value) &&
     (state.kind === 'healed' || state.atMs < (partition?.endsAtMs ?? 0)) &&
     [...state.far, ...state.near].every(({ node, value }) => valueOn(node) === value) &&
-    text
-      .describeState(state, null)
+    describeState(state, null)
       .replaceAll('*', '')
       .split(/\. ?/)
       .slice(0, -1)
@@ -168,7 +167,7 @@ describe('the partition table', () => {
         const isTrue = facts.some(
           ({ atMs, n }) => atMs === state.atMs && isRowAccurate(state, facts.slice(0, n + 1), header.nodes),
         )
-        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${text.describeState(state, null)}`).toBe(true)
+        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${describeState(state, null)}`).toBe(true)
       }
     expect(STATE_KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })

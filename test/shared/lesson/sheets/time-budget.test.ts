@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { requiredLateOneIn } from '#shared/lesson/sheets/time-budget/budget.ts'
-import { text } from '#shared/lesson/sheets/time-budget/en.ts'
 import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/schema.ts'
 import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { timeBudgetWorksheet } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import { texts } from '#text/lesson/sheets/time-budget'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 const evaluate = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>
   Object.fromEntries(
     timeBudgetWorksheet
-      .evaluate(timeBudgetWorksheet.examplePrefill, { ...text.example, ...part })
+      .evaluate(timeBudgetWorksheet.examplePrefill, { ...timeBudgetWorksheet.exampleAnswers(texts.example), ...part })
       .map(({ code, actual, isMet }) => [code, [actual, isMet]]),
   )
 const step = (lateOneIn: number | null, limitMs: number | null = 10): BudgetStep => ({

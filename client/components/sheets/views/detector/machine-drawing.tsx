@@ -1,5 +1,5 @@
-import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import type { Answers } from '#shared/lesson/sheets/detector/schema.ts'
+import type { DetectorText } from '#text/lesson/sheets/detector'
 import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, LABEL_X, layOutStateMachine } from './layout.ts'
 import type { PlacedArrow } from './layout.ts'
 
@@ -49,7 +49,7 @@ export function StateMachineDiagram({ machine, text, hint }: { machine: Answers;
   const nameOf = (state: number): string => machine.states[state]?.trim() ?? ''
   const descriptions = [
     states.map(({ state }) => nameOf(state)).join(', '),
-    ...arrows.map(({ from, to, when }) => text.arrow(nameOf(from), nameOf(to), when)),
+    ...arrows.map(({ from, to, when }) => text.arrow({ from: nameOf(from), to: nameOf(to), when })),
   ]
   if (states.length === 0) return <p class="detector-empty quiet">{hint}</p>
   return (

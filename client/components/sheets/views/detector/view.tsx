@@ -1,5 +1,4 @@
 import './detector.css'
-import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import { isCompleteArrow, namedStates } from '#shared/lesson/sheets/detector/state-machine.ts'
 import {
   ARROW_CONDITION_CHARS_MAX,
@@ -10,6 +9,7 @@ import {
 import type { Answers, Arrow, Prefill, StateTimeline } from '#shared/lesson/sheets/detector/schema.ts'
 import { detectorWorksheet } from '#shared/lesson/sheets/detector/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
+import type { DetectorText } from '#text/lesson/sheets/detector'
 import { Button } from '../../../controls.tsx'
 import { RuledLines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
@@ -46,12 +46,13 @@ function BeliefTimeline({ problem, text }: { problem: Prefill; text: DetectorTex
   return (
     <div class="ws-given detector-round">
       <p>
-        <b>{text.about(node, peer)}</b> <small>{text.horizon(node)}</small> <ReplayLink atMs={firstSuspectedAtMs} />
+        <b>{text.about({ node, peer })}</b> <small>{text.horizon({ node })}</small>{' '}
+        <ReplayLink atMs={firstSuspectedAtMs} />
       </p>
       <dl class="detector-lines">
-        <dt>{text.heartbeatsReceived(node)}</dt>
+        <dt>{text.heartbeatsReceived({ node })}</dt>
         <dd>
-          <span class="sr-only">{text.heartbeatCount(heartbeatTimesMs.length)}</span>
+          <span class="sr-only">{text.heartbeatCount({ count: heartbeatTimesMs.length })}</span>
           {heartbeatTimesMs.map((atMs, index) => (
             <span key={index} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
               <PacketGlyph family="beat" sizePx={16} />
@@ -59,14 +60,14 @@ function BeliefTimeline({ problem, text }: { problem: Prefill; text: DetectorTex
           ))}
         </dd>
         <dt>
-          {text.believed(node)} <NodeGlyph glyph={node} isOwn={node === ownNode} sizePx={22} />
+          {text.believed({ node })} <NodeGlyph glyph={node} isOwn={node === ownNode} sizePx={22} />
         </dt>
         {renderSpans(problem.belief)}
         <dt class="detector-horizon">
-          {text.truth(peer)} <NodeGlyph glyph={peer} sizePx={22} />
+          {text.truth({ peer })} <NodeGlyph glyph={peer} sizePx={22} />
         </dt>
         {renderSpans(problem.truth)}
-        <dt>{text.link(peer, node)}</dt>
+        <dt>{text.link({ peer, node })}</dt>
         {renderSpans(problem.link)}
       </dl>
       <div class="detector-times mono" aria-hidden="true">
@@ -88,7 +89,7 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
         {(['from', 'to'] as const).map(end => (
           <ChoiceField
             key={end}
-            label={text.ofArrow(text[end], index + 1)}
+            label={text.ofArrow({ field: text[end], arrow: index + 1 })}
             hint={text[end]}
             options={options}
             value={arrow[end]}
@@ -96,7 +97,7 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
           />
         ))}
         <TextField
-          label={text.ofArrow(text.when, index + 1)}
+          label={text.ofArrow({ field: text.when, arrow: index + 1 })}
           isLabelHidden
           hint={text.whenHint}
           value={arrow.when}
@@ -106,7 +107,7 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
         <Button
           kind="quiet"
           icon="cross"
-          label={text.ofArrow(text.removeArrow, index + 1)}
+          label={text.ofArrow({ field: text.removeArrow, arrow: index + 1 })}
           onClick={() => onChange({ states, arrows: arrows.toSpliced(index, 1) })}
         >
           {null}
@@ -124,9 +125,9 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
             {states.map((name, index) => (
               <TextField
                 key={index}
-                label={text.state(index + 1)}
+                label={text.state({ number: index + 1 })}
                 isLabelHidden
-                hint={text.stateHints[index] ?? text.state(index + 1)}
+                hint={text.stateHints[index] ?? text.state({ number: index + 1 })}
                 value={name}
                 charsMax={STATE_CHARS_MAX}
                 onInput={text => onChange({ states: states.with(index, text), arrows })}
@@ -137,7 +138,7 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
           {arrows.map(arrowFields)}
           <Button
             icon="plus"
-            disabledReason={arrows.length < ARROWS_MAX ? null : text.arrowsFull(ARROWS_MAX)}
+            disabledReason={arrows.length < ARROWS_MAX ? null : text.arrowsFull({ max: ARROWS_MAX })}
             onClick={() => onChange({ states, arrows: [...arrows, EMPTY_ARROW] })}
           >
             {text.addArrow}

@@ -1,6 +1,5 @@
 import './leader-map.css'
 import type { ComponentChildren } from 'preact'
-import type { LeaderMapText } from '#shared/lesson/sheets/leader-map/en.ts'
 import {
   FAILURE_MODES,
   OBSERVERS,
@@ -9,6 +8,8 @@ import {
 } from '#shared/lesson/sheets/leader-map/schema.ts'
 import type { Answers, LeaderMoment, Leadership, Prefill, Row } from '#shared/lesson/sheets/leader-map/schema.ts'
 import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
+import type { InvariantId } from '#shared/missions/election/invariants.ts'
+import type { LeaderMapText } from '#text/lesson/sheets/leader-map'
 import { PaperCheckbox, RuledLines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
 import { defineSheetView } from '../../parts/view.ts'
@@ -19,6 +20,12 @@ import { InvariantStatusIcon } from '../../../panels.tsx'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { PartitionGlyph } from '../../../stage/partition-glyph.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
+
+/** The invariant's id comes from the student's browser, so it may be unknown. */
+function describeViolation(invariant: string, t: LeaderMapText): string {
+  const violations: { [Id in InvariantId]: string } = t.violations
+  return Object.entries(violations).find(([id]) => id === invariant)?.[1] ?? t.otherViolation
+}
 
 function Leader({ reign: { node, term }, state = 'ok' }: { reign: Leadership; state?: 'ok' | 'paused' | 'crashed' }) {
   const ownNode = useOwnNode()
@@ -39,7 +46,7 @@ function describeMoment(moment: LeaderMoment, t: LeaderMapText) {
   switch (moment.kind) {
     case 'two-leaders':
       return {
-        sentence: t.twoLeaders(moment.old, moment.next),
+        sentence: t.twoLeaders({ ...moment.next, oldNode: moment.old.node, oldTerm: moment.old.term }),
         picture: (
           <>
             <Leader reign={moment.old} />
@@ -56,11 +63,14 @@ function describeMoment(moment: LeaderMoment, t: LeaderMapText) {
       }
     case 'expired':
       return {
-        sentence: t.expired(moment.times),
+        sentence: t.expired(moment),
         picture: <PacketGlyph family="client" sizePx={34} />,
       }
     case 'violated':
-      return { sentence: t.violated(moment.invariant), picture: <InvariantStatusIcon state="broken" sizePx={40} /> }
+      return {
+        sentence: describeViolation(moment.invariant, t),
+        picture: <InvariantStatusIcon state="broken" sizePx={40} />,
+      }
     default:
       return unreachable(moment)
   }
@@ -114,7 +124,7 @@ function Form(props: SheetFormProps<Prefill, Answers, LeaderMapText>) {
       <>
         <div class="leaders-what">
           <ChoiceField
-            label={text.ofRow(text.what, index + 1)}
+            label={text.ofRow({ field: text.what, row: index + 1 })}
             hint={text.what}
             options={FAILURE_MODES.map(failureMode => [failureMode, text.ways[failureMode]] as const)}
             value={row.failureMode}
@@ -122,7 +132,7 @@ function Form(props: SheetFormProps<Prefill, Answers, LeaderMapText>) {
           />
           {row.failureMode === 'other' && (
             <TextField
-              label={text.ofRow(text.other, index + 1)}
+              label={text.ofRow({ field: text.other, row: index + 1 })}
               isLabelHidden
               hint={text.other}
               value={row.other}
@@ -132,7 +142,7 @@ function Form(props: SheetFormProps<Prefill, Answers, LeaderMapText>) {
           )}
         </div>
         <TextField
-          label={text.ofRow(text.sign, index + 1)}
+          label={text.ofRow({ field: text.sign, row: index + 1 })}
           isLabelHidden
           hint={text.signHint}
           value={row.symptom}
@@ -141,7 +151,7 @@ function Form(props: SheetFormProps<Prefill, Answers, LeaderMapText>) {
           onInput={symptom => change({ symptom })}
         />
         <ChoiceField
-          label={text.ofRow(text.seenBy, index + 1)}
+          label={text.ofRow({ field: text.seenBy, row: index + 1 })}
           hint={text.seenBy}
           options={OBSERVERS.map(watcher => [watcher, text.watchers[watcher]] as const)}
           value={row.observer}

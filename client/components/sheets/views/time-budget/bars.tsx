@@ -1,6 +1,6 @@
 import { isStepUsed } from '#shared/lesson/sheets/time-budget/budget.ts'
-import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
 import type { Answers, Prefill } from '#shared/lesson/sheets/time-budget/schema.ts'
+import type { TimeBudgetText } from '#text/lesson/sheets/time-budget'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 
@@ -22,7 +22,7 @@ export function RequestBar({ problem: { node, atMs, steps }, t }: { problem: Pre
   return (
     <>
       <p>
-        <b>{t.slowest(node, totalMs)}</b> <ReplayLink atMs={atMs} />
+        <b>{t.slowest({ node, ms: totalMs })}</b> <ReplayLink atMs={atMs} />
       </p>
       <ol class="budget-trace">
         <li class="is-whole" aria-hidden="true">
@@ -35,9 +35,9 @@ export function RequestBar({ problem: { node, atMs, steps }, t }: { problem: Pre
             ) : (
               <PacketGlyph {...step.packet} sizePx={15} />
             )}
-            <span>{t.stepKinds[step.kind](step.node)}</span>
+            <span>{t.stepKinds[step.kind](step)}</span>
             <span class="budget-track">{renderSegment(step, index)}</span>
-            <span class="mono">{t.seconds(step.ms)}</span>
+            <span class="mono">{t.seconds({ ms: step.ms, isShort: step.ms < 100 })}</span>
           </li>
         ))}
       </ol>
@@ -71,7 +71,9 @@ export function BudgetBar({ answers: { objectiveMs, steps }, t }: { answers: Ans
         )}
         {objectiveMs !== null && <i class="budget-beyond" style={{ left: percent(objectiveMs, totalMs) }} />}
       </div>
-      <small>{objectiveMs !== null && t.budget(sumMs, objectiveMs)}</small>
+      <small>
+        {objectiveMs !== null && t.budget({ sumMs, objectiveMs, excessMs: Math.max(0, sumMs - objectiveMs) })}
+      </small>
     </div>
   )
 }

@@ -2,7 +2,6 @@ import './time-budget.css'
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
 import { isStepUsed, requiredLateOneIn } from '#shared/lesson/sheets/time-budget/budget.ts'
-import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
 import {
   CALLS_MAX,
   CHANGE_CHARS_MAX,
@@ -13,6 +12,7 @@ import {
 } from '#shared/lesson/sheets/time-budget/schema.ts'
 import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { timeBudgetWorksheet } from '#shared/lesson/sheets/time-budget/sheet.ts'
+import type { TimeBudgetText } from '#text/lesson/sheets/time-budget'
 import { Button } from '../../../controls.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
@@ -49,7 +49,8 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
   const row = (step: BudgetStep, index: number) => {
     const change = (part: Partial<BudgetStep>) =>
       onChange({ ...answers, steps: steps.with(index, { ...step, ...part }) })
-    const labelOf = (column: keyof typeof text.columns) => text.ofStep(text.columns[column], index + 1)
+    const labelOf = (column: keyof typeof text.columns) =>
+      text.ofStep({ column: text.columns[column], step: index + 1 })
     return (
       <tr key={index}>
         <th scope="row">{index + 1}</th>
@@ -114,13 +115,13 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
         <BudgetBar answers={answers} t={text} />
         <Button
           icon="plus"
-          disabledReason={steps.length < STEP_COUNT_RANGE.max ? null : text.stepsFull(STEP_COUNT_RANGE.max)}
+          disabledReason={steps.length < STEP_COUNT_RANGE.max ? null : text.stepsFull({ max: STEP_COUNT_RANGE.max })}
           onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
         >
           {text.addStep}
         </Button>
       </div>
-      <p role="status">{oneIn !== null && text.tooOftenLate(oneIn)}</p>
+      <p role="status">{oneIn !== null && text.tooOftenLate({ oneIn })}</p>
       <TextField
         label={text.change}
         hint={text.changeHint}

@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks'
-import type { TimestampsText } from '#shared/lesson/sheets/timestamps/en.ts'
 import { creationIndexOf } from '#shared/lesson/sheets/timestamps/history.ts'
 import type { Prefill } from '#shared/lesson/sheets/timestamps/schema.ts'
+import type { TimestampsText } from '#text/lesson/sheets/timestamps'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 
@@ -19,7 +19,7 @@ const APPLY_WIDTH = 38
 export const getRequestNames = ({ verbs }: Prefill, t: TimestampsText): string[] =>
   verbs.map((verb, request) => {
     const nth = verbs.slice(0, request + 1).filter(other => other === verb).length
-    return nth === 1 ? t.verbs[verb] : t.again(t.verbs[verb], nth)
+    return nth === 1 ? t.verbs[verb] : t.again({ verb: t.verbs[verb], nth })
   })
 
 interface EventPosition {
@@ -62,12 +62,12 @@ export function RequestsDiagram({ problem, t }: { problem: Prefill; t: Timestamp
   const origins = positions.filter(({ isOrigin }) => isOrigin)
   const width = (positions.at(-1)?.right ?? 0) + 12
   const descriptions = positions.map(({ lane, request, isOrigin }) =>
-    t[isOrigin ? 'stamped' : 'applied'](problem.nodes[lane] ?? '', names[request] ?? ''),
+    t[isOrigin ? 'stamped' : 'applied']({ node: problem.nodes[lane] ?? '', request: names[request] ?? '' }),
   )
   return (
     <>
       <p>
-        <b>{t.about(problem.order)}</b> <ReplayLink atMs={problem.createdAtMs.at(-1) ?? 0} />
+        <b>{t.about({ order: problem.order })}</b> <ReplayLink atMs={problem.createdAtMs.at(-1) ?? 0} />
       </p>
       <svg
         class="stamps-diagram"

@@ -1,6 +1,5 @@
 import './timestamps.css'
 import type { ComponentChildren } from 'preact'
-import type { TimestampsText } from '#shared/lesson/sheets/timestamps/en.ts'
 import {
   PAIRS,
   concurrentPairs,
@@ -13,6 +12,7 @@ import { checkTimestamps, pointsOf } from '#shared/lesson/sheets/timestamps/chec
 import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/timestamps/schema.ts'
 import type { Answers, Prefill } from '#shared/lesson/sheets/timestamps/schema.ts'
 import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
+import type { TimestampsText } from '#text/lesson/sheets/timestamps'
 import { Icon } from '../../../icon.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
@@ -63,7 +63,9 @@ function Pairs({
     <fieldset class="stamps-pairs">
       <legend>{text.concurrent}</legend>
       <div>
-        {PAIRS.map(([first, second], pair) => renderCheckbox(pair, text.pair(names[first] ?? '', names[second] ?? '')))}
+        {PAIRS.map(([first, second], pair) =>
+          renderCheckbox(pair, text.pair({ first: names[first] ?? '', second: names[second] ?? '' })),
+        )}
       </div>
     </fieldset>
   )
@@ -78,7 +80,7 @@ function Form(props: SheetFormProps<Prefill, Answers, TimestampsText>) {
       <>
         <td>
           <NumberField
-            label={text.clockOf(name)}
+            label={text.clockOf({ request: name })}
             value={timestamp.clock}
             max={COUNTER_MAX}
             onInput={clock => change({ clock })}
@@ -87,7 +89,7 @@ function Form(props: SheetFormProps<Prefill, Answers, TimestampsText>) {
         {timestamp.vector.map((count, lane) => (
           <td key={lane}>
             <NumberField
-              label={text.vectorOf(name, problem.nodes[lane] ?? '')}
+              label={text.vectorOf({ request: name, node: problem.nodes[lane] ?? '' })}
               hint={hasVector(timestamp) ? '0' : ''}
               value={count}
               max={COUNTER_MAX}
