@@ -1,8 +1,8 @@
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
-import { conceptCardRegistry, conceptCardsOfMission, conceptCardsOfTerm } from '#shared/lesson/cards/registry.ts'
+import { conceptCardsOfMission, conceptCardsOfTerm } from '#shared/lesson/cards/registry.ts'
+import { texts as cardIndex } from '#text/lesson/card-index'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '../../texts/card-links.ts'
-import { language } from '../../texts/language.ts'
 import './card-links.css'
 
 interface ConceptCardLinksProps {
@@ -25,7 +25,7 @@ export function ConceptCardLinks({ ids, isOnCardsPage = false, hasGlossary = fal
             ? { href: `#${id}` }
             : { href: pathTo(`/cards#${id}`), target: '_blank', rel: 'noopener' })}
         >
-          {conceptCardRegistry[id][language].title}
+          {cardIndex[id].title}
         </a>
       ))}
       {hasGlossary && (
@@ -43,6 +43,4 @@ export const MissionConceptCardLinks = ({ mission }: { mission: string }) => (
 )
 
 /** Links to the concept cards that explain a glossary term. */
-export const TermConceptCardLinks = ({ term }: { term: string }) => (
-  <ConceptCardLinks ids={conceptCardsOfTerm(term, language)} />
-)
+export const TermConceptCardLinks = ({ term }: { term: string }) => <ConceptCardLinks ids={conceptCardsOfTerm(term)} />

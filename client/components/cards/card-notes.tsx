@@ -1,6 +1,6 @@
+import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSourceId } from '#shared/lesson/reading/sources.ts'
-import { getConceptCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { Icon } from '../icon.tsx'
 import { Citation } from './citation.tsx'

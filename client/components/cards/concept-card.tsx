@@ -1,8 +1,8 @@
+import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { CANVAS } from '#shared/lesson/cards/picture.ts'
 import { normalizeCell, TABLE_LAYOUT } from '#shared/lesson/cards/table.ts'
-import { conceptCardTexts, getConceptCard } from '../../localized/cards.ts'
 import type { ConceptCardTable } from '#shared/lesson/cards/table.ts'
 import { PictureShape } from './picture-shape.tsx'
 import './concept-card.css'
@@ -75,7 +75,7 @@ export function ConceptCard({ id }: { id: ConceptCardId }) {
         role="img"
         aria-label={summary}
       >
-        {pictureOf(id, conceptCardTexts).map(mark => (
+        {pictureOf(id).map(mark => (
           <PictureShape mark={mark} />
         ))}
       </svg>

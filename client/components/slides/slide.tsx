@@ -4,7 +4,6 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { getPublicUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
-import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/slides.ts'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { formatClassCode } from '../class/code-boxes.tsx'
@@ -12,7 +11,6 @@ import { QrCode } from '../class/qr-code.tsx'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import { readingText } from '../../localized/reading.ts'
 import './slides.css'
 
 /** The missions whose glossaries define the key terms that the lesson's glossary lacks. */
@@ -23,7 +21,7 @@ function KeyTermsSlide() {
   const missionGlossaries = Object.fromEntries(
     GLOSSARY_MISSIONS.map(id => [id, getMissionIfLoaded(id)?.lesson.glossary ?? {}]),
   )
-  const glossary = buildGlossary(readingText.terms, missionGlossaries, language)
+  const glossary = buildGlossary(missionGlossaries)
   const entries = texts.terms.key.flatMap(keyTerm => glossary.find(({ term }) => term === keyTerm) ?? [])
   return (
     <div class="slide">

@@ -5,11 +5,10 @@ import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.t
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { courseEntries } from '../../localized/course.ts'
 import { loadMissions, missionIds } from '../../localized/missions.ts'
-import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { language } from '../../texts/language.ts'
 
-type MissionGlossaries = Parameters<typeof buildGlossary>[1]
+type MissionGlossaries = Parameters<typeof buildGlossary>[0]
 
 const missionNames = (ids: readonly string[]): string =>
   formatList(
@@ -30,11 +29,7 @@ export function Glossary() {
       () => setMissionGlossaries('failed'),
     )
   }, [])
-  const matches = searchGlossary(
-    buildGlossary(readingText.terms, typeof missionGlossaries === 'string' ? {} : missionGlossaries, language),
-    query,
-    language,
-  )
+  const matches = searchGlossary(buildGlossary(typeof missionGlossaries === 'string' ? {} : missionGlossaries), query)
   return (
     <main class="cards-text">
       <h1>{texts.views.terms}</h1>

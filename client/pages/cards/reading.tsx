@@ -1,9 +1,9 @@
 import { CONCEPT_CARD_PARTS, conceptCardsOfPart } from '#shared/lesson/cards/registry.ts'
 import type { ConceptCardPart } from '#shared/lesson/cards/registry.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
+import { texts as readingText } from '#text/lesson/reading'
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Citation } from '../../components/cards/citation.tsx'
-import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
 
@@ -19,9 +19,9 @@ export function PartReadings({ part }: { part: ConceptCardPart }) {
           <li key={id}>
             <span class="readings-minutes">{texts.minutes(minutes)}</span>
             <span class="readings-source">
-              <Citation id={source} where={readingText.readings[id].where} url={url} />
+              <Citation id={source} where={readingText[id].where} url={url} />
             </span>
-            <p>{readingText.readings[id].question}</p>
+            <p>{readingText[id].question}</p>
           </li>
         ))}
     </ul>

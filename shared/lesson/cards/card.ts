@@ -1,7 +1,12 @@
+import { texts as cardIndex } from '#text/lesson/card-index'
+import { texts } from '#text/lesson/cards'
+import type { CardsText } from '#text/lesson/cards'
 import type { SourceId } from '../reading/sources.ts'
 import type { ConceptCardId } from './ids.ts'
 import type { ConceptCardShape } from './picture.ts'
+import { conceptCardRegistry } from './registry.ts'
 import type { ConceptCardTable } from './table.ts'
+import { comparisonTable } from './table.ts'
 
 /**
  * Maximum characters in a line of a card's main idea, and in its question, so that the back row can read them when
@@ -18,8 +23,11 @@ interface Vote {
   correctOption: number | null
 }
 
-/** The text of a concept card in one language. Only `idea`, `question`, `labels` and `table` are projected. */
-export interface ConceptCardText {
+/** A concept card with its text. Only `idea`, `question`, `labels` and `table` are projected. */
+interface ConceptCardContent {
+  id: ConceptCardId
+  title: string
+  minutes: number
   idea: readonly [first: string, second: string]
   speakerNotes: string
   question: string
@@ -35,15 +43,59 @@ export interface ConceptCardText {
   /** The labels in the picture. */
   labels: { readonly [name: string]: string }
   /** Present on comparison cards. */
-  table?: ConceptCardTable
+  table: ConceptCardTable | undefined
 }
 
-/** The text of the cards in one part of the deck. */
-export type DeckPartText = { readonly [Id in ConceptCardId]?: ConceptCardText }
+/** For each of the given cards, a function that draws its picture with the labels of any language. */
+export type ConceptCardPictures<Ids extends ConceptCardId> = {
+  readonly [Id in Ids]: (labels: CardsText[Id]['labels']) => ConceptCardShape[]
+}
 
-/** For each card in a catalogue, a function that draws its picture with the labels of any language. */
-export type ConceptCardPictures<Catalogue extends DeckPartText> = {
-  readonly [Id in keyof Catalogue]: (
-    labels: Catalogue[Id] extends { labels: infer Labels } ? Labels : never,
-  ) => ConceptCardShape[]
+/** Null if a card has no options, or every option is defensible. */
+const CORRECT_OPTIONS: { readonly [Id in ConceptCardId]: number | null } = {
+  definition: 1,
+  illusions: 2,
+  silence: 2,
+  'slow-or-dead': 2,
+  failures: 2,
+  byzantine: 2,
+  'replication-sharding': 1,
+  'copy-or-split': 0,
+  cap: null,
+  degrade: 2,
+  clocks: 1,
+  lamport: 2,
+  vectors: 2,
+  ladder: 2,
+  quorum: 1,
+  lease: 2,
+  fencing: 0,
+  paxos: 2,
+  raft: 2,
+  compared: 0,
+  idempotency: 0,
+  backpressure: 1,
+  'circuit-breaker': null,
+  tail: 2,
+  'measure-first': 2,
+  loop: 0,
+  truetime: 1,
+  snapshots: 2,
+  crdt: 2,
+  'or-set': 1,
+  kafka: 0,
+  dynamo: null,
+}
+
+/** Returns a card with the text of `deck`. Student pages load this module with `import()`, because the deck is large. */
+export function getConceptCard(id: ConceptCardId, deck = texts): ConceptCardContent {
+  const text = deck[id]
+  return {
+    ...text,
+    id,
+    title: cardIndex[id].title,
+    minutes: conceptCardRegistry[id].minutes,
+    vote: 'options' in text ? { options: text.options, correctOption: CORRECT_OPTIONS[id] } : null,
+    table: 'table' in text ? comparisonTable(text) : undefined,
+  }
 }

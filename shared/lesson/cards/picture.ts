@@ -2,8 +2,8 @@
 // faults. Lengths are canvas px, which a 1920x1080 projector shows at twice the size. The x axis points right and the y
 // axis down.
 
-// Card pictures are data instead of image files, so that one definition serves both languages and both themes and uses
-// the game's current symbols. Positions are set by hand and labels do not wrap: check both languages after a change.
+// Card pictures are data instead of image files, so that one definition serves every language and both themes and uses
+// the game's current symbols. Positions are set by hand and labels do not wrap: check each language after a change.
 
 import { line, text } from './shapes.ts'
 import type { Point } from '../../sim/model/view/board.ts'

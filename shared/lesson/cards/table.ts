@@ -3,6 +3,8 @@
  * picture serves as the table's header. Lengths are px of the picture's canvas.
  */
 
+import type { CardsText } from '#text/lesson/cards'
+
 /**
  * The card's margin, the widths of the two label columns and of a data column, and the height of the header picture.
  */
@@ -30,3 +32,33 @@ export interface ConceptCardTable {
 /** Returns a cell's column span and text. */
 export const normalizeCell = (cell: TableCell): readonly [columns: number, words: string] =>
   typeof cell === 'string' ? [1, cell] : cell
+
+const PROTOCOLS = ['store', 'paxos', 'log', 'election', 'lease'] as const
+
+/** Lays out the table of the card that compares five protocols. */
+export function comparisonTable({ labels, table }: CardsText['compared']): ConceptCardTable {
+  const { gives, safety, clocks, links, nodes, disk, liveness, uses } = table
+  return {
+    columns: PROTOCOLS.map(id => labels[id]),
+    groups: [
+      { name: gives.name, rows: [{ cells: PROTOCOLS.map(id => gives[id]) }] },
+      {
+        name: safety,
+        rows: [
+          {
+            name: clocks.name,
+            cells: [
+              [3, clocks.quorums],
+              [2, clocks.leases],
+            ],
+          },
+          { name: links.name, cells: [[5, links.all]] },
+          { name: nodes.name, cells: [[5, nodes.all]] },
+          { name: disk.name, cells: PROTOCOLS.map(id => disk[id]) },
+        ],
+      },
+      { name: liveness.name, rows: [{ cells: [liveness.store, [3, liveness.consensus], liveness.lease] }] },
+      { name: uses.name, rows: [{ cells: PROTOCOLS.map(id => uses[id]) }] },
+    ],
+  }
+}

@@ -1,13 +1,6 @@
 import type { CorrectAnswer } from '../../classroom/questions/question.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-
-/**
- * Correct answers by mission id, in the order of `missionQuestions`. An entry is null if the answer depends on the
- * round. They are separate from the missions' text because every student's page loads that.
- */
-export interface MissionAnswers {
-  readonly [mission: string]: readonly (CorrectAnswer | null)[]
-}
+import { missionAnswers } from './answers.ts'
 
 /** A question that is ready to be put to a class. */
 export interface PreparedQuestion {
@@ -16,17 +9,12 @@ export interface PreparedQuestion {
   correctAnswer?: CorrectAnswer
 }
 
-/**
- * Returns a mission's runbook questions, followed by its debrief questions, with any correct answers from `answers`.
- */
-export function missionQuestions(
-  { id, lesson }: Pick<Mission, 'id' | 'lesson'>,
-  answers: MissionAnswers,
-): PreparedQuestion[] {
+/** Returns a mission's runbook questions, followed by its debrief questions, with any correct answers. */
+export function missionQuestions({ id, lesson }: Pick<Mission, 'id' | 'lesson'>): PreparedQuestion[] {
   return [...lesson.runbook, ...lesson.questions]
     .flatMap(({ question, answers: options = [] }) => (question === undefined ? [] : [{ text: question, options }]))
     .map((question, index) => {
-      const correctAnswer = answers[id]?.[index] ?? null
+      const correctAnswer = missionAnswers[id]?.[index] ?? null
       return correctAnswer === null ? question : { ...question, correctAnswer }
     })
 }

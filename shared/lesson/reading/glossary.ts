@@ -1,7 +1,8 @@
+import { language } from '#language'
+import { texts as cardIndex } from '#text/lesson/card-index'
+import { texts } from '#text/lesson/glossary'
 import type { ConceptCardId } from '../cards/ids.ts'
-import { conceptCardRegistry, conceptCardsOfTerm } from '../cards/registry.ts'
-
-type Language = 'en' | 'es'
+import { conceptCardsOfTerm } from '../cards/registry.ts'
 
 /** A definition and the ids of the missions that use it. The lesson's own definition has no missions. */
 interface Meaning {
@@ -18,12 +19,12 @@ export interface GlossaryEntry {
 
 /** Merges the terms of the lesson and of the missions into one alphabetical glossary. */
 export function buildGlossary(
-  lessonTerms: readonly { term: string; meaning: string }[],
   missionGlossaries: { readonly [mission: string]: { readonly [term: string]: string } },
-  language: Language,
+  lessonTerms = texts,
+  index = cardIndex,
 ): GlossaryEntry[] {
   const definitions = [
-    ...lessonTerms.map(({ term, meaning }) => ({ term, text: meaning, missions: [] })),
+    ...Object.values(lessonTerms).map(({ term, meaning }) => ({ term, text: meaning, missions: [] })),
     ...Object.entries(missionGlossaries).flatMap(([mission, glossary]) =>
       Object.entries(glossary).map(([term, text]) => ({ term, text, missions: [mission] })),
     ),
@@ -36,7 +37,7 @@ export function buildGlossary(
         text,
         missions: termDefinitions.flatMap(item => (item.text === text ? item.missions : [])),
       }))
-      return { term, meanings, cards: conceptCardsOfTerm(term, language) }
+      return { term, meanings, cards: conceptCardsOfTerm(term, index) }
     })
 }
 
@@ -48,7 +49,7 @@ const normalizeForSearch = (text: string): string =>
  * Returns exact matches, then terms that contain the query, then terms whose definition does. If there are none,
  * returns the terms of cards whose title contains it. An empty query matches everything.
  */
-export function searchGlossary(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
+export function searchGlossary(glossary: readonly GlossaryEntry[], typed: string, index = cardIndex): GlossaryEntry[] {
   const query = normalizeForSearch(typed)
   const containsQuery = (text: string): boolean => normalizeForSearch(text).includes(query)
   const matches = new Set([
@@ -58,5 +59,5 @@ export function searchGlossary(glossary: readonly GlossaryEntry[], typed: string
   ])
   return matches.size > 0
     ? [...matches]
-    : glossary.filter(({ cards }) => cards.some(id => containsQuery(conceptCardRegistry[id][language].title)))
+    : glossary.filter(({ cards }) => cards.some(id => containsQuery(index[id].title)))
 }

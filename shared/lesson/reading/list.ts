@@ -1,10 +1,10 @@
+import type { ReadingText } from '#text/lesson/reading'
 import type { ConceptCardPart } from '../cards/registry.ts'
-import type { english } from './en.ts'
 import type { SourceId } from './sources.ts'
 
-/** Something to read or watch. The locale text gives the section of the source and a guiding question. */
+/** Something to read or watch. The catalogue gives the section of the source and a guiding question. */
 export interface ReadingItem {
-  id: keyof typeof english.readings
+  id: keyof ReadingText
   part: ConceptCardPart
   source: SourceId
   /** Estimated reading time for a non-native speaker of English. */

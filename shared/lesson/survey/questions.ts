@@ -16,9 +16,6 @@ export const DO_NOT_KNOW = 4
 /** Results with fewer respondents are never shown, because they would reveal too much about each. */
 export const SURVEY_STUDENTS_MIN = 5
 
-/** The survey's text in one language. */
-export type SurveyText = { readonly [Id in SurveyQuestion]: { question: string; options: PerOption<string> } }
-
 /** Returns a uniformly random order of the options, with "I do not know" last. `random` returns numbers in [0, 1). */
 export function shuffledOptions(random: () => number): number[] {
   const order: number[] = []

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
-import { surveyText } from '#shared/lesson/survey/text/en.ts'
+import { texts as surveyText } from '#text/lesson/survey'
 import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { isMissing } from '../../needs.ts'

@@ -1,10 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { CONCEPT_CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX } from '#shared/lesson/cards/card.ts'
-import type { ConceptCardText } from '#shared/lesson/cards/card.ts'
-import { english } from '#shared/lesson/cards/deck/en.ts'
-import { spanish } from '#shared/lesson/cards/deck/es.ts'
+import { CONCEPT_CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX, getConceptCard } from '#shared/lesson/cards/card.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
@@ -15,17 +12,17 @@ import {
   conceptCardsOfPart,
 } from '#shared/lesson/cards/registry.ts'
 import { normalizeCell } from '#shared/lesson/cards/table.ts'
-import type { ConceptCardTable } from '#shared/lesson/cards/table.ts'
-import { english as englishReading } from '#shared/lesson/reading/en.ts'
-import { spanish as spanishReading } from '#shared/lesson/reading/es.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
 import { sources } from '#shared/lesson/reading/sources.ts'
 import { missionLesson } from '#shared/lesson/sessions/presets.ts'
-import { surveyText as englishSurvey } from '#shared/lesson/survey/text/en.ts'
-import { surveyText as spanishSurvey } from '#shared/lesson/survey/text/es.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
+import { textsIn as cardIndexIn } from '#text/lesson/card-index'
+import { textsIn as cardsIn } from '#text/lesson/cards'
+import { textsIn as lessonTermsIn } from '#text/lesson/glossary'
+import { textsIn as readingIn } from '#text/lesson/reading'
+import { textsIn as surveyIn } from '#text/lesson/survey'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 
 async function glossaryIn(language: 'en' | 'es') {
@@ -34,14 +31,9 @@ async function glossaryIn(language: 'en' | 'es') {
       async ([id, mission]) => [id, (await mission[language]()).lesson.glossary] as const,
     ),
   )
-  return buildGlossary(
-    (language === 'en' ? englishReading : spanishReading).terms,
-    Object.fromEntries(missionGlossaries),
-    language,
-  )
+  return buildGlossary(Object.fromEntries(missionGlossaries), lessonTermsIn(language), cardIndexIn(language))
 }
 const glossaries = { en: await glossaryIn('en'), es: await glossaryIn('es') }
-const surveys = { en: englishSurvey, es: spanishSurvey }
 
 /** Returns whether an option is a bound, or another option repeats it and adds something. */
 function hasOverlap(options: readonly string[]): boolean {
@@ -53,11 +45,9 @@ function hasOverlap(options: readonly string[]): boolean {
   return options.some(option => isBound.test(option)) || answers.some(isExtended)
 }
 
-describe.each([
-  ['en', english, englishReading],
-  ['es', spanish, spanishReading],
-] as const)('concept cards in %s', (language, deck, reading) => {
-  const all: ConceptCardText[] = CONCEPT_CARD_IDS.map(id => deck[id])
+describe.each(['en', 'es'] as const)('concept cards in %s', language => {
+  const deck = cardsIn(language)
+  const all = CONCEPT_CARD_IDS.map(id => getConceptCard(id, deck))
 
   test('each answer explains more than its correct option', () => {
     const echoes = all.filter(
@@ -89,7 +79,7 @@ describe.each([
     const optionLists = [
       ...all.map(({ vote }) => vote?.options ?? []),
       ...missions.flatMap(({ lesson }) => [...lesson.runbook, ...lesson.questions]).map(({ answers }) => answers ?? []),
-      ...Object.values(surveys[language]).map(({ options }) => options),
+      ...Object.values(surveyIn(language)).map(({ options }) => options),
     ]
     expect(optionLists.filter(hasOverlap)).toEqual([])
   })
@@ -104,8 +94,8 @@ describe.each([
     expect(deck.clocks.speakerNotes).toContain({ en: 'monotonic clock', es: 'reloj monótono' }[language]))
 
   test('the readings on Raft and Paxos include the sections that the missions play', () => {
-    expect(reading.readings.raft.where).toContain('5.4')
-    expect(reading.readings.paxos.where).toContain('2.2')
+    expect(readingIn(language).raft.where).toContain('5.4')
+    expect(readingIn(language).paxos.where).toContain('2.2')
   })
 
   test('each label appears in its picture', () => {
@@ -119,24 +109,16 @@ describe.each([
 
   test('each card term is in the glossary, and each lesson term has a card', () => {
     const known = glossaries[language].map(({ term }) => term)
-    const cardTerms = CONCEPT_CARD_IDS.flatMap(id => conceptCardRegistry[id][language].terms)
+    const cardTerms = CONCEPT_CARD_IDS.flatMap(id => cardIndexIn(language)[id].terms.split(', '))
     expect(cardTerms.filter(term => !known.includes(term))).toEqual([])
-    expect(reading.terms.filter(({ term }) => !cardTerms.includes(term))).toEqual([])
+    expect(Object.values(lessonTermsIn(language)).filter(({ term }) => !cardTerms.includes(term))).toEqual([])
   })
 })
 
-test('both languages have the same correct options and option counts', () => {
-  const votes = (deck: typeof english) =>
-    CONCEPT_CARD_IDS.map(id => [id, deck[id].vote?.correctOption, deck[id].vote?.options.length])
-  expect(votes(spanish)).toEqual(votes(english))
-})
-
-test('each comparison row spans all columns, identically in both languages', () => {
-  const spansOf = ({ groups }: ConceptCardTable): number[][] =>
-    groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => normalizeCell(cell)[0])))
-  const { table } = english.compared
-  expect(spansOf(spanish.compared.table)).toEqual(spansOf(table))
-  for (const spans of spansOf(table)) expect(spans.reduce((sum, span) => sum + span)).toBe(table.columns.length)
+test('each comparison row spans all columns', () => {
+  const { columns, groups } = getConceptCard('compared').table!
+  for (const { cells } of groups.flatMap(({ rows }) => rows))
+    expect(cells.reduce((sum, cell) => sum + normalizeCell(cell)[0], 0)).toBe(columns.length)
 })
 
 test('the parts in order make up the deck', () =>
@@ -168,13 +150,14 @@ test('each part has a reading, and each source is cited', () => {
   expect([...new Set(readings.map(({ part }) => part))]).toEqual(CONCEPT_CARD_PARTS)
   const cited = [
     ...readings.map(({ source }) => source),
-    ...CONCEPT_CARD_IDS.flatMap(id => Object.keys(english[id].sources)),
+    ...CONCEPT_CARD_IDS.flatMap(id => Object.keys(getConceptCard(id).sources)),
   ]
   expect(new Set(cited)).toEqual(new Set(Object.keys(sources)))
 })
 
 describe('the glossary', () => {
-  const first = (typed: string, language: 'en' | 'es') => searchGlossary(glossaries[language], typed, language)[0]
+  const first = (typed: string, language: 'en' | 'es') =>
+    searchGlossary(glossaries[language], typed, cardIndexIn(language))[0]
 
   test('ranks an exact match first, with all its meanings and cards', () => {
     expect(first(' Lease', 'en')).toMatchObject({ term: 'lease', cards: ['ladder', 'lease', 'fencing'] })
@@ -189,12 +172,12 @@ describe('the glossary', () => {
   test('ignores accents and hyphens, and finds a Spanish term by its English name', () => {
     expect(first('quorum', 'es')?.term).toBe('quórum')
     expect(first('fan out', 'en')?.term).toBe('fan-out')
-    expect(searchGlossary(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('concesión')
+    expect(searchGlossary(glossaries.es, 'lease', cardIndexIn('es')).map(({ term }) => term)).toContain('concesión')
   })
 
   test('matches everything for an empty query, and treats regex syntax literally', () => {
-    expect(searchGlossary(glossaries.en, '', 'en')).toEqual(glossaries.en)
-    expect(searchGlossary(glossaries.en, '.*(', 'en')).toEqual([])
+    expect(searchGlossary(glossaries.en, '')).toEqual(glossaries.en)
+    expect(searchGlossary(glossaries.en, '.*(')).toEqual([])
   })
 })
 

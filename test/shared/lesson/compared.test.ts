@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { english } from '#shared/lesson/cards/deck/compared/en.ts'
-import { spanish } from '#shared/lesson/cards/deck/compared/es.ts'
+import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '#shared/missions/kit/defaults.ts'
+import { textsIn as cardsIn } from '#text/lesson/cards'
 import { textsIn as missionNamesIn } from '#text/missions/names'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
 import { correctRulesPlan, missionOf } from '../missions/contract/rounds.ts'
@@ -36,8 +36,10 @@ function violatedInvariants(mission: Mission, rounds: number, chaos: FaultPlan |
 }
 
 test('the columns are named as on the course map, and the card lists those missions', () => {
-  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionNamesIn('en')[id].name))
-  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionNamesIn('es')[id].name))
+  expect(getConceptCard('compared').table?.columns).toEqual(COLUMNS.map(id => missionNamesIn('en')[id].name))
+  expect(getConceptCard('compared', cardsIn('es')).table?.columns).toEqual(
+    COLUMNS.map(id => missionNamesIn('es')[id].name),
+  )
   expect(conceptCardRegistry.compared.missions).toEqual(COLUMNS)
 })
 

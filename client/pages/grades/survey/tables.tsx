@@ -1,18 +1,15 @@
 import type { ComponentChildren } from 'preact'
 import { SURVEY_TIMES } from '#shared/classroom/questions/surveys.ts'
-import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { fractionOf, HELD_ONE_IN } from '#shared/lesson/survey/results.ts'
 import type { Share, SurveyResults } from '#shared/lesson/survey/results.ts'
-import { misconceptionText as english } from '#shared/lesson/survey/text/ideas-en.ts'
+import { texts as cardIndex } from '#text/lesson/card-index'
+import { texts as surveyText } from '#text/lesson/survey'
+import { texts as misconceptionNames } from '#text/lesson/survey-misconceptions'
 import { pathTo } from '../../../link/page/paths.ts'
-import { surveyText } from '../../../localized/survey.ts'
-import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 
 const texts = all.results
-const misconceptionNames =
-  language === 'en' ? english : (await import('#shared/lesson/survey/text/ideas-es.ts')).misconceptionText
 
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 
@@ -48,7 +45,7 @@ export function MisconceptionsTable({ results: { misconceptions } }: { results: 
               {trend !== null && <td class={`fate-${trend}`}>{texts.fates[trend]}</td>}
               <td>
                 <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
-                  {conceptCardRegistry[card][language].title}
+                  {cardIndex[card].title}
                 </a>
               </td>
             </tr>

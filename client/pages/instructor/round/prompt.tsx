@@ -8,7 +8,7 @@ import { firstSentence } from '../../../model/faults/runbook.ts'
 import { texts } from '../../../texts/lesson-controls.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import type { BottomBarProps } from '../frame/bottom-bar.tsx'
-import { askQuestion, missionAnswers } from '../lesson/poll/poll-form.tsx'
+import { askQuestion } from '../lesson/poll/poll-form.tsx'
 import { VoteStatus } from '../lesson/poll/vote-state.tsx'
 import { currentRunbookState, describeEntryStatus } from '../lesson/runbook-panel.tsx'
 import { currentGuidance } from '../session/names.ts'
@@ -40,7 +40,7 @@ export function useRoundPrompt({ session, lobby }: SessionProps): Pick<BottomBar
   }
   const { entry, questionAgeMs, findCause } = currentRunbookState(session, lobby)
   const wanted = running === null ? entry?.question : plannedQuestion
-  const prepared = mission && missionQuestions(mission, missionAnswers).find(({ text }) => text === wanted)
+  const prepared = mission && missionQuestions(mission).find(({ text }) => text === wanted)
   const ageMs = prepared ? questionAgeMs(prepared.text) : 0
   const isPast = running !== null && (ageMs > PLANNED_QUESTION_AGE_MS_MAX || wasPausedVoteAsked(lobby))
   if (prepared && !lobby.paused && ageMs >= QUESTION_DELAY_MS && !isPast && !askedTexts.has(prepared.text))

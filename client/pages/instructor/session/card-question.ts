@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'preact/hooks'
+import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { conceptCardTexts } from '../../../localized/cards.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
 import { readKey } from '../../../model/read-key.ts'
@@ -13,7 +13,7 @@ import { readKey } from '../../../model/read-key.ts'
 export function startConceptCardPoll(session: InstructorSession, id: string): void {
   const running = session.runningPlan.peek()
   if (!isConceptCardId(id)) return
-  const { question, answer, vote } = conceptCardTexts[id]
+  const { question, answer, vote } = getConceptCard(id)
   if (vote === null) return running === null ? undefined : markVoted(running)
   const right = vote.correctOption === null ? {} : { right: { option: vote.correctOption, why: answer } }
   void session.command({ kind: 'ask', text: question, options: vote.options, ...right })
@@ -28,10 +28,10 @@ export function useConceptCardQuestion({ session, lobby }: SessionProps): (() =>
   const id = slide?.kind === 'card' && isConceptCardId(slide.card) ? slide.card : null
   const question = session.question.value
   const startPoll =
-    id === null || conceptCardTexts[id].vote === null || question !== null
+    id === null || getConceptCard(id).vote === null || question !== null
       ? null
       : () => startConceptCardPoll(session, id)
-  const isVoteDone = id !== null && question?.text === conceptCardTexts[id].question
+  const isVoteDone = id !== null && question?.text === getConceptCard(id).question
   useLayoutEffect(() => {
     const running = session.runningPlan.peek()
     if (isVoteDone && running !== null) markVoted(running)

@@ -3,7 +3,6 @@
 
 import type { Cue, CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
-import { conceptCardRegistry } from '#shared/lesson/cards/registry.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { cueAt, firstUnskippedCueIndex, shortenedCueMinutes } from '#shared/lesson/sessions/cues.ts'
@@ -13,13 +12,12 @@ import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
 import type { ScriptId } from '#shared/lesson/sessions/scripts.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { texts as cardIndex } from '#text/lesson/card-index'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
-import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
 import { texts as scriptTexts } from '../../../texts/session-scripts.ts'
 
-export const conceptCardName = (id: string): string =>
-  isConceptCardId(id) ? conceptCardRegistry[id][language].title : id
+export const conceptCardName = (id: string): string => (isConceptCardId(id) ? cardIndex[id].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
 
 export function missionName(missionId: string): string {

@@ -7,7 +7,6 @@ import { roundCueAt } from '#shared/lesson/sessions/cues.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
-import { missionAnswers } from '../lesson/poll/poll-form.tsx'
 
 /** Returns whether the plan calls for a vote in the round that is being played or was played last. */
 export const hasPausedVote = ({ plan, played }: RunningSession): boolean =>
@@ -16,7 +15,7 @@ export const hasPausedVote = ({ plan, played }: RunningSession): boolean =>
 /** Returns the mission's first question about a fault. `answer` is empty if it depends on the round. */
 export function pausedVoteOf(mission: Mission): { question: string; answer: string } | undefined {
   const entry = mission.lesson.runbook.find(({ faultType, question }) => faultType !== undefined && question)
-  const prepared = missionQuestions(mission, missionAnswers).find(({ text }) => text === entry?.question)
+  const prepared = missionQuestions(mission).find(({ text }) => text === entry?.question)
   if (prepared === undefined) return undefined
   const { text, options, correctAnswer } = prepared
   return { question: text, answer: correctAnswer ? `${options[correctAnswer.option]}. ${correctAnswer.why}` : '' }

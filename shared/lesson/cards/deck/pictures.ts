@@ -1,3 +1,5 @@
+import { texts } from '#text/lesson/cards'
+import type { CardsText } from '#text/lesson/cards'
 import type { ConceptCardPictures } from '../card.ts'
 import type { ConceptCardId } from '../ids.ts'
 import type { ConceptCardShape } from '../picture.ts'
@@ -5,17 +7,13 @@ import { pictures as basics } from './basics/pictures.ts'
 import { pictures as compared } from './compared/pictures.ts'
 import { pictures as consistency } from './consistency/pictures.ts'
 import { pictures as coordination } from './coordination/pictures.ts'
-import type { english } from './en.ts'
 import { pictures as failure } from './failure/pictures.ts'
 import { pictures as further } from './further/pictures.ts'
 import { pictures as observability } from './observability/pictures.ts'
 import { pictures as replication } from './replication/pictures.ts'
 import { pictures as time } from './time/pictures.ts'
 
-/** The text of all cards in one language. */
-export type Deck = typeof english
-
-const pictures: ConceptCardPictures<Deck> = {
+const pictures: ConceptCardPictures<ConceptCardId> = {
   ...basics,
   ...failure,
   ...replication,
@@ -28,8 +26,8 @@ const pictures: ConceptCardPictures<Deck> = {
 }
 
 /** Returns the shapes of a card's picture in drawing order, with the labels of `deck`. */
-export function pictureOf(id: ConceptCardId, deck: Deck): ConceptCardShape[] {
+export function pictureOf(id: ConceptCardId, deck = texts): ConceptCardShape[] {
   // The picture and the labels belong to the same card, which the compiler cannot infer from a union of ids.
-  const draw = pictures[id] as (labels: Deck[ConceptCardId]['labels']) => ConceptCardShape[]
+  const draw = pictures[id] as (labels: CardsText[ConceptCardId]['labels']) => ConceptCardShape[]
   return draw(deck[id].labels)
 }

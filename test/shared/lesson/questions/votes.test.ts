@@ -9,12 +9,12 @@ import {
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
-import { answers as english } from '#shared/lesson/questions/answers-en.ts'
-import { answers as spanish } from '#shared/lesson/questions/answers-es.ts'
+import { missionAnswers } from '#shared/lesson/questions/answers.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
+import { textsIn } from '#text/lesson/answers'
 
 function unwrap(change: ClassChange): ClassRecord {
   if (!change.ok) throw new Error(change.reason.code)
@@ -73,17 +73,19 @@ describe('a question with a correct answer', () => {
   })
 })
 
-test.each(Object.keys(english))('%s has matching correct answers for its questions in both languages', id => {
+test.each(Object.keys(missionAnswers))('%s has matching correct answers for its questions', id => {
   const mission = missions[id]!
-  const questions = missionQuestions(mission, english)
-  expect(english[id]).toHaveLength(questions.length)
-  expect(spanish[id]!.map(answer => answer?.option)).toEqual(english[id]!.map(answer => answer?.option))
-  for (const answer of [...english[id]!, ...spanish[id]!])
-    expect(answer?.why.length ?? 0).toBeLessThanOrEqual(EXPLANATION_LENGTH_MAX)
+  const questions = missionQuestions(mission)
+  expect(missionAnswers[id]).toHaveLength(questions.length)
   // Answers are matched by index. The snapshot shows the effect of reordering questions or options.
   return expect(
     questions
       .map(({ text, options, correctAnswer }) => `${text}\n  ${correctAnswer ? options[correctAnswer.option] : '-'}\n`)
       .join(''),
   ).toMatchFileSnapshot(`./right-answers/${id}.txt`)
+})
+
+test.each(['en', 'es'])('the explanations of correct answers in %s are within the length limit', language => {
+  const explanations = Object.values(textsIn(language)).flatMap(byQuestion => Object.values<string>(byQuestion))
+  expect(explanations.filter(({ length }) => length > EXPLANATION_LENGTH_MAX)).toEqual([])
 })

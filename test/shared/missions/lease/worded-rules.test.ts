@@ -1,8 +1,6 @@
 // A student who obeys the rule texts literally must be safe.
 
 import { describe, expect, test } from 'vitest'
-import { english as cards } from '#shared/lesson/cards/deck/coordination/en.ts'
-import { spanish as spanishCards } from '#shared/lesson/cards/deck/coordination/es.ts'
 import { missions } from '#shared/missions/index.ts'
 import { lease } from '#shared/missions/lease/index.ts'
 import type { LeaseTypes, Self } from '#shared/missions/lease/state.ts'
@@ -10,6 +8,7 @@ import { resolveText } from '#shared/describe/resolve-text.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { textsIn as cardsIn } from '#text/lesson/cards'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
@@ -48,8 +47,8 @@ test('bots are safe if they count from the request that was granted, but not fro
 })
 
 describe.each([
-  ['English', missions['lease']!, cards, /request that was granted/, /unless your lease has expired/],
-  ['Spanish', spanishMissions['lease']!, spanishCards, /petición que fue concedida/, /salvo que tu concesión haya/],
+  ['English', missions['lease']!, cardsIn('en'), /request that was granted/, /unless your lease has expired/],
+  ['Spanish', spanishMissions['lease']!, cardsIn('es'), /petición que fue concedida/, /salvo que tu concesión haya/],
 ])('in %s', (_language, mission, { lease: card }, grantedRequest, unlessExpired) => {
   const { lesson, protocol, scoring } = mission
   const ruleText = (id: string): string => resolveText(protocol.rules[id]!.sentence, mission, 'L2')
@@ -73,5 +72,5 @@ describe.each([
     expect(ruleText('retry')).toMatch(unlessExpired))
 
   test('the concept card and the mission offer the same answers on when to grant again', () =>
-    expect(lesson.runbook.find(({ faultType }) => faultType === 'pause')?.answers).toEqual(card.vote.options))
+    expect(lesson.runbook.find(({ faultType }) => faultType === 'pause')?.answers).toEqual(card.options))
 })

@@ -6,14 +6,8 @@ import { Button, SegmentedControl } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/lesson-controls.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
-import { answers as english } from '#shared/lesson/questions/answers-en.ts'
-import { language } from '../../../../texts/language.ts'
 import { CorrectAnswerField } from './correct-answer-field.tsx'
 import type { CorrectAnswer } from './correct-answer-field.tsx'
-
-/** Correct answers to the missions' questions, in the page's language. Only the instructor view may import them. */
-export const missionAnswers =
-  language === 'en' ? english : (await import('#shared/lesson/questions/answers-es.ts')).answers
 
 const t = texts.poll
 type OptionSource = 'nodes' | 'yes-no' | 'free'
@@ -42,7 +36,7 @@ export function PollForm({
   inRound: boolean
 }) {
   const mission = session.mission()
-  const presets = mission === null ? [] : missionQuestions(mission, missionAnswers)
+  const presets = mission === null ? [] : missionQuestions(mission)
   const findPreset = (questionText: string): PreparedQuestion | undefined =>
     presets.find(item => item.text === questionText)
   const [text, setText] = useState(initialText === '' ? (presets[0]?.text ?? '') : initialText)

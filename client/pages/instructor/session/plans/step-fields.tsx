@@ -8,12 +8,12 @@ import {
 } from '#shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
+import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm } from '#shared/lesson/sessions/cues.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
-import { conceptCardTexts } from '../../../../localized/cards.ts'
 import { getMissionIfLoaded } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '../../../../texts/instructor.ts'
 import { texts } from '../../../../texts/session.ts'
@@ -109,7 +109,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
           onChange={card => onChange({ ...cue, card })}
         />
       )}
-      {cue.kind === 'card' && isConceptCardId(cue.card) && conceptCardTexts[cue.card].vote !== null && (
+      {cue.kind === 'card' && isConceptCardId(cue.card) && getConceptCard(cue.card).vote !== null && (
         <CheckField label={t.voted} isOn={cue.isVoted} onChange={isVoted => onChange({ ...cue, isVoted })} />
       )}
       {cue.kind === 'sheet' && (

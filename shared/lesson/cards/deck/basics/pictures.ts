@@ -14,9 +14,8 @@ import {
   labelledPacket,
 } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'definition' | 'illusions'> = {
   definition(labels) {
     const at = { A: [320, 170], B: [520, 72], C: [810, 78], D: [800, 262], E: [540, 246] } as const satisfies Record<
       string,

@@ -3,7 +3,6 @@ import type { ConceptCardPictures } from '../../card.ts'
 import { arrow, note } from '../../picture.ts'
 import type { ConceptCardShape } from '../../picture.ts'
 import { columnX, TABLE_LAYOUT } from '../../table.ts'
-import type { english } from './en.ts'
 
 const HEADER_TOP = 62
 
@@ -41,7 +40,7 @@ function headerArrow(from: number, to: number, caption: string, y = 42, inset = 
   ]
 }
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'compared'> = {
   compared: labels => [
     ...columnHeader(0, labels.store, labels.storeIs),
     ...columnHeader(1, labels.paxos, labels.paxosIs),

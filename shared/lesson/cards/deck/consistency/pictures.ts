@@ -2,7 +2,6 @@ import { box } from '../../shapes.ts'
 import { heading, label, CONTENT_LEFT_X, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
 import type { ConceptCardShape } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 /** Draws a node on one side of the partition, with a client's request and the node's reply. */
 function requestAndReply(
@@ -21,7 +20,7 @@ function requestAndReply(
   ]
 }
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'cap' | 'degrade'> = {
   cap: labels => [
     partitionLine(550),
     ...rowName(90, labels.bank, labels.holds),

@@ -22,7 +22,6 @@ import {
 } from '../../picture.ts'
 import type { ConceptCardShape, NodeStyle } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 const fiveNodes = (x: number, y: number, spacing: number, radius: number): ConceptCardShape[] =>
   ['A', 'B', 'C', 'D', 'E'].map((nodeId, index) => node([x + index * spacing, y], nodeId, { radius }))
@@ -55,7 +54,9 @@ const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: N
   ...calls.map(x => packet([x, y], 'ask', 34)),
 ]
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<
+  'ladder' | 'quorum' | 'lease' | 'fencing' | 'paxos' | 'raft' | 'idempotency' | 'backpressure' | 'circuit-breaker'
+> = {
   ladder: labels => [
     line(
       [

@@ -21,7 +21,6 @@ import {
 } from '../../picture.ts'
 import type { ConceptCardShape, NodeStyle } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 /** Draws A waiting for B, whose state is hidden by fog. */
 const silentPeerRow = (y: number, style: NodeStyle, cause: string): ConceptCardShape[] => [
@@ -33,7 +32,7 @@ const silentPeerRow = (y: number, style: NodeStyle, cause: string): ConceptCardS
 
 const sevens = (y: number, xs: readonly number[]): ConceptCardShape[] => xs.map(x => packet([x, y], 'answer', 36, '7'))
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'silence' | 'slow-or-dead' | 'failures' | 'byzantine'> = {
   silence: labels => [
     note([110, 22], labels.waits),
     note([678, 22], labels.behind, { anchor: 'start' }),

@@ -15,7 +15,6 @@ import {
 } from '../../picture.ts'
 import type { ConceptCardShape } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 /** Draws an event whose time is known only as an interval. */
 const uncertaintyInterval = (at: Point, name: string): ConceptCardShape[] =>
@@ -43,7 +42,7 @@ const version = (y: number, nodeId: string, cart: string, vector: readonly numbe
   node([886, y], nodeId, { radius: 40 }),
 ]
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'truetime' | 'snapshots' | 'crdt' | 'or-set' | 'kafka' | 'dynamo'> = {
   truetime: labels => [
     ...rowName(104, labels.overlap, labels.doubt),
     ...timeLine(104, 240),

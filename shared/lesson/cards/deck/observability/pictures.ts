@@ -20,7 +20,6 @@ import {
 } from '../../picture.ts'
 import type { ConceptCardShape } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 const TEN = Array.from({ length: 10 }, (_, index) => index)
 
@@ -35,7 +34,7 @@ function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): C
   return line(points, style)
 }
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'tail' | 'measure-first' | 'loop'> = {
   tail(labels) {
     const gridPoint = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
     return [

@@ -2,7 +2,6 @@ import { box, labelledBox } from '../../shapes.ts'
 import { heading, CONTENT_LEFT_X, node, note } from '../../picture.ts'
 import type { ConceptCardShape } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 const SLOT_SIZE = 48
 const SLOT_SPACING = 55
@@ -28,7 +27,7 @@ const nodesWithSlots = (
 
 const KEYS = [1, 2, 3, 4, 5, 6]
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'replication-sharding' | 'copy-or-split'> = {
   'replication-sharding': labels => [
     heading([CONTENT_LEFT_X, 42], labels.replication, { anchor: 'start' }),
     ...nodesWithSlots(CONTENT_LEFT_X, 'ABC', () => KEYS),

@@ -3,7 +3,6 @@ import type { Point } from '../../../../sim/model/view/board.ts'
 import { arrow, event, heading, icon, lane, CONTENT_LEFT_X, node, note, labelledPacket } from '../../picture.ts'
 import type { ConceptCardShape } from '../../picture.ts'
 import type { ConceptCardPictures } from '../../card.ts'
-import type { english } from './en.ts'
 
 /** Draws a clock's reading and whose clock it is. */
 const clockReading = ([x, y]: Point, time: string, owner: string): ConceptCardShape[] => [
@@ -25,7 +24,7 @@ const vectorTimestamp = (y: number, nodeId: string, caption: string, counts: rea
   ...COLUMNS.flatMap((x, index) => counterBox([x, y], 76, String(counts[index]))),
 ]
 
-export const pictures: ConceptCardPictures<typeof english> = {
+export const pictures: ConceptCardPictures<'clocks' | 'lamport' | 'vectors'> = {
   clocks: labels => [
     ...lane(96, 'A'),
     ...lane(244, 'B'),
