@@ -1,8 +1,8 @@
-import { labelledBox } from '../../shapes.ts'
-import type { Point } from '../../../../sim/model/view/board.ts'
-import { arrow, event, heading, icon, lane, CONTENT_LEFT_X, node, note, labelledPacket } from '../../picture.ts'
-import type { ConceptCardShape } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+import { labelledBox } from '../shapes.ts'
+import type { Point } from '../../../sim/model/view/board.ts'
+import { arrow, event, heading, icon, lane, CONTENT_LEFT_X, node, note, labelledPacket } from '../picture.ts'
+import type { ConceptCardShape } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 /** Draws a clock's reading and whose clock it is. */
 const clockReading = ([x, y]: Point, time: string, owner: string): ConceptCardShape[] => [

@@ -1,5 +1,5 @@
-import { box, labelledBox, line } from '../../shapes.ts'
-import type { Point } from '../../../../sim/model/view/board.ts'
+import { box, labelledBox, line } from '../shapes.ts'
+import type { Point } from '../../../sim/model/view/board.ts'
 import {
   arrow,
   heading,
@@ -12,9 +12,9 @@ import {
   labelledPacket,
   partitionLine,
   timeLine,
-} from '../../picture.ts'
-import type { ConceptCardShape } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+} from '../picture.ts'
+import type { ConceptCardShape } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 /** Draws an event whose time is known only as an interval. */
 const uncertaintyInterval = (at: Point, name: string): ConceptCardShape[] =>

@@ -1,4 +1,4 @@
-import { box, labelledBox, line } from '../../shapes.ts'
+import { box, labelledBox, line } from '../shapes.ts'
 import {
   arrow,
   midpoint,
@@ -19,9 +19,9 @@ import {
   labelledPacket,
   partitionRing,
   timeLine,
-} from '../../picture.ts'
-import type { ConceptCardShape, NodeStyle } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+} from '../picture.ts'
+import type { ConceptCardShape, NodeStyle } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 const fiveNodes = (x: number, y: number, spacing: number, radius: number): ConceptCardShape[] =>
   ['A', 'B', 'C', 'D', 'E'].map((nodeId, index) => node([x + index * spacing, y], nodeId, { radius }))

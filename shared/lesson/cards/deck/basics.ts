@@ -1,5 +1,5 @@
-import { box, labelledBox } from '../../shapes.ts'
-import type { Point } from '../../../../sim/model/view/board.ts'
+import { box, labelledBox } from '../shapes.ts'
+import type { Point } from '../../../sim/model/view/board.ts'
 import {
   arrow,
   midpoint,
@@ -12,8 +12,8 @@ import {
   packet,
   CONTENT_RIGHT_X,
   labelledPacket,
-} from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+} from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 export const pictures: ConceptCardPictures<'definition' | 'illusions'> = {
   definition(labels) {

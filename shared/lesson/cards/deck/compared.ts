@@ -1,8 +1,8 @@
-import { box, line, text } from '../../shapes.ts'
-import type { ConceptCardPictures } from '../../card.ts'
-import { arrow, note } from '../../picture.ts'
-import type { ConceptCardShape } from '../../picture.ts'
-import { columnX, TABLE_LAYOUT } from '../../table.ts'
+import { box, line, text } from '../shapes.ts'
+import type { ConceptCardPictures } from '../card.ts'
+import { arrow, note } from '../picture.ts'
+import type { ConceptCardShape } from '../picture.ts'
+import { columnX, TABLE_LAYOUT } from '../table.ts'
 
 const HEADER_TOP = 62
 

@@ -1,6 +1,6 @@
-import { labelledBox, line } from '../../shapes.ts'
-import type { Point } from '../../../../sim/model/view/board.ts'
-import type { LineStyle } from '../../shapes.ts'
+import { labelledBox, line } from '../shapes.ts'
+import type { Point } from '../../../sim/model/view/board.ts'
+import type { LineStyle } from '../shapes.ts'
 import {
   arrow,
   midpoint,
@@ -17,9 +17,9 @@ import {
   CONTENT_RIGHT_X,
   labelledPacket,
   timeLine,
-} from '../../picture.ts'
-import type { ConceptCardShape } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+} from '../picture.ts'
+import type { ConceptCardShape } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 const TEN = Array.from({ length: 10 }, (_, index) => index)
 

@@ -1,7 +1,7 @@
-import { box, labelledBox } from '../../shapes.ts'
-import { heading, CONTENT_LEFT_X, node, note } from '../../picture.ts'
-import type { ConceptCardShape } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+import { box, labelledBox } from '../shapes.ts'
+import { heading, CONTENT_LEFT_X, node, note } from '../picture.ts'
+import type { ConceptCardShape } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 const SLOT_SIZE = 48
 const SLOT_SPACING = 55

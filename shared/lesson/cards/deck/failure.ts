@@ -1,5 +1,5 @@
-import type { Point } from '../../../../sim/model/view/board.ts'
-import { line } from '../../shapes.ts'
+import type { Point } from '../../../sim/model/view/board.ts'
+import { line } from '../shapes.ts'
 import {
   arrow,
   bracket,
@@ -18,9 +18,9 @@ import {
   labelledPacket,
   partitionLine,
   timeLine,
-} from '../../picture.ts'
-import type { ConceptCardShape, NodeStyle } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+} from '../picture.ts'
+import type { ConceptCardShape, NodeStyle } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 /** Draws A waiting for B, whose state is hidden by fog. */
 const silentPeerRow = (y: number, style: NodeStyle, cause: string): ConceptCardShape[] => [

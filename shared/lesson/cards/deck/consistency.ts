@@ -1,7 +1,7 @@
-import { box } from '../../shapes.ts'
-import { heading, label, CONTENT_LEFT_X, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
-import type { ConceptCardShape } from '../../picture.ts'
-import type { ConceptCardPictures } from '../../card.ts'
+import { box } from '../shapes.ts'
+import { heading, label, CONTENT_LEFT_X, node, rowName, labelledPacket, partitionLine } from '../picture.ts'
+import type { ConceptCardShape } from '../picture.ts'
+import type { ConceptCardPictures } from '../card.ts'
 
 /** Draws a node on one side of the partition, with a client's request and the node's reply. */
 function requestAndReply(
