@@ -1,11 +1,9 @@
-import { termText } from '#shared/lesson/term/text.ts'
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
 import type { SimVersions } from '#shared/recording/format.ts'
 
 /** Text of the tab with the term's results table. */
 export const english = {
-  text: termText,
   title: 'Term overview',
   empty: 'Nothing yet. Finished rounds and submissions will appear here.',
   noStudents: 'This class has no names, so it has no table.',

@@ -1,9 +1,7 @@
-import { termText } from '#shared/lesson/term/text-es.ts'
 import type { english } from '../term.ts'
 import type { Translation } from '../language.ts'
 
 export const texts: Translation<typeof english> = {
-  text: termText,
   title: 'Tabla del curso',
   empty: 'Aún no hay nada. Aquí estarán las rondas terminadas y todo lo que se entregue.',
   noStudents: 'Esta clase no tiene nombres, así que no tiene tabla.',

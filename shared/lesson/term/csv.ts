@@ -1,7 +1,9 @@
 // Exports the results of the school term as CSV, one table per file. A column holds either numbers or text. Missing
 // data is an empty cell, so a column's mean excludes absent students.
 
+import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
+import type { Exercise } from '../../classroom/exercises.ts'
 import { shortfallKeyOf } from '../../describe/results.ts'
 import type { GradedMoves } from '../../analysis/decisions/graded-decisions.ts'
 import { csvChunks } from '../../export/csv-dialect.ts'
@@ -13,7 +15,6 @@ import { qualityPercentOf } from '../homework/result.ts'
 import type { GradedResult } from '../homework/result.ts'
 import { missionHeading } from '../mission-heading.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
-import type { LabelContext } from './items.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 import { summarizeStudent } from './table.ts'
@@ -27,15 +28,18 @@ export function termCsv(
   table: TermTable,
   term: TermTableData,
   points: PointScale,
-  context: LabelContext,
+  exercises: readonly Exercise[],
   dialect: CsvDialect,
 ): Iterable<string> {
-  return csvChunks({ students: studentRows, rounds: roundRows, work: workRows }[table](term, context, points), dialect)
+  return csvChunks(
+    { students: studentRows, rounds: roundRows, work: workRows }[table](term, exercises, points),
+    dialect,
+  )
 }
 
 /** The last columns of every table: whether the student is verified, and their key on the class list. */
-const identityHeadings = ({ t }: LabelContext): string[] => [t.identity.heading, t.identity.key]
-const identityCells = ({ listKey }: StudentRow, { t }: LabelContext): CsvCell[] =>
+const IDENTITY_HEADINGS = [t.identity.heading, t.identity.key]
+const identityCells = ({ listKey }: StudentRow): CsvCell[] =>
   listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, escapeSpreadsheetText(listKey)]
 
 const inPercent = (label: string): string => `${label} [%]`
@@ -48,15 +52,18 @@ const SUMMARY = [
   'pointsMean',
 ] as const satisfies (keyof StudentSummary)[]
 
-function studentRows({ rounds, items, rows }: TermTableData, context: LabelContext, points: PointScale): CsvCell[][] {
-  const { t } = context
+function studentRows(
+  { rounds, items, rows }: TermTableData,
+  exercises: readonly Exercise[],
+  points: PointScale,
+): CsvCell[][] {
   return [
     [
       t.student,
       ...SUMMARY.map(key => (key === 'quality' ? inPercent(t.summary[key]) : t.summary[key])),
-      ...items.map(item => `${fullTitle(item, context)} [${t.head.points}]`),
-      ...rounds.map(({ round }) => inPercent(`${t.round(round)}: ${t.summary.quality}`)),
-      ...identityHeadings(context),
+      ...items.map(item => `${fullTitle(item, exercises)} [${t.head.points}]`),
+      ...rounds.map(({ round }) => inPercent(`${t.round({ round })}: ${t.summary.quality}`)),
+      ...IDENTITY_HEADINGS,
     ],
     ...rows.map(row => {
       const summary = summarizeStudent(row, points)
@@ -65,7 +72,7 @@ function studentRows({ rounds, items, rows }: TermTableData, context: LabelConte
         ...SUMMARY.map(key => summary[key]),
         ...row.pieces.map(piece => pointsFor(piece, points)),
         ...row.participations.map(part => (part.status === 'played' ? qualityPercentOf(part.moves) : null)),
-        ...identityCells(row, context),
+        ...identityCells(row),
       ]
     }),
   ]
@@ -78,23 +85,17 @@ const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) =
 const cells = <T>(columns: Columns<T>, item: T | null): CsvCell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
-const moveColumns = <T>(
-  { t: { head } }: LabelContext,
-  movesOf: (item: T) => GradedMoves | null | undefined,
-): Columns<T> =>
-  (['right', 'wrong', 'late', 'missed'] as const).map(kind => [head.moves[kind], item => movesOf(item)?.[kind]])
+const moveColumns = <T>(movesOf: (item: T) => GradedMoves | null | undefined): Columns<T> =>
+  (['right', 'wrong', 'late', 'missed'] as const).map(kind => [t.head.moves[kind], item => movesOf(item)?.[kind]])
 
-function resultColumns<T>(
-  { t: { head } }: LabelContext,
-  resultOf: (item: T) => Omit<GradedResult, 'moves'> | null | undefined,
-): Columns<T> {
+function resultColumns<T>(resultOf: (item: T) => Omit<GradedResult, 'moves'> | null | undefined): Columns<T> {
   const columns: Columns<Omit<GradedResult, 'moves'>> = [
-    [head.stars, ({ stars }) => stars],
-    [head.shortfall, result => resultText.shortfall[shortfallKeyOf(result)]],
-    [head.served, ({ availability }) => availability.served],
-    [head.ended, ({ availability }) => availability.ended],
-    [head.causes, ({ safety }) => safety.causes],
-    [head.violations, ({ safety }) => safety.violations],
+    [t.head.stars, ({ stars }) => stars],
+    [t.head.shortfall, result => resultText.shortfall[shortfallKeyOf(result)]],
+    [t.head.served, ({ availability }) => availability.served],
+    [t.head.ended, ({ availability }) => availability.ended],
+    [t.head.causes, ({ safety }) => safety.causes],
+    [t.head.violations, ({ safety }) => safety.violations],
   ]
   return columns.map(([heading, cell]) => [
     heading,
@@ -105,20 +106,18 @@ function resultColumns<T>(
   ])
 }
 
-function roundRows({ rounds, rows }: TermTableData, context: LabelContext): CsvCell[][] {
-  const { t } = context
-  const { head } = t
+function roundRows({ rounds, rows }: TermTableData): CsvCell[][] {
   const columns: Columns<PlayedParticipation> = [
-    [head.cluster, ({ cluster }) => cluster],
-    [head.node, ({ node }) => node],
-    [head.level, ({ level }) => level],
-    [inPercent(head.played), ({ played }) => played],
-    ...moveColumns<PlayedParticipation>(context, ({ moves }) => moves),
+    [t.head.cluster, ({ cluster }) => cluster],
+    [t.head.node, ({ node }) => node],
+    [t.head.level, ({ level }) => level],
+    [inPercent(t.head.played), ({ played }) => played],
+    ...moveColumns<PlayedParticipation>(({ moves }) => moves),
     [inPercent(t.summary.quality), ({ moves }) => qualityPercentOf(moves)],
-    ...resultColumns<PlayedParticipation>(context, ({ result }) => result),
+    ...resultColumns<PlayedParticipation>(({ result }) => result),
   ]
   return [
-    [t.student, head.round, head.mission, head.part, ...headings(columns), ...identityHeadings(context)],
+    [t.student, t.head.round, t.head.mission, t.head.part, ...headings(columns), ...IDENTITY_HEADINGS],
     ...rows.flatMap(row =>
       rounds.map(({ round, mission }, index) => {
         const part = row.participations[index] ?? { status: 'unknown' }
@@ -128,41 +127,39 @@ function roundRows({ rounds, rows }: TermTableData, context: LabelContext): CsvC
           missionHeading(mission).name,
           t.parts[part.status],
           ...cells(columns, part.status === 'played' ? part : null),
-          ...identityCells(row, context),
+          ...identityCells(row),
         ]
       }),
     ),
   ]
 }
 
-function workRows({ items, rows }: TermTableData, context: LabelContext, points: PointScale): CsvCell[][] {
-  const { t } = context
-  const { head } = t
+function workRows({ items, rows }: TermTableData, exercises: readonly Exercise[], points: PointScale): CsvCell[][] {
   const lateness = (piece: SubmittedPiece): CsvCell => {
-    const status = latenessOf(piece, context)
+    const status = latenessOf(piece, exercises)
     return status === null ? null : t.lateness[status]
   }
   const columns: Columns<SubmittedPiece> = [
-    [head.grade, ({ grade }) => grade && t.levels[grade.level]],
-    [head.points, piece => pointsFor(piece, points)],
-    [head.feedback, ({ grade }) => grade && escapeSpreadsheetText(grade.line)],
-    [head.lateness, lateness],
-    ...moveColumns<SubmittedPiece>(context, piece => homeworkResult(piece, context)?.result?.moves),
-    [inPercent(t.summary.quality), piece => homeworkResult(piece, context)?.quality],
-    ...resultColumns<SubmittedPiece>(context, piece => homeworkResult(piece, context)?.result),
+    [t.head.grade, ({ grade }) => grade && t.levels[grade.level]],
+    [t.head.points, piece => pointsFor(piece, points)],
+    [t.head.feedback, ({ grade }) => grade && escapeSpreadsheetText(grade.line)],
+    [t.head.lateness, lateness],
+    ...moveColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result?.moves),
+    [inPercent(t.summary.quality), piece => homeworkResult(piece, exercises)?.quality],
+    ...resultColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result),
   ]
   return [
-    [t.student, head.occasion, head.item, head.status, ...headings(columns), ...identityHeadings(context)],
+    [t.student, t.head.occasion, t.head.item, t.head.status, ...headings(columns), ...IDENTITY_HEADINGS],
     ...rows.flatMap(row =>
       items.map((item, index) => {
         const piece = row.pieces[index] ?? null
         return [
           escapeSpreadsheetText(row.name),
-          occasionTitle(item, context),
-          itemTitle(item, context),
+          occasionTitle(item, exercises),
+          itemTitle(item),
           t.statuses[piece === null ? 'none' : gradingStatusOf(piece)],
           ...cells(columns, piece),
-          ...identityCells(row, context),
+          ...identityCells(row),
         ]
       }),
     ),

@@ -1,21 +1,20 @@
 import type { ComponentChildren } from 'preact'
+import type { Exercise } from '#shared/classroom/exercises.ts'
 import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import { qualityPercentOf } from '#shared/lesson/homework/result.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { homeworkResult, itemTitle, latenessOf, occasionTitle } from '#shared/lesson/term/items.ts'
-import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import { summarizeStudent } from '#shared/lesson/term/table.ts'
 import type { PlayedParticipation, StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
+import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
 import { pieceUrl } from '../piece-url.ts'
-
-const { text: t } = texts
 
 /**
  * A column of the term table, which lists each student's results over the whole school term. `value` returns a row's
@@ -81,14 +80,14 @@ export function summaryColumns({ rounds, items }: TermTableData, points: PointSc
   return [...(rounds.length > 0 ? roundSummaries : []), ...(items.length > 0 ? workSummaries : [])]
 }
 
-function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
+function pieceCell(piece: SubmittedPiece, exercises: readonly Exercise[]) {
   const { grade } = piece
-  const homework = homeworkResult(piece, naming)
+  const homework = homeworkResult(piece, exercises)
   const { quality = null, result = null } = homework ?? {}
   const notes = [
     ...(quality === null ? [] : [`${quality}%`]),
     ...(gradingStatusOf(piece) === 'changed' ? [texts.changed] : []),
-    ...(['late', 'changed-late'] as const).filter(is => is === latenessOf(piece, naming)).map(is => t.lateness[is]),
+    ...(['late', 'changed-late'] as const).filter(is => is === latenessOf(piece, exercises)).map(is => t.lateness[is]),
   ]
   return (
     <a
@@ -102,23 +101,23 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
   )
 }
 
-export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext): TermColumn[] =>
+export const workColumns = ({ items, rows }: TermTableData, exercises: readonly Exercise[]): TermColumn[] =>
   items.map((item, index) => {
     const isGraded = rows.some(({ pieces }) => pieces[index]?.grade)
     return {
       key: itemKey(item),
       kind: 'work',
-      title: occasionTitle(item, naming),
-      subtitle: itemTitle(item, naming),
+      title: occasionTitle(item, exercises),
+      subtitle: itemTitle(item),
       value({ pieces }) {
         const piece = pieces[index] ?? null
         if (piece === null) return null
-        if (!isGraded) return homeworkResult(piece, naming)?.quality ?? 0
+        if (!isGraded) return homeworkResult(piece, exercises)?.quality ?? 0
         return piece.grade === null ? -1 : GRADE_LEVELS.indexOf(piece.grade.level)
       },
       cell({ pieces }) {
         const piece = pieces[index] ?? null
-        return piece === null ? symbolWithLabel('–', t.statuses.none) : pieceCell(piece, naming)
+        return piece === null ? symbolWithLabel('–', t.statuses.none) : pieceCell(piece, exercises)
       },
     }
   })
@@ -157,11 +156,11 @@ const formatTooltip = ({ cluster, node, level, played, moves, result }: PlayedPa
     texts.watch,
   ].join('\n')
 
-export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure, naming: LabelContext): TermColumn[] =>
+export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): TermColumn[] =>
   rounds.map(({ round, mission }, index) => ({
     key: `round ${round}`,
     kind: 'round',
-    title: t.round(round),
+    title: t.round({ round }),
     subtitle: missionHeading(mission).name,
     value({ participations }) {
       const part = participations[index]

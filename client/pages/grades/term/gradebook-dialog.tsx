@@ -4,10 +4,10 @@ import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
 import { PLATFORM_IDS } from '#shared/lesson/term/gradebook/roster.ts'
 import type { Roster, RosterPerson } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
-import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import type { StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
+import { texts as termText } from '#text/lesson/term'
 import { Button, Dialog, Notice } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
@@ -29,7 +29,6 @@ const UNMATCHED_NAMES_MAX = 20
 interface GradebookData extends GradesTabProps {
   term: TermTableData
   points: PointScale
-  naming: LabelContext
   /** Why the rounds cannot be counted yet, or null if they can. */
   roundsPendingText: string | null
 }
@@ -92,7 +91,7 @@ const hasWork = ({ pieces, participations }: StudentRow): boolean =>
   pieces.some(piece => piece !== null) || participations.some(({ status }) => status === 'played')
 
 function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster }) {
-  const { access, work, refresh, term, points, naming, roundsPendingText } = data
+  const { access, work, refresh, term, points, roundsPendingText } = data
   const [withRounds, setWithRounds] = useState(false)
   const [pairings, setPairings] = useState<readonly Pairing<RosterPerson>[] | null>(null)
   const [errorText, setErrorText] = useState<string | null>(null)
@@ -117,8 +116,8 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
     const text = gradebookCsv(term, roster, matches, {
       points,
       // The class title lets two classes export to one course.
-      titleOf: item => `${work.title} - ${fullTitle(item, naming)}`,
-      roundsTitle: withRounds ? `${work.title} - ${all.text.summary.rounds}` : null,
+      titleOf: item => `${work.title} - ${fullTitle(item, work.exercises)}`,
+      roundsTitle: withRounds ? `${work.title} - ${termText.summary.rounds}` : null,
     })
     saveFile(`${fileStem(work.title, [access.code, roster.platform])}.csv`, [text], 'text/csv')
   }
@@ -163,7 +162,7 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
         </Button>
         <small>
           {blockerText ??
-            GRADE_LEVELS.map(level => `${all.text.levels[level]}: ${points[level].toLocaleString(language)}`).join(
+            GRADE_LEVELS.map(level => `${termText.levels[level]}: ${points[level].toLocaleString(language)}`).join(
               '; ',
             )}
         </small>

@@ -1,4 +1,5 @@
 import type { StudentRow } from '#shared/lesson/term/table.ts'
+import { texts as termText } from '#text/lesson/term'
 import { texts } from '../../../texts/term.ts'
 import { StudentName } from '../students/student-name.tsx'
 import type { TermColumn } from './columns.tsx'
@@ -89,7 +90,7 @@ export function TermGrid({ columns, rows, sorting }: GridProps) {
     <table class="term-grid" aria-label={texts.title} onKeyDown={moveFocus}>
       <thead>
         <tr>
-          {heading({ key: NAME_COLUMN_KEY, title: texts.text.student })}
+          {heading({ key: NAME_COLUMN_KEY, title: termText.student })}
           {columns.map((column, index) => heading(column, classes[index]))}
         </tr>
       </thead>

@@ -4,6 +4,7 @@ import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, parsePoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
+import { texts as termText } from '#text/lesson/term'
 import { Button, Dialog } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
@@ -34,7 +35,7 @@ function LevelInputs<L extends GradeLevel>({ values, max, labelOf, onChange }: L
     <div class="term-points">
       {levels.map(level => (
         <label key={level}>
-          <b>{labelOf(all.text.levels[level])}</b>
+          <b>{labelOf(termText.levels[level])}</b>
           <input
             class="compact-field"
             inputMode="decimal"

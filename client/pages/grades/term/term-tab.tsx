@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
-import type { LabelContext } from '#shared/lesson/term/items.ts'
 import { buildTermTable, sortedBy } from '#shared/lesson/term/table.ts'
 import type { ComputedRounds, StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
@@ -210,7 +209,6 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
     () => buildTermTable(withAutomaticGrades(work, thresholds), rounds, results),
     [work, thresholds, rounds, results],
   )
-  const naming: LabelContext = { language, t: texts.text, exercises: work.exercises }
   const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
   const [measure, setMeasure] = useState<RoundMeasure>('quality')
   const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
@@ -225,8 +223,8 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const hasRounds = term.rounds.length > 0 && columnFilter !== 'work'
   const columns = [
     ...summaryColumns(term, points),
-    ...(columnFilter === 'rounds' ? [] : workColumns(term, naming)),
-    ...(hasRounds ? roundColumns(term, measure, naming) : []),
+    ...(columnFilter === 'rounds' ? [] : workColumns(term, work.exercises)),
+    ...(hasRounds ? roundColumns(term, measure) : []),
   ]
   const rows = sortRows(term.rows, columns, order)
   const sorted = { ...term, rows }
@@ -294,13 +292,13 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
               ...texts.tables[table],
               file: fileStem(work.title, [code, table]),
               disabledReason: table === 'work' ? null : roundsPendingText,
-              csv: dialect => termCsv(table, sorted, points, naming, dialect),
+              csv: dialect => termCsv(table, sorted, points, work.exercises, dialect),
             }))}
           />
         )}
         {openDialog === 'gradebook' && (
           <GradebookDialog
-            {...{ access, work, refresh, term: sorted, points, naming, roundsPendingText, list }}
+            {...{ access, work, refresh, term: sorted, points, roundsPendingText, list }}
             onClose={close}
           />
         )}

@@ -7,14 +7,14 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
-import { termText as spanish } from '#shared/lesson/term/text-es.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { buildReport } from '#shared/report/index.ts'
 import { missions } from '#shared/missions/index.ts'
+import { texts } from '#text/lesson/term'
 import { isMissing } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { gradebookFor, labelContext, POINTS, term } from './small-term.ts'
+import { gradebookFor, exercises, POINTS, term } from './small-term.ts'
 import { replay } from '../../../recordings.ts'
 
 /** Checks the exported files with third-party programs. */
@@ -84,10 +84,10 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     chaos: 'default',
   })
   const named = [{ report: buildReport(replay(round), mission), recordingInfo: null }]
-  const filesFor = (locale: string, context: typeof labelContext): { [name: string]: string } =>
+  const filesFor = (locale: string): { [name: string]: string } =>
     Object.fromEntries(
       [
-        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, context, csvDialectFor(locale))] as const),
+        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, exercises, csvDialectFor(locale))] as const),
         ...REPORT_TABLES.map(table => [table, reportCsv(table, named, mission.title, csvDialectFor(locale))] as const),
       ].map(([table, parts]) => [table, [...parts].join('')]),
     )
@@ -98,15 +98,15 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     )
 
   test.each([
-    ['en-US', ',', 1033, labelContext],
-    ['de-DE', ';', 1031, labelContext],
-    ['es-ES', ';', 3082, { ...labelContext, language: 'es', t: spanish }],
-    ['es-MX', ',', 2058, { ...labelContext, language: 'es', t: spanish }],
-    ['de-CH', ';', 2055, labelContext],
-  ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language, context) => {
+    ['en-US', ',', 1033],
+    ['de-DE', ';', 1031],
+    ['es-ES', ';', 3082],
+    ['es-MX', ',', 2058],
+    ['de-CH', ';', 2055],
+  ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language) => {
     const { unescaped, ...actual } = openInLibreOffice(
       {
-        ...filesFor(locale, context),
+        ...filesFor(locale),
         unescaped: `2024-03-04${separator}=1+1${separator}7${csvDialectFor(locale).decimalMark === ',' ? '.' : ','}5\r\n`,
       },
       separator,
@@ -115,13 +115,13 @@ describe.skipIf(isMissing('soffice'))('tables in LibreOffice (needs soffice)', (
     // Control: without escaping, this import creates dates and formulas, and misreads the other decimal separator.
     expect(unescaped?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
     expect(unescaped?.[0]?.[2]).not.toBe(7.5)
-    const { verified, unverified } = context.t.identity
+    const { verified, unverified } = texts.identity
     expect(actual['students']?.slice(1, 4)).toEqual([
       ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100, verified, "'007"],
       ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75, verified, "'008"],
       ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null, unverified, null],
     ])
-    for (const [table, text] of Object.entries(filesFor('en', context))) {
+    for (const [table, text] of Object.entries(filesFor('en'))) {
       // The time of a violation is correctly detected as a time.
       const rows = expectedCells(text).map((row, index) =>
         table === 'violations' && index > 0 ? row.with(1, { type: 'time' }) : row,

@@ -6,11 +6,9 @@ import { parseListText } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
-import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import type { ComputedRounds } from '#shared/lesson/term/table.ts'
-import { termText } from '#shared/lesson/term/text.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import type { ClassWork, SubmittedPiece, WorkItem, GradeLevel } from '#shared/wire/work.ts'
 
@@ -32,7 +30,7 @@ export const exercise: Exercise = {
   sheets: [],
   dueAtMs: DUE_MS,
 }
-export const labelContext: LabelContext = { language: 'en', t: termText, exercises: [exercise] }
+export const exercises = [exercise]
 export const sheet: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r2' }
 export const homework: WorkItem = { kind: 'round', name: 'election', occasion: 'hone' }
 
@@ -149,7 +147,7 @@ export function gradebookFor(platform: PlatformId): string {
   const roster = rosterOf(PLATFORM_EXPORTS[platform])
   return gradebookCsv(term, roster, matchByKey(work.students, roster.people), {
     points: POINTS,
-    titleOf: item => fullTitle(item, labelContext),
+    titleOf: item => fullTitle(item, exercises),
     roundsTitle: null,
   })
 }

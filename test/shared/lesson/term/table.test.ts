@@ -15,7 +15,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
-import { homework, labelContext, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
+import { homework, exercises, piece, POINTS, rounds, sheet, term, work } from './small-term.ts'
 import { packFacts } from '../../recording/pack-facts.ts'
 import { replay } from '../../../recordings.ts'
 
@@ -142,7 +142,7 @@ describe('the term table', () => {
 
 describe('termCsv', () => {
   const lines = (table: TermTable, locale: string): string[] =>
-    [...termCsv(table, term, POINTS, labelContext, csvDialectFor(locale))].join('').split('\r\n')
+    [...termCsv(table, term, POINTS, exercises, csvDialectFor(locale))].join('').split('\r\n')
 
   test('writes rectangular tables with distinct headings', () => {
     for (const table of TERM_TABLES) {
