@@ -1,10 +1,16 @@
 // Shared modules import their text directly, and in Node it is English. They read a message only when they format it,
 // so a test can run them in another language by replacing the messages for a moment.
 
+import * as causeStory from '#text/cause-story'
+import * as facts from '#text/facts'
+import * as faults from '#text/faults'
+import * as planErrors from '#text/plan-errors'
+import * as refusals from '#text/refusals'
 import * as reportMetrics from '#text/report-metrics'
 import * as results from '#text/results'
+import * as suggestedNames from '#text/suggested-names'
 
-const CATALOGUES = [reportMetrics, results]
+const CATALOGUES = [causeStory, facts, faults, planErrors, refusals, reportMetrics, results, suggestedNames]
 
 /** Calls `run`, which must be synchronous, with these catalogues in `language`. A mission brings its own text. */
 export function inLanguage<Result>(language: string, run: () => Result): Result {

@@ -1,5 +1,5 @@
 import { isNodeSelector } from '#shared/chaos/selectors.ts'
-import type { FaultField } from '#shared/sim/model/fault.ts'
+import type { LabelledField } from '#shared/describe/faults.ts'
 import { Slider } from './controls.tsx'
 import { formatNumber, formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
@@ -11,7 +11,7 @@ const SINGLE_NODE_SELECTORS: readonly string[] = ['leader', 'any', 'any-other']
 const EXPLICIT_NODES = 'these'
 
 export interface FaultParameterFieldProps {
-  field: FaultField
+  field: LabelledField
   value: FormValue
   nodes: readonly string[]
   /** The nodes that the selectors in `value` currently resolve to. */

@@ -14,7 +14,7 @@ let loading: Promise<void> | undefined
 /** Loads the text unless it is loaded or loading. Never rejects; after a failure, the next call tries again. */
 export function loadErrorText(): Promise<void> {
   return (loading ??= preload(async () => {
-    format = (await import('../texts/server-errors.ts')).formatReason
+    format = (await import('./format-reason.ts')).formatReason
   }).then(() => {
     if (format === undefined) loading = undefined
   }))

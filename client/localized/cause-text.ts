@@ -1,6 +1,6 @@
+import { describeChain } from '#shared/describe/facts.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { describeChain } from './fact-text.ts'
 
 /** Describes a root cause in one sentence: the decision that is to blame or, if there is none, the violation. */
 export function describeCause(cause: Omit<RootCause, 'violations'>, mission: Mission): string {

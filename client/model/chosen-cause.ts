@@ -2,7 +2,6 @@ import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { fetchRecordings } from '../link/api/recordings.ts'
-import { storyLanguage } from '../localized/story-language.ts'
 import { runInSlices } from './what-if/run-in-slices.ts'
 
 /** The latest round's cause, so that all components of a page share one computation. */
@@ -11,7 +10,7 @@ let latest: { key: string; controller: AbortController; cause: Promise<ChosenCau
 async function choose(mission: Mission, ids: readonly string[], signal: AbortSignal): Promise<ChosenCause | null> {
   try {
     const recordings = await fetchRecordings(mission, ids, signal)
-    return await runInSlices(chooseCauseInSteps(mission, recordings, storyLanguage), signal, () => undefined)
+    return await runInSlices(chooseCauseInSteps(mission, recordings), signal, () => undefined)
   } catch (error) {
     if (!signal.aborted) console.error(error)
     return null

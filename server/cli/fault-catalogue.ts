@@ -1,5 +1,6 @@
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { describeStep, SELECTOR_LABELS } from '#shared/describe/plans.ts'
-import type { Fault, FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
+import type { Fault, FaultField } from '#shared/sim/model/fault.ts'
 import { indented, formatTable } from './print.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 
@@ -25,8 +26,8 @@ function exampleOf(type: string, fault: Fault): string {
 }
 
 /** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
-export function formatFaultCatalogue(faults: FaultRegistry): string[] {
-  const entries = Object.entries(faults).flatMap(([type, fault]) => [
+export function formatFaultCatalogue(): string[] {
+  const entries = Object.entries(labelledFaults).flatMap(([type, fault]) => [
     '',
     `${type}: ${fault.title}. ${exampleOf(type, fault)}`,
     ...indented(

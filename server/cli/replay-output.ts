@@ -1,6 +1,6 @@
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import { describeChain, describeViolation, describeFact } from '#shared/describe/facts.ts'
+import { describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -88,7 +88,7 @@ export function computeOutcome(
   endMs: SimMs,
 ): RoundOutcome {
   const watcher = runToCompletion(computeResultInSteps(recording, mission, endMs))
-  const causes = watcher.causes().map(cause => describeCause(cause, mission, { describeChain }))
+  const causes = watcher.causes().map(cause => describeCause(cause, mission))
   const violations = sortByCause(
     facts.filter(fact => fact.kind === 'violated'),
     causes,

@@ -9,7 +9,7 @@ import { draw } from '#shared/sim/engine/random.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { DEMO_CODE } from '#shared/wire/demo.ts'
-import type { DemoKeys, DemoLanguage, DemoResponse } from '#shared/wire/demo.ts'
+import type { DemoKeys, DemoResponse } from '#shared/wire/demo.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 import type { ErrorBody } from '#shared/wire/errors.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -30,7 +30,6 @@ export interface DemoClassOptions {
   clock: ManualClock
   seed: Seed
   title: string
-  language: DemoLanguage
 }
 
 const json = (value: unknown, status = 200): DemoResponse => ({ status, body: JSON.stringify(value) })
@@ -71,9 +70,9 @@ export class DemoClass {
 
   /** Lets one more simulated student join. */
   async addStudent(): Promise<DemoKeys['student']> {
-    const { seed, language } = this.#options
+    const { seed } = this.#options
     const index = this.students.length
-    const name = suggestName(draw(seed, 'name', index, 0), language)
+    const name = suggestName(draw(seed, 'name', index, 0))
     let token = ''
     const send: Page['send'] = (_type, body) => {
       if ('token' in body) token = body.token

@@ -2,13 +2,13 @@
 // class runs in real time, and a jump runs the same ticks as fast as possible. The simulated students and the rounds
 // draw from one seed, so every cluster but the visitor's takes the same course on every visit.
 
+import { language } from '#language'
 import { nextTurn } from '#platform'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
 import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
-import type { StoryLanguage } from '#shared/debrief/cause/story.ts'
 import { causeVoteCommand } from '#shared/debrief/cause/vote.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
@@ -16,7 +16,7 @@ import { missionRegistry } from '#shared/missions/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { DEMO_MISSION_ID, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
-import type { DemoKeys, DemoLanguage, DemoResponse, Moment, NodeLocation, TourStatus } from '#shared/wire/demo.ts'
+import type { DemoKeys, DemoResponse, Moment, NodeLocation, TourStatus } from '#shared/wire/demo.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { runInSlices } from '../infra/time-slices.ts'
@@ -81,15 +81,6 @@ const resultCue = (part: ResultPart): CuePosition | undefined =>
     const cue = cueAt(PLAN, position)
     return cue?.kind === 'result' && cue.part === part
   })
-
-async function loadStoryLanguage(language: DemoLanguage): Promise<StoryLanguage> {
-  const isEnglish = language === 'en'
-  const facts = await (isEnglish ? import('#shared/describe/facts.ts') : import('#shared/describe/facts-es.ts'))
-  const text = isEnglish
-    ? (await import('#shared/debrief/cause/text.ts')).english
-    : (await import('#shared/debrief/cause/text-es.ts')).spanish
-  return { describeFact: facts.describeFact, faultTitle: facts.faultTitle, text }
-}
 
 export class Tour {
   readonly demo: DemoClass
@@ -328,7 +319,6 @@ export class Tour {
   /** Shows the cause and opens the vote on it, with the command that the instructor view would send. */
   async #askForCause(): Promise<void> {
     const { session, store } = this.demo
-    const { language } = this.#options
     await this.#goToCue(resultCue('cause'))
     // The views search the recordings for the same cause meanwhile.
     this.views.resume()
@@ -336,7 +326,7 @@ export class Tour {
     const recordings = session.record.playing?.clusters.flatMap(
       ({ recordingId }) => store.recordingOf(recordingId) ?? [],
     )
-    const chosen = await runInSlices(chooseCauseInSteps(mission, recordings ?? [], await loadStoryLanguage(language)))
+    const chosen = await runInSlices(chooseCauseInSteps(mission, recordings ?? []))
     await this.demo.command(causeVoteCommand(chosen?.story ?? fail('round 1 has no cause to discuss')))
   }
 

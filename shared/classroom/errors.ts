@@ -1,5 +1,5 @@
 // The catalogue of the server's errors and notices. Each travels as a code with parameters, and the page formats it in
-// its own language with `shared/wire/error-text.ts` or its translation.
+// its own language with `shared/wire/error-text.ts`.
 // `shared/wire/errors.ts` defines the encoding.
 
 import type { Level } from '../sim/model/types.ts'

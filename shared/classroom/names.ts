@@ -1,6 +1,7 @@
 // Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
 // and always treated as text and never as markup.
 
+import { texts } from '#text/suggested-names'
 import { splitCharacters, sanitizeText } from './sanitize-text.ts'
 import type { ServerError } from './errors.ts'
 import { LISTED_NAME_LENGTH_MAX } from './limits.ts'
@@ -39,121 +40,10 @@ function clean(raw: string, lengthMax: number, subject: 'name' | 'title'): Clean
   return splitCharacters(name).length > lengthMax ? tooLong : { ok: true, name }
 }
 
-/** Word lists for suggested names, in each language's word order. The Spanish adjectives do not inflect for gender. */
-const NAME_PARTS = {
-  en: [
-    [
-      'Amber',
-      'Brisk',
-      'Calm',
-      'Clever',
-      'Copper',
-      'Daring',
-      'Eager',
-      'Fleet',
-      'Frank',
-      'Gentle',
-      'Golden',
-      'Jolly',
-      'Keen',
-      'Lucky',
-      'Merry',
-      'Noble',
-      'Quick',
-      'Quiet',
-      'Silver',
-      'Steady',
-      'Sunny',
-      'Swift',
-      'Tidy',
-      'Warm',
-    ],
-    [
-      'Badger',
-      'Beaver',
-      'Bison',
-      'Crane',
-      'Dolphin',
-      'Falcon',
-      'Finch',
-      'Fox',
-      'Gecko',
-      'Hare',
-      'Ibis',
-      'Lark',
-      'Lynx',
-      'Marten',
-      'Otter',
-      'Owl',
-      'Panda',
-      'Puffin',
-      'Raven',
-      'Seal',
-      'Stoat',
-      'Tern',
-      'Walrus',
-      'Wren',
-    ],
-  ],
-  es: [
-    [
-      'Bisonte',
-      'Búho',
-      'Castor',
-      'Cuervo',
-      'Delfín',
-      'Erizo',
-      'Foca',
-      'Garza',
-      'Gecko',
-      'Grulla',
-      'Halcón',
-      'Ibis',
-      'Jilguero',
-      'Liebre',
-      'Lince',
-      'Marta',
-      'Morsa',
-      'Nutria',
-      'Panda',
-      'Pinzón',
-      'Tejón',
-      'Tucán',
-      'Vencejo',
-      'Zorro',
-    ],
-    [
-      'Ágil',
-      'Alegre',
-      'Amable',
-      'Audaz',
-      'Azul',
-      'Capaz',
-      'Constante',
-      'Cortés',
-      'Feliz',
-      'Firme',
-      'Fuerte',
-      'Hábil',
-      'Leal',
-      'Libre',
-      'Noble',
-      'Paciente',
-      'Prudente',
-      'Puntual',
-      'Sagaz',
-      'Tenaz',
-      'Valiente',
-      'Veloz',
-      'Verde',
-      'Vivaz',
-    ],
-  ],
-} as const
-
 /** Suggests a two-word name for a student who does not want to type one. `draw` is any random integer. */
-export function suggestName(draw: number, language: keyof typeof NAME_PARTS = 'en'): string {
-  const [first, second] = NAME_PARTS[language]
+export function suggestName(draw: number): string {
+  const first = texts.firstWords.split(', ')
+  const second = texts.secondWords.split(', ')
   const index = Math.abs(Math.trunc(draw)) % (first.length * second.length)
   return `${first[index % first.length]} ${second[Math.floor(index / first.length)]}`
 }

@@ -1,11 +1,11 @@
 // Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved.
 
-import { faultRegistry } from '../faults/index.ts'
 import { isNodeSelector } from '../chaos/selectors.ts'
 import type { NodeSelector } from '../chaos/selectors.ts'
 import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
 import type { Json } from '../sim/model/types.ts'
 import { capitalize, formatSeconds } from '../i18n/format.ts'
+import { describeFault } from './faults.ts'
 
 /** The description of each node selector. */
 export const SELECTOR_LABELS: { readonly [W in NodeSelector]: string } = {
@@ -38,14 +38,8 @@ const labelSelectors = (value: Json): Json =>
 /** Describes a step, using the sentence that its fault type defines. */
 export function describeStep(step: PlanStep): string {
   if (step.do === 'halt') return 'All faults end.'
-  const fault = Object.hasOwn(faultRegistry, step.type) ? faultRegistry[step.type] : undefined
-  return fault === undefined
-    ? `A fault begins: ${step.type}.`
-    : capitalize(
-        fault.sentence(
-          Object.fromEntries(Object.entries(step.params).map(([name, value]) => [name, labelSelectors(value)])),
-        ),
-      )
+  const params = Object.entries(step.params).map(([name, value]) => [name, labelSelectors(value)] as const)
+  return capitalize(describeFault(step.type, Object.fromEntries(params)))
 }
 
 /** Describes the condition that a step waits for, e.g. `when somebody has led for 10 s`. */

@@ -1,87 +1,53 @@
 // Formats refusals: the reasons why an action or a fault was rejected. The student page loads this module, so it
 // contains only the generic messages. Each mission and fault defines the text of its own refusals.
 
-import type { FaultRegistry } from '../sim/model/fault.ts'
-import type { ActionRefusal, ExpectedValue, FaultRefusal, Refusal, RefusalFormatters } from '../sim/model/refusals.ts'
+import { texts } from '#text/refusals'
+import { formatByCode } from '../i18n/message.ts'
 import type { Mission } from '../sim/model/mission.ts'
+import type { ActionRefusal, ExpectedValue, FaultRefusal, Refusal } from '../sim/model/refusals.ts'
 
-/** The text of refusals in one language. A missing code is a compile error. */
-export interface RefusalText {
-  /** Requirements on a value, as phrases that follow "must". */
-  expected: RefusalFormatters<ExpectedValue>
-  refusals: RefusalFormatters<ActionRefusal | Exclude<FaultRefusal, { code: 'invalid' }>>
-  /** The fallback for a code that this version does not know. */
-  unknown(code: string): string
+type GenericRefusal = ActionRefusal | Exclude<FaultRefusal, { code: 'invalid' }>
+
+const isGeneric = (refusal: Refusal): refusal is GenericRefusal => Object.hasOwn(texts.reasons, refusal.code)
+
+/** Returns whether this is a requirement that `formatExpectedValue` knows. */
+export const isExpectedValue = (expected: { code: string }): expected is ExpectedValue =>
+  Object.hasOwn(texts.expected, expected.code)
+
+/** Describes the requirement on a value, as a phrase that follows "must". */
+export function formatExpectedValue(expected: ExpectedValue): string {
+  if (!isExpectedValue(expected)) return texts.unknownExpectation
+  if (expected.code !== 'whole') return formatByCode(texts.expected, expected)
+  return texts.expected.whole({ ...expected, unit: expected.unit === '' ? null : expected.unit })
 }
 
-const expected: RefusalText['expected'] = {
-  whole: ({ min, max, unit }) => `be a whole number from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`,
-  'one-of': ({ options }) => `be one of ${options.join(', ')}`,
-  message: ({ kinds }) => `be a message of kind ${kinds.join(' or ')}`,
-  boolean: () => 'be true or false',
-  stamp: ({ numbers, max }) => `be ${numbers} whole numbers from 0 to ${max}: the clock, and one for each node`,
-  nodes: ({ nodes, proper }) => `list some${proper ? ', not all,' : ''} of the nodes ${nodes.join(', ')}, each once`,
-}
-
-export const englishRefusalText: RefusalText = {
-  expected,
-  refusals: {
-    crashed: () => 'Your node has crashed. It comes back by itself.',
-    'message-gone': () => 'That message is gone.',
-    'request-gone': () => 'That request is gone.',
-    'unknown-action': () => 'There is no such action.',
-    'unknown-field': ({ name }) => `This action has no field ${JSON.stringify(name)}.`,
-    'must-be': ({ name, expected: expectation }) =>
-      `${name} must ${formatByCode(expected, expectation) ?? 'be something else'}.`,
-    'unknown-fault': ({ type }) => `There is no fault ${JSON.stringify(type)}.`,
-    'fault-active': ({ id }) => `A fault named ${JSON.stringify(id)} is active already.`,
-    'too-many-faults': ({ max }) => `At most ${max} faults at a time.`,
-    'no-parameters': () => 'The parameters must be an object.',
-    'unknown-parameter': ({ name }) => `This fault has no parameter ${JSON.stringify(name)}.`,
-    endless: ({ maxMs }) => `This fault needs a duration of at most ${maxMs} ms.`,
-    lasts: ({ maxMs }) => `This fault lasts from 1 to ${maxMs} ms.`,
-    lies: () => 'In this mission corrupt messages are always detected and discarded: there are no Byzantine faults.',
-    'bent-clocks': () =>
-      'In this mission clocks cannot be changed during a round: its safety depends on accurate clocks.',
-    'lost-writes': () => 'In this mission writes cannot be lost: its algorithm assumes that nodes keep their state.',
-  },
-  unknown: code => `This is not possible (${code}).`,
-}
-
-/** Formats `value` with the catalogue's entry for its code. Returns null if there is no such entry. */
-export function formatByCode(catalogue: object, value: { readonly code: string }): string | null {
-  if (!Object.hasOwn(catalogue, value.code)) return null
-  return (catalogue as { readonly [code: string]: (value: object) => string })[value.code]?.(value) ?? null
-}
-
-/** Formatters for refusals in one language. */
-export interface RefusalDescriber {
-  /**
-   * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
-   * text.
-   */
-  describeRefusal(refusal: Refusal, mission: Pick<Mission, 'protocol'> | null): string
-  /**
-   * Formats the refusal of a fault, or an action's refusal that is not specific to a mission. `registry` must be in the
-   * same language.
-   */
-  describeFaultRefusal(refusal: FaultRefusal | ActionRefusal, registry: FaultRegistry): string
-}
-
-/** Creates the formatters for a catalogue. */
-export function createRefusalDescriber(t: RefusalText): RefusalDescriber {
-  return {
-    describeRefusal: (refusal, mission) =>
-      formatByCode(mission?.protocol.refusals ?? {}, refusal) ??
-      formatByCode(t.refusals, refusal) ??
-      t.unknown(refusal.code),
-    describeFaultRefusal(refusal, registry) {
-      if (refusal.code !== 'invalid') return formatByCode(t.refusals, refusal) ?? t.unknown(refusal.code)
-      const { why } = refusal
-      const fault = Object.values(registry).find(({ validator }) => Object.hasOwn(validator?.sentences ?? {}, why))
-      return fault?.validator?.sentences[why] ?? t.unknown(why)
-    },
+/** Names that come from the rejected input are quoted and escaped. */
+function describeGeneric(refusal: GenericRefusal): string {
+  switch (refusal.code) {
+    case 'must-be':
+      return texts.reasons[refusal.code]({ name: refusal.name, expected: formatExpectedValue(refusal.expected) })
+    case 'unknown-field':
+    case 'unknown-parameter':
+      return texts.reasons[refusal.code]({ name: JSON.stringify(refusal.name) })
+    case 'unknown-fault':
+      return texts.reasons[refusal.code]({ type: JSON.stringify(refusal.type) })
+    case 'fault-active':
+      return texts.reasons[refusal.code]({ id: JSON.stringify(refusal.id) })
+    default:
+      return formatByCode(texts.reasons, refusal)
   }
 }
 
-export const { describeRefusal, describeFaultRefusal } = createRefusalDescriber(englishRefusalText)
+/** Formats a code that this version does not know. */
+export const describeUnknownRefusal = (code: string): string => texts.unknown({ code })
+
+/** Formats a rejected action. `mission` supplies mission-specific text; null uses only generic text. */
+export function describeRefusal(refusal: Refusal, mission: Pick<Mission, 'protocol'> | null): string {
+  const ownTexts = mission?.protocol.refusals ?? {}
+  if (Object.hasOwn(ownTexts, refusal.code)) return formatByCode<{ code: string }>(ownTexts, refusal)
+  return isGeneric(refusal) ? describeGeneric(refusal) : describeUnknownRefusal(refusal.code)
+}
+
+/** Formats the reason why a request failed. A string is an error that the connection has already localised. */
+export const describeRequestFailure = (reason: string | Refusal): string =>
+  typeof reason === 'string' ? reason : describeRefusal(reason, null)

@@ -1,3 +1,4 @@
+import { texts } from '#text/export-errors'
 import { sameJson } from '../consistency/json.ts'
 import type { HistorySpec } from '../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
@@ -24,7 +25,7 @@ export const elleFormat: ExportFormat = {
     if (history === undefined)
       return {
         ok: false,
-        error: `The clients of ${round.mission.id} act on no object, so Elle has nothing to check.`,
+        error: texts.noObject({ mission: round.mission.id }),
       }
     const error = validateForElle(round, history)
     return error === null
@@ -103,17 +104,18 @@ function validateForElle({ facts }: RoundToExport, spec: HistorySpec<MissionType
   for (const fact of invocationsIn(facts)) {
     const { f, key, arg } = spec.call(fact.operation)
     const transaction = transactionOf(f, arg)
-    if (transaction === null)
-      return `Elle's rw-register supports only reads and writes; the clients of this round do ${JSON.stringify(f)}.`
+    if (transaction === null) return texts.unsupportedOperation({ operation: JSON.stringify(f) })
     const { writes } = transaction
     if (writes === undefined) continue
-    const keySuffix = key === null ? '' : ` to ${JSON.stringify(key)}`
-    if (writes === null || sameJson(writes, spec.init))
-      return `Elle assumes that no client writes the initial value of a register; ${fact.request} writes ${JSON.stringify(writes)}${keySuffix}.`
+    const write = {
+      request: fact.request,
+      value: JSON.stringify(writes),
+      key: key === null ? null : JSON.stringify(key),
+    }
+    if (writes === null || sameJson(writes, spec.init)) return texts.writesInitialValue(write)
     const name = `${formatKey(key)} ${toEdn(writes)}`
     const other = written.get(name)
-    if (other !== undefined)
-      return `Elle tells writes apart by their values; ${other} and ${fact.request} both write ${JSON.stringify(writes)}${keySuffix}.`
+    if (other !== undefined) return texts.writesSameValue({ ...write, other })
     written.set(name, fact.request)
   }
   return null

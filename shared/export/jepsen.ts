@@ -1,3 +1,4 @@
+import { texts } from '#text/export-errors'
 import { sameJson } from '../consistency/json.ts'
 import { models } from '../consistency/models/index.ts'
 import type { HistorySpec, Workload } from '../sim/model/mission.ts'
@@ -33,7 +34,7 @@ export const jepsenFormat: ExportFormat = {
       return mapping === null
         ? {
             ok: false,
-            error: `Jepsen's checkers support no ${history.model} with the initial value ${JSON.stringify(history.init)}.`,
+            error: texts.unsupportedModel({ model: history.model, value: JSON.stringify(history.init) }),
           }
         : { ok: true, chunks: toChunks(ednLines(round, mapping)) }
     }

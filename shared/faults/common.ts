@@ -1,45 +1,35 @@
-import { formatList } from '../i18n/format.ts'
-import type { FaultField, FaultParams, ParamValidator } from '../sim/model/fault.ts'
+import type { FaultField, FaultParams } from '../sim/model/fault.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The fields of a link fault: it affects the links from each node in `from` to each node in `to`. */
 export const linkFields = {
-  from: { type: 'nodes', label: 'From', proper: false },
-  to: { type: 'nodes', label: 'To', proper: false },
+  from: { type: 'nodes', proper: false },
+  to: { type: 'nodes', proper: false },
 } as const satisfies { [name: string]: FaultField }
-export const nodeFields = { nodes: { type: 'nodes', label: 'Nodes', proper: false } } as const satisfies {
+export const nodeFields = { nodes: { type: 'nodes', proper: false } } as const satisfies {
   [name: string]: FaultField
 }
+
+/** Declares an integer from `min` to `max`, inclusive. */
+export const integerField = (
+  unit: string,
+  min: number,
+  max: number,
+  defaultValue: number,
+  step = 1,
+): Extract<FaultField, { type: 'integer' }> => ({ type: 'integer', min, max, step, unit, defaultValue })
 
 /** Preset parameters for all links, in both directions. */
 export const ALL_LINKS = { from: ['all'], to: ['all'] } as const
 /** Preset parameters for the leader's outgoing links. */
 export const LEADER_LINKS = { from: ['leader'], to: ['others'] } as const
 
-const toNodeList = (value: unknown): readonly NodeId[] => (Array.isArray(value) ? (value as NodeId[]) : [])
+/** Returns the nodes that a parameter lists, or none if it is missing. */
+export const toNodeList = (value: unknown): readonly NodeId[] => (Array.isArray(value) ? (value as NodeId[]) : [])
 
 /** Returns whether parameters with the `linkFields` select the link from `from` to `to`. */
 export function selectsLink(params: FaultParams, from: NodeId, to: NodeId): boolean {
   return toNodeList(params['from']).includes(from) && toNodeList(params['to']).includes(to)
-}
-
-/**
- * Builds a fault's own parameter validation. `check` returns a key of `sentences`, so that the error can be translated,
- * or null if the parameters are valid.
- */
-export const paramValidator = <const Reason extends string>(
-  sentences: { readonly [W in Reason]: string },
-  check: (params: FaultParams, ids: readonly NodeId[]) => NoInfer<Reason> | null,
-): ParamValidator<Reason> => ({ sentences, check })
-
-/** Formats a parameter that lists nodes: `A`, `A and B`, `A, B and C`. */
-export const formatNodes = (value: unknown): string => formatList(toNodeList(value))
-
-/** Formats the affected links: `from A and B to C`, or `between A and B` if both ends are the same. */
-export function formatLinks(params: FaultParams): string {
-  const from = formatNodes(params['from'])
-  const to = formatNodes(params['to'])
-  return from === to ? `between ${from}` : `from ${from} to ${to}`
 }
 
 /** Returns an integer parameter, or 0 if it is missing. */

@@ -1,5 +1,5 @@
+import { describeFaultRefusal } from '../describe/faults.ts'
 import { faults } from '../faults/index.ts'
-import { describeFaultRefusal } from '../describe/refusals.ts'
 import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import { validateMisconception } from '../sim/create-world.ts'
@@ -66,7 +66,7 @@ function validateChange(
       if (fault === undefined) return `There is no fault ${type}.`
       if (inputs.some(input => input.kind === 'fault' && input.id === id)) return `There is a fault ${id} already.`
       const refusal = validateFaultStart(fault, params, durationMs, nodes, mission)
-      return refusal === null ? null : describeFaultRefusal(refusal, faults)
+      return refusal === null ? null : describeFaultRefusal(refusal)
     }
     case 'withdraw':
     case 'decide': {

@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { faults } from '../faults/index.ts'
 import { decodeExpected, flatRecordSchema, planFieldSchemas } from '../chaos/plan-schema.ts'
-import { formatExpectation } from '../describe/plan-errors.ts'
+import { formatRequirement } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { RecordingHeader } from './format.ts'
 import { nodeIds, validateSettings, seatCountOf } from '../sim/create-world.ts'
@@ -158,7 +158,7 @@ function formatFirstIssue(error: z.ZodError): string {
   if (issue === undefined) return 'not of the expected shape'
   const where = issue.path.map(String).join('.')
   const expected = decodeExpected(issue.message)
-  if (expected !== null) return `${where} must ${formatExpectation(expected)}`
+  if (expected !== null) return formatRequirement(where, expected)
   const detail = issue.message
     .replace(/^(Invalid input|Too big|Too small|Invalid string|Invalid option|Unrecognized key): ?/, '')
     .slice(0, 200)

@@ -1,25 +1,21 @@
 // Puts the root causes of a round into words, and orders its violations by them.
 
 import { isUnsafe } from '../analysis/root-cause.ts'
+import { describeChain } from '../describe/facts.ts'
 import type { RootCause } from '../sim/model/results.ts'
-import type { FactDescriber } from '../describe/facts.ts'
 import type { FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { ReportedCause } from './report.ts'
 
-/** Describes a root cause in the language of `describer`, to which `mission` must be localised. */
-export function describeCause(
-  cause: RootCause,
-  mission: Mission,
-  describer: Pick<FactDescriber, 'describeChain'>,
-): ReportedCause {
+/** Describes a root cause for a report. */
+export function describeCause(cause: RootCause, mission: Mission): ReportedCause {
   const { atMs, decision, effect, violations } = cause
   return {
     atMs,
     kind: decision.kind,
     node: 'node' in decision ? decision.node : null,
     costsStar: violations.some(isUnsafe),
-    chain: describer.describeChain(cause, mission),
+    chain: describeChain(cause, mission),
     violations: [effect.n, ...violations.map(({ n }) => n).filter(n => n !== effect.n)],
   }
 }

@@ -1,6 +1,5 @@
 import { displayedRound } from '../recording/format.ts'
-import { describeChain, describeViolation } from '../describe/facts.ts'
-import type { FactDescriber } from '../describe/facts.ts'
+import { describeViolation } from '../describe/facts.ts'
 import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../analysis/mission-metrics.ts'
 import { summarizeQuality } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
@@ -23,18 +22,14 @@ import { invariantName } from '../describe/invariant-name.ts'
 /** Number of facts processed between yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
 
-/** Formats violations and their causes. The default is English. */
-type ViolationFormatter = Pick<FactDescriber, 'describeChain' | 'describeViolation'>
-
 /**
- * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
- * from cached facts (`fromCache`) has no result, causes or moves, because judging a move needs the node's state.
+ * Builds the report of a replayed round incrementally. A replay from cached facts (`fromCache`) has no result,
+ * causes or moves, because judging a move needs the node's state.
  * Passing the round's `evaluation` saves a replay.
  */
 export function* buildReportInSteps(
   replayed: ReplayResult,
   mission: Mission,
-  formatter: ViolationFormatter = { describeChain, describeViolation },
   evaluation: ResultWatcher | null = null,
 ): Generator<void, Report, void> {
   const { recording, facts, endMs, fromCache } = replayed
@@ -55,7 +50,7 @@ export function* buildReportInSteps(
   }
   const watcher = fromCache ? null : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
   const quality = watcher?.quality.result() ?? []
-  const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission, formatter))
+  const causes = (watcher?.causes() ?? []).map(cause => describeCause(cause, mission))
   const requestMetrics = requests.result(endMs)
   const loadMetrics = loadWatcher.result(endMs)
   const uptimeMetrics = uptime.result(endMs)
@@ -117,7 +112,7 @@ export function* buildReportInSteps(
       invariantName: invariantName(mission, violation.invariant),
       severity: violation.severity,
       witness: violation.because,
-      sentence: formatter.describeViolation(violation, mission),
+      sentence: describeViolation(violation, mission),
       prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
@@ -145,5 +140,5 @@ export function* buildReportInSteps(
 }
 
 /** Builds the report synchronously. */
-export const buildReport = (replayed: ReplayResult, mission: Mission, formatter?: ViolationFormatter): Report =>
-  runToCompletion(buildReportInSteps(replayed, mission, formatter))
+export const buildReport = (replayed: ReplayResult, mission: Mission): Report =>
+  runToCompletion(buildReportInSteps(replayed, mission))

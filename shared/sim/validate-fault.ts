@@ -37,7 +37,7 @@ export function validateFaultParams(fault: Fault, params: Json, ids: readonly No
     const expected = validateField(fault.fields[name] as FaultField, values[name], ids)
     if (expected !== null) return { code: 'must-be', name, expected }
   }
-  const reason = fault.validator?.check(values as FaultParams, ids) ?? null
+  const reason = fault.validate?.(values as FaultParams, ids) ?? null
   return reason === null ? null : { code: 'invalid', why: reason }
 }
 

@@ -13,8 +13,6 @@ export const DEMO_STUDENT_COUNT = 40
 export const MOMENTS = ['lobby', 'request', 'healthy', 'split', 'violation', 'vote', 'answer', 'comparison'] as const
 export type Moment = (typeof MOMENTS)[number]
 
-export type DemoLanguage = 'en' | 'es'
-
 export interface NodeLocation {
   cluster: string
   node: NodeId
@@ -43,7 +41,7 @@ export interface DemoKeys {
 }
 
 export type MessageToDemo =
-  | { kind: 'open'; title: string; language: DemoLanguage }
+  | { kind: 'open'; title: string }
   | { kind: 'go'; to: Moment }
   /** Says whether the visitor plays their node. Otherwise a simulated student does. */
   | { kind: 'visitor-plays'; on: boolean }

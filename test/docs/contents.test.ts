@@ -1,7 +1,7 @@
 // Compares lists in the documents with the code that they describe.
 import { describe, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { faultRegistry } from '#shared/faults/index.ts'
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { missions } from '#shared/missions/index.ts'
 import { readFiles } from '../tidy/sources.ts'
 import { documentAt, documents, tableRows } from './documents.ts'
@@ -33,7 +33,7 @@ test.each(Object.values(missions))(
 test('docs/instructors/faults.md lists every fault with its title and presets, in the order of the registry', () => {
   const rows = tableRows(documentAt('docs/instructors/faults.md')).filter(([, id]) => isId(id))
   expect(rows.map(([title, id, , presets]) => [title, id, presets])).toEqual(
-    Object.entries(faultRegistry).map(([id, { title, presets }]) => [
+    Object.entries(labelledFaults).map(([id, { title, presets }]) => [
       title,
       `\`${id}\``,
       presets.map(preset => preset.title).join(' · '),

@@ -19,8 +19,9 @@ import { fail } from '#shared/sim/model/assert.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
+import { inLanguage } from '../in-language.ts'
 import { browserPath } from '../needs.ts'
-import { sampleCauses, STORY_LANGUAGES } from '../shared/missions/cause-samples.ts'
+import { sampleCauses } from '../shared/missions/cause-samples.ts'
 import { samplePlay } from '../shared/missions/play-samples.ts'
 
 const ROWS_MAX = 5
@@ -107,10 +108,10 @@ const debriefs = onePerKind(mistakes, ({ option }) => option).map(
     ),
 )
 
-const language = STORY_LANGUAGES[values.es === true ? 'Spanish' : 'English']
+const language = values.es === true ? 'es' : 'en'
 const causeSeeds = Array.from({ length: CAUSE_SEEDS }, (_, n) => Number(values.seed) + n)
 const stories = sampleCauses(mission, causeSeeds, Number(values.nodes)).flatMap(
-  cause => buildCauseStory(mission, cause, language) ?? [],
+  cause => inLanguage(language, () => buildCauseStory(mission, cause)) ?? [],
 )
 const causes = onePerKind(stories, ({ symptom, advice }) => `${symptom} ${advice}`).map(story =>
   h(

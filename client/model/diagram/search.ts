@@ -1,4 +1,4 @@
-import { describeFact } from '../../localized/fact-text.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'

@@ -1,8 +1,9 @@
 import { isNodeSelector, resolveSelectors, selectorsFor } from '#shared/chaos/selectors.ts'
 import type { SelectorContext, NodeSelector } from '#shared/chaos/selectors.ts'
+import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/describe/faults.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
-import type { Fault, FaultField, FaultParams, FaultPreset } from '#shared/sim/model/fault.ts'
+import type { Fault, FaultField, FaultParams } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/instructor-view.ts'
 import { language } from '../../texts/language.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
@@ -108,14 +109,10 @@ export function dependsOnLeader(
 }
 
 /** Returns the fault's presets. In a leaderless mission, those that mention the leader are retitled or omitted. */
-export const presetsFor = ({ presets }: Fault, isLeaderless: boolean): FaultPreset[] =>
-  presets.flatMap(preset =>
-    !isLeaderless || preset.leaderlessTitle === undefined
-      ? [preset]
-      : preset.leaderlessTitle === null
-        ? []
-        : [{ ...preset, title: preset.leaderlessTitle }],
-  )
+export const presetsFor = ({ presets }: LabelledFault, isLeaderless: boolean): readonly LabelledPreset[] =>
+  isLeaderless
+    ? presets.flatMap(preset => (preset.needsLeader === true ? [] : [{ ...preset, title: preset.leaderlessTitle }]))
+    : presets
 
 export interface NodeFaultOption {
   key: string
@@ -125,7 +122,7 @@ export interface NodeFaultOption {
 
 /** Returns the menu entries for one node: one per fault that targets nodes, or two if the direction matters. */
 export function nodeFaultOptions(
-  registry: { readonly [type: string]: Fault },
+  registry: { readonly [type: string]: LabelledFault },
   node: NodeId,
   nodes: readonly NodeId[],
 ): (NodeFaultOption & { type: string; field: string })[] {
@@ -163,7 +160,7 @@ export function nodeFaultOptions(
  * Summarises the targets and the first numeric parameter for a chip, e.g. `A to B C, 20%`. A target that covers all of
  * `nodes` is shown as `all`.
  */
-export function summarizeParams(fault: Fault, params: FaultParams, nodes: readonly NodeId[] = []): string {
+export function summarizeParams(fault: LabelledFault, params: FaultParams, nodes: readonly NodeId[] = []): string {
   const fields = Object.entries(fault.fields)
   const formatNodes = (value: readonly Json[]): string =>
     nodes.length > 0 && value.length === nodes.length ? texts.faults.whole : value.join(' ')
@@ -189,7 +186,7 @@ export function summarizeParams(fault: Fault, params: FaultParams, nodes: readon
 export const formatNumber = (value: number): string => value.toLocaleString(language).replace('-', '−')
 
 /** Formats a field's value with its unit, e.g. `20%` or `2,500 ms`. Uses the field's label if it has no unit. */
-export function formatFieldValue(field: Extract<FaultField, { type: 'integer' }>, value: number): string {
+export function formatFieldValue(field: Extract<LabelledField, { type: 'integer' }>, value: number): string {
   const number = formatNumber(value)
   const unit = field.unit === '' ? field.label.toLowerCase() : field.unit
   return unit === '%' ? `${number}%` : `${number} ${value === 1 ? unit.replace(/^(\p{L}{3,})s\b/u, '$1') : unit}`

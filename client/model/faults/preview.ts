@@ -1,5 +1,5 @@
-import { faults } from '../../localized/faults.ts'
-import { describeFaultRefusal } from '../../localized/refusals.ts'
+import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
+import type { LabelledFault } from '#shared/describe/faults.ts'
 import { partition } from '#shared/faults/network/partition.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
@@ -15,7 +15,7 @@ export type FaultEffectPreview =
 
 /** Previews a fault with resolved parameters on a cluster, subject to what the mission allows. */
 export function previewFault(
-  fault: Fault,
+  fault: LabelledFault,
   params: FaultParams,
   nodes: readonly NodeId[],
   mission: FaultPermissions,
@@ -28,7 +28,7 @@ export function previewFault(
     refusal: null,
     aim,
     touches: describeReach(aim, nodes.length),
-    sentence: fault.sentence(params),
+    sentence: describeFault(fault.type, params),
     composes: fault.compositionHelp,
   }
 }
@@ -38,19 +38,19 @@ export function previewFault(
  * reported first, because editing the form would not help.
  */
 export function faultRefusalText(
-  fault: Fault,
+  fault: LabelledFault,
   params: FaultParams,
   nodes: readonly NodeId[],
   mission: FaultPermissions,
 ): string | null {
   const forbidden = checkFaultAllowed(fault, params, mission)
-  if (forbidden !== null) return describeFaultRefusal(forbidden, faults)
+  if (forbidden !== null) return describeFaultRefusal(forbidden)
   const emptyField = Object.entries(fault.fields).find(
     ([name, field]) => field.type === 'nodes' && isEmpty(params[name]),
   )
-  if (emptyField !== undefined && 'label' in emptyField[1]) return texts.faults.chooseOne(emptyField[1].label)
+  if (emptyField !== undefined) return texts.faults.chooseOne(emptyField[1].label)
   const paramsError = validateFaultParams(fault, params, nodes)
-  return paramsError === null ? null : describeFaultRefusal(paramsError, faults)
+  return paramsError === null ? null : describeFaultRefusal(paramsError)
 }
 
 const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && value.length === 0
@@ -83,5 +83,5 @@ function describeReach(target: FaultPreview, nodeCount: number): string {
 export function disallowedReason(fault: Fault, mission: FaultPermissions): string | null {
   const reasons = fault.presets.map(preset => checkFaultAllowed(fault, preset.params, mission))
   const first = reasons[0] ?? null
-  return first === null || reasons.includes(null) ? null : describeFaultRefusal(first, faults)
+  return first === null || reasons.includes(null) ? null : describeFaultRefusal(first)
 }

@@ -1,4 +1,4 @@
-import { faultTitle } from '../../localized/fact-text.ts'
+import { faultTitle } from '#shared/describe/faults.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'

@@ -1,4 +1,4 @@
-import { describeChain, describeViolation, describeFact } from '../../localized/fact-text.ts'
+import { describeChain, describeFact, describeViolation } from '#shared/describe/facts.ts'
 import type { RoundResult, Blame } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'

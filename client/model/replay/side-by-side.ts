@@ -5,7 +5,6 @@ import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
-import { describeChain, describeViolation } from '../../localized/fact-text.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/format-metric.ts'
 import type { ReplayRound } from './replay.ts'
@@ -32,8 +31,8 @@ export interface MetricComparison {
 /** Compares two rounds of one mission by result, client latency, mission metrics and moves. Yields periodically. */
 export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generator<void, MetricComparison[], void> {
   const reports = [
-    yield* buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }, round.evaluation),
-    yield* buildReportInSteps(other.replayed, round.mission, { describeChain, describeViolation }, other.evaluation),
+    yield* buildReportInSteps(round.replayed, round.mission, round.evaluation),
+    yield* buildReportInSteps(other.replayed, round.mission, other.evaluation),
   ] as const
   const row = (key: string, label: string, valueOf: (report: Report) => string | null): MetricComparison => ({
     key,

@@ -3,9 +3,9 @@
 
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
+import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { RequestResult } from '../../link/room/requests.ts'
-import { describeRequestFailure } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import type { ActionOutcome } from './student-types.ts'
 

@@ -4,11 +4,11 @@
 
 import { signal } from '@preact/signals'
 import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import type { Json, Self } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import { WAIT_KIND } from '#shared/sim/model/wait.ts'
-import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { includesFields } from './action-queue.ts'
 import type { ActionQueue } from './action-queue.ts'

@@ -1,3 +1,4 @@
+import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { LobbyCluster } from '../../link/room/lobby-view.ts'
 import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
@@ -20,7 +21,6 @@ import {
 import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
 import { withPrerequisites } from '../../link/room/ordered-handlers.ts'
 import { waitForMission } from '../../localized/missions.ts'
-import { describeRequestFailure } from '../../localized/refusals.ts'
 import { createSliderController } from './sliders.ts'
 import type { SliderController } from './sliders.ts'
 import { createActionQueue } from './action-queue.ts'

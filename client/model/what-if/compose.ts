@@ -1,7 +1,8 @@
+import type { LabelledFault } from '#shared/describe/faults.ts'
 import { validateFork } from '#shared/fork/change.ts'
 import type { ForkChange, InputIndex } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
+import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { removeFaultAlternative } from './alternatives.ts'
@@ -15,7 +16,12 @@ const texts = all.whatIf
 /** Returns the alternative that starts a fault at the fork. Node selectors in `params` must already be resolved. */
 export function addFaultAlternative(
   round: ReplayRound,
-  { type, fault, params, durationMs }: { type: string; fault: Fault; params: FaultParams; durationMs: number | null },
+  {
+    type,
+    fault,
+    params,
+    durationMs,
+  }: { type: string; fault: LabelledFault; params: FaultParams; durationMs: number | null },
   atMs: SimMs,
 ): Alternative {
   const { recording } = round.replayed

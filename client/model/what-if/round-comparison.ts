@@ -1,5 +1,5 @@
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import { runForkIncrementally, forkOriginOf, forkToRecording } from '#shared/fork/run.ts'
-import { describeRefusal } from '../../localized/refusals.ts'
 import type { ForkResult } from '#shared/fork/run.ts'
 import { factComparisonKey } from '#shared/fork/divergence.ts'
 import { inputsOf } from '#shared/recording/format.ts'

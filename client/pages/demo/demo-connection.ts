@@ -10,7 +10,6 @@ import type {
 } from '#shared/wire/demo.ts'
 import { startWorker } from '../../workers/start-worker.ts'
 import { texts } from '../../texts/demo.ts'
-import { language } from '../../texts/language.ts'
 
 /** Runs the demo class in a Web Worker, and relays to it what the frames of the views would send to a server. */
 export class DemoConnection {
@@ -67,7 +66,7 @@ export class DemoConnection {
         if (data.kind === 'opened') this.keys.value = data.keys
         else this.#receiveStatus(data.status)
       })
-      worker.postMessage({ kind: 'open', title: texts.title, language } satisfies MessageToDemo)
+      worker.postMessage({ kind: 'open', title: texts.title } satisfies MessageToDemo)
       return worker
     })
     return starting

@@ -7,7 +7,6 @@ import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { fetchClassSummary } from '../../link/api/classes.ts'
 import { loadSeat, playUrl, saveSeat } from '../../link/storage/seats.ts'
-import { language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/join.ts'
 import { texts as errorTexts } from '../../texts/errors.ts'
@@ -23,7 +22,7 @@ type ClassLookup =
   | { state: 'found'; classInfo: ClassSummary }
 
 const LOOKUP_RETRY_MS = 3_000
-const randomName = (): string => suggestName(Math.floor(Math.random() * 1_000_000), language)
+const randomName = (): string => suggestName(Math.floor(Math.random() * 1_000_000))
 
 /** Looks up a class code once it is complete, and retries until the server responds. */
 function useClassLookup(code: string): ClassLookup {

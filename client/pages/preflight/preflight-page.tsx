@@ -26,7 +26,6 @@ import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { findMissingFeatures } from '../../boot/missing-features.ts'
-import { language } from '../../texts/language.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { toLobbyView } from '../../link/room/lobby-view.ts'
 
@@ -34,7 +33,7 @@ const JOIN_TIMEOUT_MS = 20_000
 
 /** Joins a test room and loads a mission with the same functions as a student's page. Rejects with their errors. */
 async function join(signal: AbortSignal): Promise<void> {
-  const cleanedName = cleanName(suggestName(0, language))
+  const cleanedName = cleanName(suggestName(0))
   if (!cleanedName.ok) throw new Error(cleanedName.reason.code)
   let socketPromise: Promise<RoomSocket> | undefined
   await new Promise<void>((resolve, reject) => {

@@ -2,7 +2,6 @@ import { buildReportInSteps } from '#shared/report/index.ts'
 import type { ReportWithViewerInfo } from '#shared/report/names.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
-import { describeChain, describeViolation } from '../../localized/fact-text.ts'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
@@ -60,7 +59,7 @@ export async function loadReport(
     onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
     const report = await runInSlices(
-      buildReportInSteps(round.replayed, round.mission, { describeChain, describeViolation }, round.evaluation),
+      buildReportInSteps(round.replayed, round.mission, round.evaluation),
       signal,
       () => undefined,
     )

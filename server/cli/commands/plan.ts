@@ -1,5 +1,4 @@
 import type { Command } from '@commander-js/extra-typings'
-import { faults } from '#shared/faults/index.ts'
 import { stepId } from '#shared/chaos/plan-runner.ts'
 import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
@@ -56,7 +55,7 @@ export const definePlan: CommandDefinition = (command, finish) =>
 function runPlan(file: string | undefined, options: OptionsOf<typeof declarePlan>, given: string[]): CommandResult {
   if (options.faults === true) {
     if (file !== undefined || given.length > 1) throw new UsageError('--faults takes no file or other option.')
-    return { lines: formatFaultCatalogue(faults), status: 0 }
+    return { lines: formatFaultCatalogue(), status: 0 }
   }
   if (options.random === undefined) {
     if (file === undefined) throw new UsageError('No plan given. Usage: netsplit plan FILE')

@@ -15,7 +15,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import type { RootCause } from '../../sim/model/results.ts'
 import { botRoundsInSteps, failingFuturesInSteps } from './other-rounds.ts'
 import { buildCauseStory } from './story.ts'
-import type { CauseStory, StoryLanguage } from './story.ts'
+import type { CauseStory } from './story.ts'
 import { isDiscussed, traceCause } from './trace.ts'
 
 /** How many cases of one kind of mistake are offered to the mission. Each costs several replays. */
@@ -117,44 +117,36 @@ function rankCases(cases: readonly Case[]): Case[][] {
 }
 
 /** Returns the first of the cases that the mission can explain. */
-function* explainFirst(
-  mission: Mission,
-  cases: readonly Case[],
-  language: StoryLanguage,
-): Steps<(Case & { story: CauseStory }) | null> {
+function* explainFirst(mission: Mission, cases: readonly Case[]): Steps<(Case & { story: CauseStory }) | null> {
   for (const item of cases.slice(0, CASES_TRIED_MAX)) {
     yield
     const traced = traceCause(mission, item.recording, item.facts, item.cause)
-    const story = traced === null ? null : buildCauseStory(mission, traced, language)
+    const story = traced === null ? null : buildCauseStory(mission, traced)
     if (story !== null) return { ...item, story }
   }
   return null
 }
 
 /** Returns the story of a future in which a wrong move leads to a severe violation. */
-function* explainFuture(
-  mission: Mission,
-  { recording, move }: WrongMove,
-  language: StoryLanguage,
-): Steps<ChosenCause | null> {
+function* explainFuture(mission: Mission, { recording, move }: WrongMove): Steps<ChosenCause | null> {
   const isCausedByMove = ({ cause: { decision } }: Case) => decision.kind === 'wrong-move' && decision.move.n === move.n
   for (const future of failingFuturesInSteps(mission, recording, move)) {
     yield
     if (future === null) continue
     const { cases } = yield* analyse(mission, future)
-    const found = yield* explainFirst(mission, cases.filter(isSevere).filter(isCausedByMove), language)
+    const found = yield* explainFirst(mission, cases.filter(isSevere).filter(isCausedByMove))
     if (found !== null)
       return { story: found.story, source: 'future', origin: { recording, node: move.node, atMs: move.atMs } }
   }
   return null
 }
 
-function* explainBots(mission: Mission, nodes: number, language: StoryLanguage): Steps<ChosenCause | null> {
+function* explainBots(mission: Mission, nodes: number): Steps<ChosenCause | null> {
   for (const recording of botRoundsInSteps(mission, nodes)) {
     yield
     if (recording === null) continue
     const { cases } = yield* analyse(mission, recording)
-    const found = yield* explainFirst(mission, cases.toSorted(compareCases), language)
+    const found = yield* explainFirst(mission, cases.toSorted(compareCases))
     if (found !== null) return { story: found.story, source: 'bots', origin: null }
   }
   return null
@@ -164,33 +156,29 @@ function* explainBots(mission: Mission, nodes: number, language: StoryLanguage):
  * Chooses the cause to discuss from the recordings of all clusters, and yields often. Returns null if there are no
  * recordings, or the mission can explain no mistake.
  */
-export function* chooseCauseInSteps(
-  mission: Mission,
-  recordings: readonly Recording[],
-  language: StoryLanguage,
-): Steps<ChosenCause | null> {
+export function* chooseCauseInSteps(mission: Mission, recordings: readonly Recording[]): Steps<ChosenCause | null> {
   const [first] = recordings
   if (first === undefined) return null
   const rounds = []
   for (const recording of recordings) rounds.push(yield* analyse(mission, recording))
 
   for (const group of rankCases(rounds.flatMap(round => round.cases))) {
-    const found = yield* explainFirst(mission, group, language)
+    const found = yield* explainFirst(mission, group)
     if (found === null) continue
     const { story, recording, node, cause } = found
     const origin = { recording, node, atMs: cause.atMs }
     if (isSevere(found) || isLiveness(found)) return { story, source: 'class', origin }
     const future =
       cause.decision.kind === 'wrong-move'
-        ? yield* explainFuture(mission, { recording, move: cause.decision.move }, language)
+        ? yield* explainFuture(mission, { recording, move: cause.decision.move })
         : null
     return future ?? { story, source: 'unnoticed', origin }
   }
 
   const harmless = rounds.flatMap(({ wrongMoves }) => wrongMoves).toSorted((a, b) => a.move.atMs - b.move.atMs)
   for (const wrongMove of harmless.slice(0, MOVES_TRIED_MAX)) {
-    const future = yield* explainFuture(mission, wrongMove, language)
+    const future = yield* explainFuture(mission, wrongMove)
     if (future !== null) return future
   }
-  return yield* explainBots(mission, first.header.settings.nodes, language)
+  return yield* explainBots(mission, first.header.settings.nodes)
 }

@@ -1,13 +1,13 @@
 // Draws one moment of a cause as a board: a row of cells for each node, the partition between them, and what a client
 // received. Lengths are in px.
 
+import { texts as t } from '#text/cause-story'
 import { arrow, centredRect, circle, line, mark, polygon, polyline } from '../../sim/model/view/shapes.ts'
 import { rect, strong, text } from '../../sim/model/view/shapes.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint, Point, Shape } from '../../sim/model/view/board.ts'
 import type { CauseCell, CauseRow, CauseScene } from '../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../sim/model/view/screen.ts'
-import type { CauseText } from './text.ts'
 
 export const CAUSE_BOARD: BoardSize = { width: 480, height: 400, isCompact: true, fontPxMin: 15 }
 
@@ -188,16 +188,17 @@ function horizontalPartitionLine(): Shape[] {
   return [polygon(outline, { fill: 'ink', stroke: 'fault', strokeWidth: 2.5 })]
 }
 
-function summaryOf({ title, rows, outcome, notes = {}, evidence }: ScenePicture, t: CauseText): string {
+function summaryOf({ title, rows, outcome, notes = {}, evidence }: ScenePicture): string {
   const states = rows.map(({ node, cells }) => {
     const parts = [...cells.flatMap(({ label, note = '' }) => [label, note]), notes[node]?.join(' ') ?? '']
-    return `${t.node(node)}: ${parts.filter(part => part !== '').join(', ')}`
+    return `${t.node({ node })}: ${parts.filter(part => part !== '').join(', ')}`
   })
-  const result = outcome === undefined ? [] : [`${outcome.heading}: ${outcome.value}`, t.used(outcome.sources)]
+  const result =
+    outcome === undefined ? [] : [`${outcome.heading}: ${outcome.value}`, t.used({ nodes: outcome.sources })]
   return `${[title, ...states, ...result, ...(evidence === undefined ? [] : [evidence.text])].join('. ')}.`
 }
 
-export function drawScene(picture: ScenePicture, t: CauseText): Board {
+export function drawScene(picture: ScenePicture): Board {
   const { rows, columns, state, order, outcome, notes = {}, evidence, blocked } = picture
   const layout = layoutOf(order)
   const rowMarks = rows.map(row => {
@@ -217,7 +218,7 @@ export function drawScene(picture: ScenePicture, t: CauseText): Board {
     text([cellLeftOf(index, columns.length) + cellWidthOf(columns.length) / 2, 0], heading, { sizePx: 16 }),
   )
   return {
-    summary: summaryOf(picture, t),
+    summary: summaryOf(picture),
     marks: [
       mark('columns', [0, HEADER_HEIGHT / 2], headings),
       ...(isSplit(state, order)

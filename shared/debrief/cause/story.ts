@@ -1,6 +1,8 @@
 // Turns a mission's explanation of a cause into what the projector shows: three moments in time order, and a ballot.
 
-import type { FactDescriber } from '../../describe/facts.ts'
+import { texts as t } from '#text/cause-story'
+import { describeFact } from '../../describe/facts.ts'
+import { faultTitle } from '../../describe/faults.ts'
 import { sidesOf } from '../../sim/model/view/shapes.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { FactKind } from '../../sim/model/facts.ts'
@@ -11,7 +13,6 @@ import type { CauseExplanation, CauseScene, TracedCause } from '../../sim/model/
 import type { GlobalState } from '../../sim/model/view/screen.ts'
 import { drawScene } from './picture.ts'
 import type { RowOrder, ScenePicture } from './picture.ts'
-import type { CauseText } from './text.ts'
 
 /** One of the three moments. Its pictures have the size `CAUSE_BOARD`. */
 interface StoryMoment extends Pick<CauseScene, 'title' | 'sentence'> {
@@ -32,8 +33,6 @@ export interface CauseStory extends Pick<CauseExplanation, 'symptom' | 'invarian
   ballot: { question: string; options: readonly string[]; nodes: readonly NodeId[]; rightIndex: number }
 }
 
-export type StoryLanguage = Pick<FactDescriber, 'describeFact' | 'faultTitle'> & { text: CauseText }
-
 /** The longest sentence that fits below a picture on the projector. */
 export const SENTENCE_WORDS_MAX = 18
 
@@ -43,21 +42,21 @@ export const countWords = (sentence: string): number =>
 const FAULT_KINDS: readonly FactKind[] = ['fault-started', 'crashed', 'paused', 'lost', 'held', 'clock-changed']
 
 /** Returns the scene of the fault or, if there was none, of the last message that the node sent or received before. */
-function faultSceneOf(cause: TracedCause, mission: Mission, language: StoryLanguage): CauseScene {
-  const { text: t, describeFact, faultTitle } = language
+function faultSceneOf(cause: TracedCause, mission: Mission): CauseScene {
   const { fault, facts, node, decision } = cause
   if (fault !== null) {
-    const title = fault.type === 'partition' ? t.networkSplits : t.faultBegins(faultTitle(fault.type))
+    const faultName = faultTitle(fault.type).toLowerCase()
+    const title = fault.type === 'partition' ? t.networkSplits : t.faultBegins({ title: faultName })
     const description = fault.type === 'power-cut' ? t.powerFails : describeFact(fault, mission)
     const fits = countWords(description) <= SENTENCE_WORDS_MAX
-    return { fact: fault, title, sentence: fits ? description : t.faultBegan(faultTitle(fault.type)) }
+    return { fact: fault, title, sentence: fits ? description : t.faultBegan({ title: faultName }) }
   }
   const sent = facts
     .slice(0, decision.n)
     .findLast(fact => fact.kind === 'sent' && (fact.node === node || fact.to === node) && fact.arrivals.length > 0)
   if (sent?.kind !== 'sent') return { fact: decision, title: t.noFault, sentence: t.noFaultNeeded }
-  const sentence = t.messageTook(sent.node, sent.to, sent.arrivals[0] ?? 0)
-  return { fact: sent, title: t.messageInTransit, sentence, notes: { [sent.node]: t.sendsTo(sent.to) } }
+  const sentence = t.messageTook({ from: sent.node, to: sent.to, ms: sent.arrivals[0] ?? 0 })
+  return { fact: sent, title: t.messageInTransit, sentence, notes: { [sent.node]: [t.sendsTo(sent)] } }
 }
 
 /** Orders the rows alike in all pictures: by the sides of the first partition among them, the smaller side first. */
@@ -76,13 +75,12 @@ function isValueBlocked({ rows, state }: Pick<ScenePicture, 'rows' | 'state'>, n
 }
 
 /** Returns null if the mission cannot picture this cause. */
-export function buildCauseStory(mission: Mission, cause: TracedCause, language: StoryLanguage): CauseStory | null {
+export function buildCauseStory(mission: Mission, cause: TracedCause): CauseStory | null {
   const explanation = mission.play.explainCause(cause)
   if (explanation === null) return null
   const { symptom, invariant, legend, mistake, advice, otherNode, columns = [], rowsOf } = explanation
-  const { text: t } = language
   const { fault = cause.fault, blockedNote } = explanation
-  const faultScene = fault !== null && 'title' in fault ? fault : faultSceneOf({ ...cause, fault }, mission, language)
+  const faultScene = fault !== null && 'title' in fault ? fault : faultSceneOf({ ...cause, fault }, mission)
   const scenes = [
     { step: FAULT_KINDS.includes(faultScene.fact.kind) ? ('fault' as const) : ('context' as const), ...faultScene },
     { step: 'decision' as const, ...explanation.decision },
@@ -99,12 +97,12 @@ export function buildCauseStory(mission: Mission, cause: TracedCause, language: 
     const isBlocked = step === 'fault' && blockedNote !== undefined && isValueBlocked({ rows, state }, cause.node)
     const blocked = isBlocked ? { blocked: cause.node, notes: { [cause.node]: blockedNote } } : {}
     const picture = { ...scene, ...blocked, title, rows, columns, state, order }
-    const question = drawScene(picture, t)
-    const answer = evidence === undefined ? question : drawScene({ ...picture, evidence }, t)
+    const question = drawScene(picture)
+    const answer = evidence === undefined ? question : drawScene({ ...picture, evidence })
     return { step, atMs: fact.atMs, isReply: fact.kind === 'replied', title, sentence, question, answer }
   })
   const nodes = [cause.node, otherNode].toSorted()
-  const options = [...nodes.map(t.node), t.noNode]
+  const options = [...nodes.map(node => t.node({ node })), t.noNode]
   const ballot = { question: t.question, options, nodes, rightIndex: nodes.indexOf(cause.node) }
   return { symptom, invariant, legend, mistake, advice, moments, ballot }
 }

@@ -1,13 +1,12 @@
-import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import {
-  linkFields,
   ALL_LINKS,
-  standardDuration,
-  selectsLink,
-  percentParamAsPpm,
-  formatLinks,
+  integerField,
   intParam,
+  linkFields,
+  percentParamAsPpm,
+  selectsLink,
+  standardDuration,
 } from '../common.ts'
 
 /**
@@ -16,22 +15,19 @@ import {
  * players send too few messages to measure a burst in them.
  */
 export const burstLoss = {
-  title: 'Burst loss',
-  sentence: params =>
-    `Messages ${formatLinks(params)} suffer loss bursts of about ${Math.round(100 / intParam(params, 'r'))} s, in which ${intParam(params, 'lossBad')}% are lost; between them, ${intParam(params, 'lossGood')}%.`,
   fields: {
     ...linkFields,
-    p: integerField('Starts (p), per second', '%', 1, 99, 5),
-    r: integerField('Ends (r), per second', '%', 1, 99, 20),
-    lossBad: integerField('Lost in bursts (1-h)', '%', 0, 100, 100),
-    lossGood: integerField('Lost between (1-k)', '%', 0, 100, 0),
+    p: integerField('%', 1, 99, 5),
+    r: integerField('%', 1, 99, 20),
+    lossBad: integerField('%', 0, 100, 100),
+    lossGood: integerField('%', 0, 100, 0),
   },
+  sentenceValues: params => ({ burstSeconds: Math.round(100 / intParam(params, 'r')) }),
   presets: [
-    { title: 'Short bursts', params: { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
-    { title: 'Long, partial bursts', params: { ...ALL_LINKS, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
+    { id: 'short', params: { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
+    { id: 'long', params: { ...ALL_LINKS, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
   ],
   ...standardDuration,
-  compositionHelp: 'Applies after uniform loss. Bursts are independent for each link and each fault.',
   link: (params, from, to) =>
     selectsLink(params, from, to)
       ? {

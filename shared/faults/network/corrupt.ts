@@ -1,14 +1,5 @@
-import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import {
-  linkFields,
-  ALL_LINKS,
-  standardDuration,
-  selectsLink,
-  percentParamAsPpm,
-  formatLinks,
-  intParam,
-} from '../common.ts'
+import { ALL_LINKS, integerField, linkFields, percentParamAsPpm, selectsLink, standardDuration } from '../common.ts'
 
 const DETECTED = 'caught by a checksum'
 const UNDETECTED = 'let through'
@@ -18,21 +9,17 @@ const UNDETECTED = 'let through'
  * the message is delivered with altered content.
  */
 export const corrupt = {
-  title: 'Corrupt messages',
-  sentence: params =>
-    `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% are corrupted. ${params['damage'] === UNDETECTED ? 'The corruption is not detected.' : 'A checksum detects it, and they are discarded.'}`,
   fields: {
     ...linkFields,
-    share: integerField('Share corrupted', '%', 1, 100, 10),
-    damage: { type: 'choice', options: [DETECTED, UNDETECTED], label: 'Corruption is' },
+    share: integerField('%', 1, 100, 10),
+    damage: { type: 'choice', options: [DETECTED, UNDETECTED] },
   },
+  sentenceValues: params => ({ isDetected: params['damage'] !== UNDETECTED }),
   presets: [
-    { title: '10%, caught', params: { ...ALL_LINKS, share: 10, damage: DETECTED } },
-    { title: '10%, undetected', params: { ...ALL_LINKS, share: 10, damage: UNDETECTED } },
+    { id: 'detected', params: { ...ALL_LINKS, share: 10, damage: DETECTED } },
+    { id: 'undetected', params: { ...ALL_LINKS, share: 10, damage: UNDETECTED } },
   ],
   ...standardDuration,
-  compositionHelp:
-    'Applies after duplication: each copy is corrupted independently, at most once. It still counts towards a rate limit and has the usual latency.',
   needs: params => (params['damage'] === UNDETECTED ? 'lies' : null),
   link: (params, from, to) =>
     selectsLink(params, from, to)

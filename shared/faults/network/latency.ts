@@ -1,17 +1,15 @@
-import { integerField } from '../../sim/model/fields.ts'
 import type { Fault, FaultParams } from '../../sim/model/fault.ts'
 import type { LatencyDistribution } from '../../sim/model/types.ts'
 import {
-  linkFields,
   ALL_LINKS,
-  standardDuration,
-  LEADER_LINKS,
-  selectsLink,
-  percentParamAsPpm,
-  formatLinks,
+  integerField,
   intParam,
+  LEADER_LINKS,
+  linkFields,
+  percentParamAsPpm,
+  selectsLink,
+  standardDuration,
 } from '../common.ts'
-import { formatSeconds } from '../../i18n/format.ts'
 
 const SHAPES = ['constant', 'uniform', 'normal', 'exponential', 'log-normal', 'pareto'] as const
 type DistributionName = (typeof SHAPES)[number]
@@ -34,26 +32,21 @@ const defaults = { extraMs: 2_500, spreadMs: 1_000, share: 100, shape: 'log-norm
 
 /** Extra one-way latency for some or all messages, which can make a live node look dead. */
 export const latency = {
-  title: 'Slow links',
-  sentence: params =>
-    `${intParam(params, 'share') === 100 ? `Messages ${formatLinks(params)}` : `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}%`} take about ${formatSeconds(intParam(params, 'extraMs'))} s longer, one way.`,
   fields: {
     ...linkFields,
-    extraMs: integerField('Extra delay, one way', 'ms', 1, 40_000, defaults.extraMs),
-    spreadMs: integerField('Jitter', 'ms', 0, 20_000, defaults.spreadMs),
-    share: integerField('Share of messages', '%', 1, 100, defaults.share),
-    shape: { type: 'choice', options: SHAPES, label: 'Distribution' },
-    correlation: integerField('Correlation between seconds', '%', 0, 99, defaults.correlation),
+    extraMs: integerField('ms', 1, 40_000, defaults.extraMs),
+    spreadMs: integerField('ms', 0, 20_000, defaults.spreadMs),
+    share: integerField('%', 1, 100, defaults.share),
+    shape: { type: 'choice', options: SHAPES },
+    correlation: integerField('%', 0, 99, defaults.correlation),
   },
   presets: [
-    { title: 'Slow, not dead', params: { ...LEADER_LINKS, ...defaults, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
-    { title: 'Slow everywhere', params: { ...ALL_LINKS, ...defaults } },
-    { title: 'Heavy tail', params: { ...ALL_LINKS, ...defaults, extraMs: 500, spreadMs: 1_500, shape: 'pareto' } },
-    { title: 'Bursts of delay', params: { ...ALL_LINKS, ...defaults, shape: 'exponential', correlation: 90 } },
+    { id: 'slowNotDead', params: { ...LEADER_LINKS, ...defaults, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
+    { id: 'everywhere', params: { ...ALL_LINKS, ...defaults } },
+    { id: 'heavyTail', params: { ...ALL_LINKS, ...defaults, extraMs: 500, spreadMs: 1_500, shape: 'pareto' } },
+    { id: 'bursts', params: { ...ALL_LINKS, ...defaults, shape: 'exponential', correlation: 90 } },
   ],
   ...standardDuration,
-  compositionHelp:
-    "Extra latencies add up, on top of the link's own; each is drawn independently. The delay is one-way: choose both directions to slow replies too.",
   link: (params, from, to) =>
     selectsLink(params, from, to)
       ? {

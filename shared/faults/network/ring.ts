@@ -1,6 +1,6 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { paramValidator, standardDuration } from '../common.ts'
+import { standardDuration } from '../common.ts'
 
 /** Returns how many neighbours a node needs on each side to form a majority with them. */
 const neighbours = (nodes: number): number => Math.ceil((nodes >> 1) / 2)
@@ -15,15 +15,10 @@ const distance = (ids: readonly NodeId[], from: NodeId, to: NodeId): number => {
  * `majorities-ring`).
  */
 export const ring = {
-  title: 'Ring of majorities',
-  sentence: () => 'Every node reaches a majority, its neighbours on a ring; no two nodes reach the same one.',
   fields: {},
-  presets: [{ title: 'Ring of majorities', params: {} }],
+  presets: [{ id: 'ring', params: {} }],
   ...standardDuration,
-  compositionHelp: 'Acts as a partition between nodes that are not close neighbours on the ring.',
-  validator: paramValidator({ 'ring-too-small': 'A ring of majorities needs at least four nodes.' }, (_params, ids) =>
-    ids.length < 4 ? 'ring-too-small' : null,
-  ),
+  validate: (_params, ids) => (ids.length < 4 ? 'ring-too-small' : null),
   link: (_params, from, to, { ids }) =>
     distance(ids, from, to) > neighbours(ids.length) ? { partitioned: true } : null,
 } as const satisfies Fault

@@ -1,4 +1,3 @@
-import type { Field } from './fields.ts'
 import type { Json, LatencyDistribution, NodeId } from './types.ts'
 
 /**
@@ -83,50 +82,44 @@ export interface FaultContext {
 
 type FaultFields = { readonly [name: string]: FaultField }
 export type FaultField =
-  | Exclude<Field, { type: 'message' | 'request' | 'peer' | 'stamp' | 'durable' }>
+  | { type: 'integer'; min: number; max: number; step: number; unit: string; defaultValue: number }
+  | { type: 'choice'; options: readonly string[] }
   /** A non-empty set of nodes, which must be a proper subset of the cluster if `proper` is set. */
-  | { type: 'nodes'; label: string; proper: boolean }
-  | { type: 'node'; label: string }
+  | { type: 'nodes'; proper: boolean }
+  | { type: 'node' }
 
 /** Validated parameters, keyed like the fault's `fields`. */
 export type FaultParams = { readonly [name: string]: Json }
 
 /**
  * A predefined set of parameters. Nodes may be selectors such as `leader` or `minority`, which
- * `shared/chaos/selectors.ts` resolves when the fault starts. If `title` mentions the leader, `leaderlessTitle` is the
- * title for missions without one, or null to hide the preset there.
+ * `shared/chaos/selectors.ts` resolves when the fault starts.
  */
 export interface FaultPreset {
-  title: string
-  leaderlessTitle?: string | null
+  /** The key of its title in the catalogue. */
+  id: string
+  /** Whether missions without a leader hide the preset. */
+  needsLeader?: boolean
   params: { readonly [name: string]: Json }
   durationMs?: number | null
 }
 
-/**
- * Validation that the fields cannot express, e.g. that two nodes must differ. `check` returns the key of an error text
- * in `sentences`, or null if the parameters are valid. Keys must be unique across all faults.
- */
-export interface ParamValidator<Reason extends string = string> {
-  sentences: { readonly [W in Reason]: string }
-  check(params: FaultParams, ids: readonly NodeId[]): Reason | null
-}
-
-/** A type of fault. Each is defined in its own file and listed in the registry. */
+/** A type of fault. Each is defined in its own file and listed in the registry. Its text is in `faults.json`. */
 export interface Fault {
-  title: string
-  /** Returns the description shown to the class. */
-  sentence(params: FaultParams): string
   fields: FaultFields
+  /** Computes the arguments of the fault's sentence that are not parameters. */
+  sentenceValues?(params: FaultParams): { readonly [name: string]: number | boolean }
   /** The presets for the fault palette. */
   presets: readonly FaultPreset[]
   defaultDurationMs: number
   /** The maximum duration. If `canLastUntilHealed` is set, the fault may instead have no end time. */
   durationMsMax: number
   canLastUntilHealed: boolean
-  /** Help text on how the fault combines with others. */
-  compositionHelp: string
-  validator?: ParamValidator
+  /**
+   * Checks what the fields cannot express, e.g. that two nodes must differ. Returns a key of `invalid` in the
+   * catalogue, or null if the parameters are valid.
+   */
+  validate?(params: FaultParams, ids: readonly NodeId[]): string | null
   /** Returns what the mission must allow: undetected corruption (`lies`), clock faults, or loss of unsynced writes. */
   needs?(params: FaultParams): 'lies' | 'bent-clocks' | 'lost-writes' | null
   /** Returns the interval at which an intermittent fault toggles. Null or absent for a constant fault. */

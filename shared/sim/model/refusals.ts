@@ -1,6 +1,6 @@
 // Reasons why an action or a fault is refused. Each is a code with the values that its text needs. Facts and digests
 // contain no text, so a round is the same in every language and the wording can change freely. The texts are in
-// `shared/describe/refusals.ts` and, for a mission's own refusals, in that mission's catalogue.
+// `refusals.json` and, for a mission's own refusals, in that mission's catalogue.
 
 import type { NodeId, MissionTypes } from './types.ts'
 
@@ -46,7 +46,7 @@ export type FaultRefusal =
   | { code: 'no-parameters' }
   | { code: 'unknown-parameter'; name: string }
   | InvalidValue
-  /** The fault's own validation failed. `why` is a key of its `validator.sentences`. */
+  /** The fault's own validation failed. `why` is what its `validate` returned. */
   | { code: 'invalid'; why: string }
   | { code: 'endless'; maxMs: number }
   | { code: 'lasts'; maxMs: number }

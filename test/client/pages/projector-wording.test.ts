@@ -5,14 +5,13 @@ import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { playPacedClass } from '../../shared/analysis/paced-class.ts'
-import { STORY_LANGUAGES } from '../../shared/missions/cause-samples.ts'
 
 const quorumStore = missions['quorum-store']!
 
 describe('describeChosenCause', () => {
   const strategyOf = (seat: number): string => (seat === 0 ? 'agreeing' : 'good')
   const { recording } = playPacedClass(quorumStore, { seed: 3, paceMs: 3_000, minutes: 2, strategyOf })
-  const future = runToCompletion(chooseCauseInSteps(quorumStore, [recording], STORY_LANGUAGES.English))!
+  const future = runToCompletion(chooseCauseInSteps(quorumStore, [recording]))!
 
   test('words a future as a what-if, from the decision on', () => {
     const { title, label, headings, readAloud } = describeChosenCause(future)

@@ -16,7 +16,7 @@ import type { InstructorCommand } from '#shared/wire/messages.ts'
 async function withTour<R>(run: (tour: Tour, keys: DemoKeys) => Promise<R>): Promise<R> {
   const clock = new ManualClock()
   const restoreTimers = clock.install()
-  const tour = new Tour({ clock, seed: TOUR_SEED, title: 'Demo', language: 'en', onStatus() {} })
+  const tour = new Tour({ clock, seed: TOUR_SEED, title: 'Demo', onStatus() {} })
   try {
     return await run(tour, await tour.open())
   } finally {

@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import { describeFaultRefusal } from '#shared/describe/refusals.ts'
-import { faults } from '#shared/faults/index.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -172,7 +171,7 @@ export function textOf(value: MessagesToClient['nack' | 'notice'] | ServerReason
 function formatRejection(refusal: Rejection): string {
   return refusal.code === 'unfit-plan'
     ? `The plan does not fit this round: ${formatPlanError(refusal.error)}`
-    : describeFaultRefusal(refusal, faults)
+    : describeFaultRefusal(refusal)
 }
 
 /** Awaits a reply and throws if it is a refusal. */

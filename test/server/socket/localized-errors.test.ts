@@ -5,8 +5,8 @@ import type { Rejection } from '#shared/wire/rejection.ts'
 import { createTestClass, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 
-const LANGUAGE_MODULE = '#client/texts/language.ts'
-const TEXT_MODULE = '#client/texts/server-errors.ts'
+const LANGUAGE_MODULE = '#language'
+const TEXT_MODULE = '#client/link/format-reason.ts'
 let server: TestServer
 
 beforeAll(async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { generateRandomPlan } from '#shared/chaos/random-plan.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -6,7 +7,6 @@ import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
-import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { RandomFaultLimits, Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
@@ -42,7 +42,7 @@ function limitViolations(
       validateFaultParams(fault, params, ids) ??
       validateFaultDuration(fault, durationMs) ??
       checkFaultAllowed(fault, params as FaultParams, mission)
-    if (refusal !== null) problems.push(describeFaultRefusal(refusal, faultRegistry))
+    if (refusal !== null) problems.push(describeFaultRefusal(refusal))
     if (durationMs === null || atMs < FROM_MS || atMs + durationMs > UNTIL_MS) {
       problems.push(`${type} is not over in time`)
       continue

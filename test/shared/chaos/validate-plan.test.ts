@@ -8,7 +8,6 @@ import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import { formatPlanError as inSpanish } from '#shared/describe/plan-errors-es.ts'
 import { PLAN_CHARS_MAX, PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
@@ -16,6 +15,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
+import { inLanguage } from '../../in-language.ts'
 import { fastSample, propertyRuns, seedsUpTo } from '../../sample-sizes.ts'
 
 const election = missions['election'] as Mission
@@ -457,7 +457,7 @@ describe('plan errors name the offending path', () => {
   test.each([...errors, ...otherErrors].map((error): [string, PlanError] => [formatPlanError(error), error]))(
     'in Spanish: %s',
     (english, error) => {
-      const spanish = inSpanish(error)
+      const spanish = inLanguage('es', () => formatPlanError(error))
       // Paths and option names are the same in every language, and the JSON error comes from the browser.
       expect(
         findEnglishWord(

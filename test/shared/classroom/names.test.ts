@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
+import { inLanguage } from '../../in-language.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 import { distinctName, nameFields } from '#shared/classroom/distinct-name.ts'
 import { splitCharacters } from '#shared/classroom/sanitize-text.ts'
@@ -116,17 +117,17 @@ describe('names', () => {
   })
 
   test.each(['en', 'es'] as const)('suggested names (%s) and cluster names are valid', language => {
-    const proposed = Array.from({ length: 576 }, (_, n) => suggestName(n, language))
+    const proposed = Array.from({ length: 576 }, (_, n) => inLanguage(language, () => suggestName(n)))
     expect(new Set(proposed).size).toBe(576)
     for (const name of [...proposed, ...CLUSTER_NAMES]) expect(cleaned(name)).toBe(name)
-    expect(suggestName(-1.5, language)).toBe(suggestName(1, language))
+    expect(inLanguage(language, () => suggestName(-1.5))).toBe(inLanguage(language, () => suggestName(1)))
   })
 
   test('suggests Spanish names for Spanish pages', () => {
     const english = new Set(Array.from({ length: 576 }, (_, n) => suggestName(n).split(' ')).flat())
     // Some words are the same in both.
     const shared = new Set(
-      Array.from({ length: 576 }, (_, n) => suggestName(n, 'es').split(' '))
+      Array.from({ length: 576 }, (_, n) => inLanguage('es', () => suggestName(n)).split(' '))
         .flat()
         .filter(word => english.has(word)),
     )

@@ -1,22 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import { chooseCauseInSteps } from '#shared/debrief/cause/choose.ts'
 import { variationsOf } from '#shared/debrief/cause/other-rounds.ts'
-import type { StoryLanguage } from '#shared/debrief/cause/story.ts'
 import { causeVoteCommand, isVoteOn } from '#shared/debrief/cause/vote.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { inLanguage } from '../../in-language.ts'
 import { sampledMissions } from '../../missions.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
-import { STORY_LANGUAGES } from '../missions/cause-samples.ts'
 
 type Round = ReturnType<typeof playPacedClass>
 
 const quorumStore = missions['quorum-store']!
 
-function choose(mission: Mission, rounds: readonly Round[], language: StoryLanguage = STORY_LANGUAGES.English) {
+function choose(mission: Mission, rounds: readonly Round[]) {
   const recordings = rounds.map(({ recording }) => recording)
-  return runToCompletion(chooseCauseInSteps(mission, recordings, language))
+  return runToCompletion(chooseCauseInSteps(mission, recordings))
 }
 
 /** Plays `quorum-store`. The first `count` students follow the strategy, and the others play correctly. */
@@ -127,7 +126,7 @@ describe('chooseCauseInSteps', () => {
 
   test('lets a page in another language recognise the vote, and no other question', () => {
     const { story } = choose(quorumStore, [early])!
-    const spanish = causeVoteCommand(choose(quorumStore, [early], STORY_LANGUAGES.Spanish)!.story)
+    const spanish = causeVoteCommand(inLanguage('es', () => choose(quorumStore, [early]))!.story)
     expect(spanish.options[spanish.right.option]).toBe('Nodo A')
     expect([isVoteOn(story, spanish), isVoteOn(story, { options: ['Yes', 'No', 'Maybe'] })]).toEqual([true, false])
   })

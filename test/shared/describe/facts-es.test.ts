@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { describeFact } from '#shared/describe/facts.ts'
-import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { headlessRoundSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import { missions } from '#shared/missions/index.ts'
+import { inLanguage } from '../../in-language.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
@@ -113,7 +113,7 @@ const facts = FACT_KINDS.flatMap(kind =>
 test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact]))(
   'in Spanish: %s',
   (englishText, fact) => {
-    const spanishText = enEspanol(fact, spanish)
+    const spanishText = inLanguage('es', () => describeFact(fact, spanish))
     expect(spanishText).not.toBe(englishText)
     expect(spanishText).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
     expect(findEnglishWord(spanishText)).toBeNull()
@@ -141,7 +141,7 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const text = JSON.stringify(recording)
   const replayed = replay(recording)
   const factsJson = JSON.stringify(replayed.facts)
-  const sentences = replayed.facts.map(fact => enEspanol(fact, own))
+  const sentences = replayed.facts.map(fact => inLanguage('es', () => describeFact(fact, own)))
   const badges = createReplayCursor({ ...replayed, mission: own }).at(30_000).badges
   expect(
     sentences.filter(

@@ -1,5 +1,5 @@
-import { faultRegistry } from '#shared/faults/index.ts'
 import type { ActionRefusal, ExpectedValue, FaultRefusal } from '#shared/sim/model/refusals.ts'
+import { texts as faultTexts } from '#text/faults'
 
 /**
  * One sample for each refusal code, with values that both languages must mention. A missing code is a compile error.
@@ -52,7 +52,5 @@ export const faultRefusalSamples: readonly FaultRefusal[] = [
     'lost-writes': {},
   }),
   ...invalidValues,
-  ...Object.values(faultRegistry).flatMap(({ validator }) =>
-    Object.keys(validator?.sentences ?? {}).map(why => ({ code: 'invalid' as const, why })),
-  ),
+  ...Object.keys(faultTexts.invalid).map(why => ({ code: 'invalid' as const, why })),
 ]

@@ -1,13 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import * as english from '#shared/describe/refusals.ts'
-import type { RefusalDescriber } from '#shared/describe/refusals.ts'
-import * as spanish from '#shared/describe/refusals-es.ts'
-import { faultRegistry } from '#shared/faults/index.ts'
-import { spanishFaults as faultsInSpanish } from '#shared/faults/spanish.ts'
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
+import { inLanguage } from '../../in-language.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
 import { actionRefusalSamples, faultRefusalSamples } from './refusal-samples.ts'
 
@@ -34,20 +32,24 @@ function expectSentences(englishText: string, spanishText: string): void {
 describe('every refusal is a complete sentence in both languages', () => {
   test.each(actionRefusalSamples.map(sample => [JSON.stringify(sample), sample] as const))(
     'of an action: %s',
-    (_name, refusal) => expectSentences(english.describeRefusal(refusal, null), spanish.describeRefusal(refusal, null)),
+    (_name, refusal) =>
+      expectSentences(
+        describeRefusal(refusal, null),
+        inLanguage('es', () => describeRefusal(refusal, null)),
+      ),
   )
   test.each(faultRefusalSamples.map(sample => [JSON.stringify(sample), sample] as const))(
     'of a fault: %s',
     (_name, refusal) =>
       expectSentences(
-        english.describeFaultRefusal(refusal, faultRegistry),
-        spanish.describeFaultRefusal(refusal, faultsInSpanish),
+        describeFaultRefusal(refusal),
+        inLanguage('es', () => describeFaultRefusal(refusal)),
       ),
   )
   test.each(missionRefusals)('of the mission %s: %s', (id, _code, refusal) =>
     expectSentences(
-      english.describeRefusal(refusal, missions[id] as Mission),
-      spanish.describeRefusal(refusal, spanishMissions[id] as Mission),
+      describeRefusal(refusal, missions[id] as Mission),
+      inLanguage('es', () => describeRefusal(refusal, spanishMissions[id] as Mission)),
     ),
   )
   test('covers refusals of several missions', () => {
@@ -56,17 +58,10 @@ describe('every refusal is a complete sentence in both languages', () => {
   })
 })
 
-test('validation error keys are unique across faults', () => {
-  const keys = Object.values(faultRegistry).flatMap(({ validator }) => Object.keys(validator?.sentences ?? {}))
-  expect(keys.length).toBeGreaterThan(2)
-  expect(new Set(keys).size).toBe(keys.length)
-})
-
-test.each([english, spanish] as readonly RefusalDescriber[])(
-  'names an unknown code',
-  ({ describeRefusal, describeFaultRefusal }) => {
+test.each(['en', 'es'])('names an unknown code (%s)', language =>
+  inLanguage(language, () => {
     for (const code of ['gone-with-version-7', 'constructor', '__proto__'])
       expect(describeRefusal({ code }, missions['election']!)).toContain(`(${code})`)
-    expect(describeFaultRefusal({ code: 'invalid', why: 'toString' }, faultRegistry)).toContain('(toString)')
-  },
+    expect(describeFaultRefusal({ code: 'invalid', why: 'toString' })).toContain('(toString)')
+  }),
 )

@@ -44,7 +44,7 @@ function randomFault(id: string, type: string, next: (min: number, max: number) 
         }
       }),
     )
-    if ((fault?.validator?.check(params, IDS) ?? null) === null)
+    if ((fault?.validate?.(params, IDS) ?? null) === null)
       return { id, type, params, durationMs: next(500, Math.min(12_000, fault?.durationMsMax ?? 0)) }
   }
 }

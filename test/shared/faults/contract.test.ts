@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { describeFault, labelledFaults } from '#shared/describe/faults.ts'
 import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -50,9 +51,9 @@ describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
     contract.ensurePastUnchanged(faultRegistry, id, definition))
   test('refuses invalid parameters with an error message', () => contract.ensureRefuses(faultRegistry, id, definition))
   test('has complete sentences, presets and a valid default duration', () => {
-    for (const text of [fault.sentence(definition.sample), fault.compositionHelp])
+    for (const text of [describeFault(id, definition.sample), labelledFaults[id]?.compositionHelp])
       expect(text).toMatch(/^[A-Z0-9].*\.$/)
-    expect(fault.sentence(definition.sample)).not.toMatch(/undefined|NaN|null/)
+    expect(describeFault(id, definition.sample)).not.toMatch(/undefined|NaN|null/)
     expect(fault.defaultDurationMs).toBeLessThanOrEqual(fault.durationMsMax)
     expect(fault.presets.length).toBeGreaterThan(0)
   })

@@ -1,8 +1,8 @@
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import type { Fault, FaultField, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { createHarness } from '../sim/probe.ts'
@@ -197,7 +197,7 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
       ['fault-refused'],
       description,
     )
-    const errorTexts = subject.factsOfKind('fault-refused').map(({ reason }) => describeFaultRefusal(reason, registry))
+    const errorTexts = subject.factsOfKind('fault-refused').map(({ reason }) => describeFaultRefusal(reason))
     ensure(
       /^[A-Za-z].* .*\.$/.test(errorTexts.join()) && !/\(.*\)/.test(errorTexts.join()),
       `${description} is refused in a sentence`,

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/describe/faults.ts'
+import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
-import { spanishFaults } from '#shared/faults/spanish.ts'
-import type { Fault, FaultField, FaultPreset } from '#shared/sim/model/fault.ts'
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
 import { nodeFaultOptions, defaultFormValues } from '#client/model/faults/form.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
+import { inLanguage } from '../../in-language.ts'
 import { definitions } from './definitions/index.ts'
+
+const spanishFaults = inLanguage('es', labelFaults)
 
 /** Text that is the same in both languages: a distribution and a preposition. */
 const SAME = new Set(['normal', 'A'])
@@ -13,21 +16,18 @@ const SAME = new Set(['normal', 'A'])
 const selectorContext = { ids: ['B', 'C', 'D', 'F', 'G'], leader: 'D', pick: (_what: string, min: number) => min }
 
 /** Returns a field without its display text. */
-function withoutLabels(field: FaultField): object {
+function withoutLabels(field: LabelledField): object {
   const { label: _label, ...rest } = field
   return Object.fromEntries(Object.entries(rest).filter(([name]) => name !== 'names' && name !== 'unit'))
 }
 
 /** Returns a preset's parameters, and whether a mission without a leader offers it. */
-const presetBehaviour = ({ title: _title, leaderlessTitle, ...rest }: FaultPreset) => ({
-  ...rest,
-  leaderlessTitle: typeof leaderlessTitle,
-})
+const presetBehaviour = ({ title: _title, leaderlessTitle: _leaderlessTitle, ...rest }: LabelledPreset) => rest
 
 test('the Spanish registry has the same faults in the same order', () =>
   expect(Object.keys(spanishFaults)).toEqual(Object.keys(faultRegistry)))
 
-describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Fault) => {
+describe.each(Object.entries(labelledFaults))('%s in Spanish', (type, fault) => {
   const spanish = spanishFaults[type]!
   const params = definitions[type as keyof typeof definitions].sample
 
@@ -44,10 +44,10 @@ describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Faul
   })
 
   test('contains no English text', () => {
-    const textsOf = (variant: Fault): string[] => [
+    const textsOf = (variant: LabelledFault): string[] => [
       variant.title,
       variant.compositionHelp,
-      variant.sentence(params),
+      describeFault(type, params),
       ...variant.presets.map(({ title }) => title),
       ...Object.values(variant.fields).flatMap(field => [
         field.label,
@@ -56,7 +56,7 @@ describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Faul
       ]),
     ]
     const englishTexts = textsOf(fault)
-    const translated = textsOf(spanish)
+    const translated = inLanguage('es', () => textsOf(spanish))
     expect(translated).toHaveLength(englishTexts.length)
     expect(translated.filter((text, index) => text === englishTexts[index] && !SAME.has(text))).toEqual([])
     expect(
@@ -69,15 +69,15 @@ describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Faul
       params,
       ...fault.presets.map(preset => resolveSelectors(fault, preset.params, selectorContext)),
     ]) {
-      const translated = spanish.sentence(faultParams)
-      expect(extractInterpolatedValues(translated)).toEqual(extractInterpolatedValues(fault.sentence(faultParams)))
+      const translated = inLanguage('es', () => describeFault(type, faultParams))
+      expect(extractInterpolatedValues(translated)).toEqual(extractInterpolatedValues(describeFault(type, faultParams)))
       expect(findEnglishWord(translated)).toBeNull()
       expect(translated).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
     }
   })
 
   test('gives the same form values in both languages', () => {
-    const formValues = (variant: Fault): unknown[] => [
+    const formValues = (variant: LabelledFault): unknown[] => [
       defaultFormValues(variant),
       ...nodeFaultOptions({ [type]: variant }, 'B', selectorContext.ids).map(({ title: _title, ...rest }) => rest),
     ]
@@ -90,7 +90,7 @@ describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Faul
       ['A', 'B', 'C', 'D', 'E'],
     ]) {
       for (const candidate of [params, { bridge: 'A', side: ['A'] }, { bridge: 'A', side: ids.slice(1) }]) {
-        expect(spanish.validator?.check(candidate, ids)).toBe(fault.validator?.check(candidate, ids))
+        expect(spanish.validate?.(candidate, ids)).toBe(fault.validate?.(candidate, ids))
       }
     }
   })

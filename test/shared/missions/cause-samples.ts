@@ -2,12 +2,7 @@
 
 import { watchResult } from '#shared/analysis/stars.ts'
 import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
-import type { StoryLanguage } from '#shared/debrief/cause/story.ts'
-import { spanish } from '#shared/debrief/cause/text-es.ts'
-import { english } from '#shared/debrief/cause/text.ts'
 import { isDiscussed, traceCause } from '#shared/debrief/cause/trace.ts'
-import * as spanishFacts from '#shared/describe/facts-es.ts'
-import * as englishFacts from '#shared/describe/facts.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -15,11 +10,6 @@ import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import { answerCarelessly, playDecisionCards } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
-
-export const STORY_LANGUAGES = {
-  English: { ...englishFacts, text: english },
-  Spanish: { ...spanishFacts, text: spanish },
-} satisfies { [language: string]: StoryLanguage }
 
 /** The percentage of cards on which a careless student takes a random action. */
 const CARELESS_PERCENT = 40

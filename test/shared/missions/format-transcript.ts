@@ -1,6 +1,6 @@
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { faults } from '#shared/faults/index.ts'
-import { describeFaultRefusal, describeRefusal } from '#shared/describe/refusals.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
@@ -99,7 +99,7 @@ function formatFact(mission: Mission, fact: Fact): string {
     case 'fault-ended':
       return `FAULT ${fact.fault} is over: ${fact.type}`
     case 'fault-refused':
-      return `no such fault: ${describeFaultRefusal(fact.reason, faults)}`
+      return `no such fault: ${describeFaultRefusal(fact.reason)}`
     case 'seat-changed':
       return `is played by a ${fact.playedBy}`
     case 'level-changed':

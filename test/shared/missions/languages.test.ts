@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import * as refusing from '#shared/describe/refusals.ts'
-import type { RefusalDescriber } from '#shared/describe/refusals.ts'
-import * as refusingInSpanish from '#shared/describe/refusals-es.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
+import { inLanguage } from '../../in-language.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { spanishMissions } from './spanish-missions.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
@@ -20,7 +19,7 @@ import { sampledMissions } from '../../missions.ts'
  * Returns every text on a student's screen: the view, messages, requests, and buttons with their warnings and
  * refusals.
  */
-function screenTexts(mission: Mission, self: Self, { describeRefusal }: RefusalDescriber): string[] {
+function screenTexts(mission: Mission, self: Self): string[] {
   const view = mission.view.student(self)
   const peers = Object.values(view.peers)
   const targets = [null, ...self.inbox, ...self.requests]
@@ -84,8 +83,8 @@ describe.each(Object.keys(sampledMissions))('%s in two languages', id => {
         // A crashed node has no screen.
         if (sim.world.nodes[seat]?.isUp !== true) continue
         const self = sim.self(seat)
-        const englishTexts = screenTexts(english, self, refusing)
-        const translated = screenTexts(spanish, self, refusingInSpanish)
+        const englishTexts = screenTexts(english, self)
+        const translated = inLanguage('es', () => screenTexts(spanish, self))
         expect(translated).toHaveLength(englishTexts.length)
         for (const [index, text] of englishTexts.entries()) {
           distinctTexts.add(text)

@@ -8,13 +8,13 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import type { PacedClassOptions } from '../analysis/paced-class.ts'
 import { findBoardErrors } from './board-errors.ts'
-import { causesOf, STORY_LANGUAGES } from './cause-samples.ts'
+import { causesOf } from './cause-samples.ts'
 
 /** Plays a round, and returns the story of the first violation of an invariant. */
 function firstStory(mission: Mission, invariant: string, options: Partial<PacedClassOptions>) {
   const round = playPacedClass(mission, { seed: 1, paceMs: 1_000, ...options })
   const cause = causesOf(mission, round).find(({ violation }) => violation.invariant === invariant)!
-  const story = buildCauseStory(mission, cause, STORY_LANGUAGES.English)!
+  const story = buildCauseStory(mission, cause)!
   return {
     ...story,
     node: cause.node,

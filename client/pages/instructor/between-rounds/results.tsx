@@ -1,6 +1,7 @@
 // The results of a round as the instructor sees them without Advanced.
 
 import { pickReplay } from '#shared/analysis/pick-replay.ts'
+import { describeChain } from '#shared/describe/facts.ts'
 import { describeBlame } from '#shared/describe/results.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { CauseChain } from '../../../components/cause.tsx'
@@ -8,7 +9,6 @@ import { GradesLink } from '../../../components/class/grades-link.tsx'
 import { InvariantStatusIcon } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
-import { describeChain } from '../../../localized/fact-text.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '../../../texts/between-rounds.ts'
 import { describeLoadState } from '../../../texts/common.ts'

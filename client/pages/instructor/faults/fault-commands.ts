@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import { faults } from '../../../localized/faults.ts'
+import { labelledFaults as faults } from '#shared/describe/faults.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'

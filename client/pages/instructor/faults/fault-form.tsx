@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import type { LabelledFault } from '#shared/describe/faults.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -254,7 +255,7 @@ function FaultPreview({
  */
 function describeAffectedStudents(
   session: InstructorSession,
-  fault: Fault,
+  fault: LabelledFault,
   params: Fault['presets'][number]['params'] | FormValues,
   clusters: readonly ObservedCluster[],
 ): string {

@@ -5,10 +5,10 @@ import { randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import type { PlanTarget } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { planFileName } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { describePlanError } from '../../../localized/plan-errors.ts'
 import { decodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
@@ -48,7 +48,7 @@ export async function takePlanFromUrl(): Promise<void> {
   replaceUrl(`${location.pathname}${location.search}`)
   loadedPlan.value = result.ok
     ? { plan: result.plan, error: null }
-    : { plan: null, error: result.error === null ? texts.plans.brokenLink : describePlanError(result.error) }
+    : { plan: null, error: result.error === null ? texts.plans.brokenLink : formatPlanError(result.error) }
 }
 
 const randomPlanTitle = (seed: number | null): string => texts.plans.randomTitle(seed ?? 0)
@@ -75,7 +75,7 @@ export async function readPlanFile(file: File, use: PlanTarget): Promise<LoadedP
   const result = await readPlan(text, use)
   return result.ok
     ? { plan: result.plan, error: null }
-    : { plan: null, error: `${file.name}: ${describePlanError(result.error)}` }
+    : { plan: null, error: `${file.name}: ${formatPlanError(result.error)}` }
 }
 
 export function downloadPlan(plan: FaultPlan): void {

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import { Button, CopyableLink, FilePicker, Dialog, Timeline } from '../../../components/index.ts'
 import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
@@ -10,7 +11,6 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { summarizeParams } from '../../../model/faults/form.ts'
 import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { describePlanError } from '../../../localized/plan-errors.ts'
 import { faultName, targetsAllClusters, faults } from './fault-commands.ts'
 import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
@@ -69,7 +69,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
     }
     const checked = await readPlan(encodePlan(plan))
     if (checked.ok) downloadPlan(plan)
-    else loadedPlan.value = { plan: null, error: describePlanError(checked.error) }
+    else loadedPlan.value = { plan: null, error: formatPlanError(checked.error) }
   }
   const load = async (file: File): Promise<void> => {
     loadedPlan.value = await readPlanFile(file, {

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact'
+import { describeChain, describeViolation } from '#shared/describe/facts.ts'
 import { describeBlame } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
@@ -6,7 +7,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { ViolationItem } from '../../../components/index.ts'
-import { describeChain, describeViolation } from '../../../localized/fact-text.ts'
 import type { FeedItem } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '../../../texts/instructor-view.ts'
 

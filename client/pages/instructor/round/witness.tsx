@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { describeChain, describeFact, describeViolation } from '../../../localized/fact-text.ts'
+import { describeChain, describeFact, describeViolation } from '#shared/describe/facts.ts'
 import { Button, Icon } from '../../../components/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'

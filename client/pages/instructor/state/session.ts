@@ -1,5 +1,7 @@
 import { effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { getMissionIfLoaded, waitForMission } from '../../../localized/missions.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
@@ -12,12 +14,9 @@ import { withPrerequisites } from '../../../link/room/ordered-handlers.ts'
 import type { InstructorConnection } from '../../../link/room/instructor-connection.ts'
 import { createInstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { ObservedCluster, InstructorModel } from '../../../model/cluster/instructor-model.ts'
-import { faults } from '../../../localized/faults.ts'
-import { describePlanError } from '../../../localized/plan-errors.ts'
-import { describeFaultRefusal } from '../../../localized/refusals.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '../../../texts/instructor.ts'
-import { formatReason } from '../../../texts/server-errors.ts'
+import { formatReason } from '../../../link/format-reason.ts'
 import { storeSecret } from './class-secret.ts'
 
 /**
@@ -234,8 +233,8 @@ export function openInstructorSession(code: string, secret: string): InstructorS
 function formatRefusal(refusal: string | Rejection): string {
   if (typeof refusal === 'string') return refusal
   return refusal.code === 'unfit-plan'
-    ? texts.plans.unfit(describePlanError(refusal.error))
-    : describeFaultRefusal(refusal, faults)
+    ? texts.plans.unfit(formatPlanError(refusal.error))
+    : describeFaultRefusal(refusal)
 }
 
 /** Props shared by the components of the instructor view. */

@@ -3,10 +3,10 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
+import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { texts as surveyText } from '#text/lesson/survey'
 import { Button } from '../../../components/controls.tsx'
-import { describeRequestFailure } from '../../../localized/refusals.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { OptionButtons } from '../round/question.tsx'

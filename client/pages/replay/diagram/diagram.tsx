@@ -3,7 +3,7 @@
 // many messages shows their density instead.
 
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { describeFact } from '../../../localized/fact-text.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'

@@ -1,4 +1,4 @@
-import { describeFact } from '../../../localized/fact-text.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { Awareness } from '../../../model/replay/could-know.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { describeFact } from '../../../localized/fact-text.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'preact/hooks'
+import { labelledFaults as faults } from '#shared/describe/faults.ts'
 import type { InputIndex } from '#shared/fork/change.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button, Icon, SegmentedControl, Dialog } from '../../../components/index.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
-import { faults } from '../../../localized/faults.ts'
 import { removableFaults } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, RecordedDecision } from '../../../model/what-if/alternatives.ts'
 import {

@@ -16,16 +16,16 @@ import {
 } from '#client/model/faults/form.ts'
 import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
-import { faults, faultRegistry } from '#shared/faults/index.ts'
-import { spanishFaults } from '#shared/faults/spanish.ts'
+import type { LabelledFault } from '#shared/describe/faults.ts'
+import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { inLanguage } from '../../../in-language.ts'
 import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 const election = missions['election'] as Mission
@@ -277,9 +277,9 @@ describe('ClusterClock', () => {
 })
 
 describe('fault form', () => {
-  const all = Object.entries(faultRegistry)
-  const faultOf = (type: string): Fault => {
-    const fault = faultRegistry[type]
+  const all = Object.entries(labelledFaults)
+  const faultOf = (type: string): LabelledFault => {
+    const fault = labelledFaults[type]
     if (fault === undefined) throw new Error(`no fault ${type}`)
     return fault
   }
@@ -289,11 +289,11 @@ describe('fault form', () => {
     faults: { ...election.faults, allowsClockFaults: true },
     protocol: { ...election.protocol, corrupt: message => message },
   }
-  const sizes = (fault: Fault): number[] => [3, 5, 7].filter(size => fault !== faults.ring || size >= 4)
+  const sizes = (fault: LabelledFault): number[] => [3, 5, 7].filter(size => fault.type !== 'ring' || size >= 4)
 
   test.each(all)(
     '%s: default values and presets are valid for every cluster size and leader',
-    (_type, fault: Fault) => {
+    (_type, fault: LabelledFault) => {
       for (const size of sizes(fault))
         for (const leader of ['A', 'C'])
           for (let seed = 0; seed < 20; seed++) {
@@ -306,7 +306,7 @@ describe('fault form', () => {
           }
     },
   )
-  test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: Fault) => {
+  test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: LabelledFault) => {
     for (const ms of allowedDurations(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
     for (const wanted of [5_000, 45_000, 900_000, null])
       expect(validateFaultDuration(fault, clampDuration(fault, wanted))).toBeNull()
@@ -324,7 +324,7 @@ describe('fault form', () => {
     expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
   })
   test('offers a valid node menu entry for every fault that targets nodes', () => {
-    const choices = nodeFaultOptions(faultRegistry, 'C', ids)
+    const choices = nodeFaultOptions(labelledFaults, 'C', ids)
     expect(new Set(choices.map(item => item.type))).toEqual(
       new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
     )
@@ -409,7 +409,7 @@ describe('fault form', () => {
     )
   })
   test('describes a fault for one node, several nodes and identical ends', () => {
-    const apply = (type: string, params: { [name: string]: Json }) => faultOf(type).sentence(params)
+    const apply = (type: string, params: { [name: string]: Json }) => describeFault(type, params)
     expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
       'At B, processing each event takes 3 s.',
       'Crash of B: memory is lost, the disk is kept.',
@@ -427,7 +427,7 @@ describe('fault form', () => {
     )
   })
   test('depends on the leader only when a selector refers to it', () => {
-    const leaderPresets = Object.entries(faults).flatMap(([type, fault]: [string, Fault]) =>
+    const leaderPresets = Object.entries(labelledFaults).flatMap(([type, fault]) =>
       fault.presets.filter(({ params }) => dependsOnLeader(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
     )
     expect(leaderPresets.filter(item => item.startsWith('partition'))).toEqual([
@@ -438,9 +438,9 @@ describe('fault form', () => {
     expect(leaderPresets).toContain('bridge: The leader is the bridge')
     expect(dependsOnLeader(faultOf('crash'), { nodes: ['B'] }, ids)).toBe(false)
   })
-  test.each(Object.entries({ English: faults, Spanish: spanishFaults }))(
+  test.each(Object.entries({ English: labelledFaults, Spanish: inLanguage('es', labelFaults) }))(
     'leaderless missions have presets for every fault, none mentioning the leader: %s',
-    (_, registry: FaultRegistry) => {
+    (_, registry) => {
       const titles = (isLeaderless: boolean): string[] =>
         Object.values(registry).flatMap(fault => presetsFor(fault, isLeaderless).map(({ title }) => title))
       expect(titles(false).filter(title => /leader|líder/i.test(title)).length).toBeGreaterThan(10)

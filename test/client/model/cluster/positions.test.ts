@@ -7,11 +7,10 @@ import { recentItemColumns } from '#client/model/cluster/recent-item-columns.ts'
 import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#client/texts/instructor-view.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
-import { faultRegistry } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { Fault } from '#shared/sim/model/fault.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
@@ -64,5 +63,5 @@ test('the debrief of Figure 8 points at the early commit, not at its symptoms', 
 
 test('summarises a fault within one group as "each to each"', () => {
   const among = ['B', 'C', 'D']
-  expect(summarizeParams(faultRegistry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
+  expect(summarizeParams(labelledFaults['one-way']!, { from: among, to: among })).toBe('B C D, each to each')
 })

@@ -25,7 +25,7 @@ import {
 } from '#client/model/diagram/axis-range.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import type { ReplayRound } from '#client/model/replay/replay.ts'
-import { describeFact } from '#client/localized/fact-text.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'

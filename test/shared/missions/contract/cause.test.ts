@@ -5,9 +5,10 @@ import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
 import { buildCauseStory, countWords, SENTENCE_WORDS_MAX } from '#shared/debrief/cause/story.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
+import { inLanguage } from '../../../in-language.ts'
 import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors } from '../board-errors.ts'
-import { sampleCauses, STORY_LANGUAGES } from '../cause-samples.ts'
+import { sampleCauses } from '../cause-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { sampledMissions } from '../../../missions.ts'
 
@@ -27,10 +28,10 @@ describe.each(fastSample(Object.keys(sampledMissions), 1))('%s', id => {
     ])
 
   describe.each([
-    ['English', missions[id]!],
-    ['Spanish', spanishMissions[id]!],
+    ['en', missions[id]!],
+    ['es', spanishMissions[id]!],
   ] as const)('in %s', (language, mission) => {
-    const stories = () => causes().flatMap(cause => buildCauseStory(mission, cause, STORY_LANGUAGES[language]) ?? [])
+    const stories = () => causes().flatMap(cause => inLanguage(language, () => buildCauseStory(mission, cause)) ?? [])
 
     test('explains most violations', () => {
       expect(stories().length / causes().length).toBeGreaterThanOrEqual(EXPLAINED_SHARE_MIN)

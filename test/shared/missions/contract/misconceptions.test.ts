@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { describeFact } from '#shared/describe/facts.ts'
-import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
@@ -9,6 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { inLanguage } from '../../../in-language.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 import { findEnglishWord, extractInterpolatedValues } from '../../../english.ts'
 import { contractErrors } from '../../invariants/contract.ts'
@@ -52,7 +52,7 @@ const findContractErrors = ({ scoring: { invariants } }: Mission, run: RunFacts,
  */
 function findTranslationError(fact: Fact, english: Mission, spanish: Mission): string | null {
   const englishText = describeFact(fact, english)
-  const spanishText = enEspanol(fact, spanish)
+  const spanishText = inLanguage('es', () => describeFact(fact, spanish))
   const isSpanish =
     englishText !== spanishText &&
     findEnglishWord(spanishText) === null &&

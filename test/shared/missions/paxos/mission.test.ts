@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { describeChain } from '#shared/describe/facts.ts'
-import { describeChain as describeChainInSpanish } from '#shared/describe/facts-es.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -12,6 +11,7 @@ import type { Action, Message, Self } from '#shared/missions/paxos/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { inLanguage } from '../../../in-language.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { playWithStudents } from '../../debrief/students.ts'
@@ -152,7 +152,9 @@ test.each([
   const strategyOf = (seat: number): string => (seat === 1 ? misconception : 'good')
   const [cause] = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf }).watcher.causes()
   expect(describeChain(cause!, mission)[0].sentence).toMatch(sentence)
-  expect(describeChainInSpanish(cause!, spanishMissions['paxos']!)[0].sentence).toMatch(/^El nodo B .*, aunque /)
+  expect(inLanguage('es', () => describeChain(cause!, spanishMissions['paxos']!))[0].sentence).toMatch(
+    /^El nodo B .*, aunque /,
+  )
 })
 
 test('a promise that a power failure erased is traced to the promise, not to the later acceptance', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { faults } from '#shared/faults/index.ts'
-import { describeFaultRefusal } from '#shared/describe/refusals.ts'
+import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { Harness } from '../probe.ts'
 import { createHarness } from '../probe.ts'
@@ -217,7 +216,7 @@ describe('faults', () => {
     expect(
       harness
         .factsOfKind('fault-refused')
-        .map(({ reason }) => describeFaultRefusal(reason, faults))
+        .map(({ reason }) => describeFaultRefusal(reason))
         .join(),
     ).toMatch(/^\w.* .*\.$/)
     expect(harness.facts).toHaveLength(1)

@@ -1,0 +1,119 @@
+// Joins the faults, which have no text, with their entries in the catalogue.
+
+import { texts } from '#text/faults'
+import { intParam, toNodeList } from '../faults/common.ts'
+import { faultRegistry } from '../faults/index.ts'
+import type { FaultId, faults } from '../faults/index.ts'
+import { formatText } from '../i18n/message.ts'
+import type { TextMessage } from '../i18n/message.ts'
+import { fail } from '../sim/model/assert.ts'
+import type { Fault, FaultField, FaultParams, FaultPreset } from '../sim/model/fault.ts'
+import type { ActionRefusal, FaultRefusal } from '../sim/model/refusals.ts'
+import { describeRefusal, describeUnknownRefusal } from './refusals.ts'
+
+type Labels<Key extends PropertyKey = string> = { readonly [K in Key]: string }
+interface ValueByFieldType {
+  nodes: readonly string[]
+  node: string
+  integer: number
+  choice: string
+}
+
+/** The arguments that the sentence of fault `F` may use. */
+type SentenceValues<F extends Fault> = { links: string } & {
+  [Name in keyof F['fields']]: ValueByFieldType[F['fields'][Name]['type']]
+} & (F extends { sentenceValues(params: FaultParams): infer Computed } ? Computed : unknown)
+
+/** The catalogue entry that fault `F` needs. */
+interface FaultText<F extends Fault = Fault, Values = SentenceValues<F>> {
+  title: string
+  sentence: TextMessage<Values>
+  fields: Labels<keyof F['fields']>
+  options?: Labels
+  presets: Labels<F['presets'][number]['id']>
+  leaderlessPresets?: Labels
+  compositionHelp: string
+}
+
+/** The codes that the faults' own validation returns. */
+type ValidationCode = NonNullable<ReturnType<Extract<(typeof faults)[FaultId], { validate: unknown }>['validate']>>
+
+/** Looks up a key that may come from a file, and so may be `constructor`. */
+const lookUp = <Value>(table: { readonly [key: string]: Value }, key: string): Value | undefined =>
+  Object.hasOwn(table, key) ? table[key] : undefined
+
+/** A missing entry, label or preset title is a compile error here, and so is an argument that a fault lacks. */
+const textOf = (type: string) =>
+  lookUp<FaultText<Fault, never>>(texts.types satisfies { [Id in FaultId]: FaultText<(typeof faults)[Id]> }, type)
+
+/** Returns the title of a fault type, as shown in the fault palette. */
+export const faultTitle = (type: string): string => textOf(type)?.title ?? type
+
+/** Formats the affected links: `from A and B to C`, or `between A and B` if both ends are the same. */
+function formatLinks(params: FaultParams): string {
+  const from = toNodeList(params['from'])
+  const to = toNodeList(params['to'])
+  return from.join() === to.join() ? texts.links.between({ nodes: from }) : texts.links.directed({ from, to })
+}
+
+/** Describes what a fault does with these parameters, for the class. */
+export function describeFault(type: string, params: FaultParams): string {
+  const fault = lookUp(faultRegistry, type)
+  const text = textOf(type)
+  if (fault === undefined || text === undefined) return texts.unknown({ type })
+  const fieldValues = Object.entries(fault.fields).map(([name, field]) => {
+    if (field.type === 'nodes') return [name, toNodeList(params[name])] as const
+    return [name, field.type === 'integer' ? intParam(params, name) : String(params[name])] as const
+  })
+  const values = { ...Object.fromEntries(fieldValues), links: formatLinks(params), ...fault.sentenceValues?.(params) }
+  // The compiler has matched each sentence with its own fault's values in `textOf`.
+  return formatText(text.sentence, values as never)
+}
+
+/** Formats the refusal of a fault, or an action's refusal that is not specific to a mission. */
+export function describeFaultRefusal(refusal: FaultRefusal | ActionRefusal): string {
+  if (refusal.code !== 'invalid') return describeRefusal(refusal, null)
+  return lookUp(texts.invalid satisfies Labels<ValidationCode>, refusal.why) ?? describeUnknownRefusal(refusal.why)
+}
+
+/** A field of a fault's form. `names` has the display names of a choice's options. */
+export type LabelledField = FaultField & { label: string; names?: Labels }
+/** A preset with its titles in missions with and without a leader. */
+export type LabelledPreset = FaultPreset & { title: string; leaderlessTitle: string }
+
+/** A fault with the text that its form shows. */
+export interface LabelledFault extends Fault {
+  type: string
+  title: string
+  fields: { readonly [name: string]: LabelledField }
+  presets: readonly LabelledPreset[]
+  /** Help text on how the fault combines with others. */
+  compositionHelp: string
+}
+
+function labelField(field: FaultField, label: string, names: Labels = {}): LabelledField {
+  if (field.type === 'integer') return { ...field, label, unit: lookUp(texts.units, field.unit) ?? field.unit }
+  return field.type === 'choice' ? { ...field, label, names } : { ...field, label }
+}
+
+function labelFault(type: string, fault: Fault): LabelledFault {
+  const text = textOf(type) ?? fail(`the fault ${type} has no text`)
+  const fields = Object.fromEntries(
+    Object.entries(fault.fields).map(([name, field]) => [
+      name,
+      labelField(field, text.fields[name] ?? name, text.options),
+    ]),
+  )
+  const presets = fault.presets.map(preset => {
+    const title = text.presets[preset.id] ?? preset.id
+    return { ...preset, title, leaderlessTitle: text.leaderlessPresets?.[preset.id] ?? title }
+  })
+  return { ...fault, type, title: text.title, fields, presets, compositionHelp: text.compositionHelp }
+}
+
+/** Returns all faults with their text, in the order of the fault palette. */
+export const labelFaults = (): { readonly [type: string]: LabelledFault } =>
+  Object.fromEntries(Object.entries(faultRegistry).map(([type, fault]) => [type, labelFault(type, fault)]))
+
+/** The faults for forms and menus. A simulation takes the plain ones, because these have translated units. */
+export const labelledFaults = /* @__PURE__ */ labelFaults()
