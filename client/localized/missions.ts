@@ -4,7 +4,6 @@ import { signal } from '@preact/signals'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionsById } from '#shared/sim/model/missions-by-id.ts'
-import { language } from '../texts/language.ts'
 
 /** The ids of all missions, in registry order. */
 export const missionIds: readonly string[] = Object.keys(missionRegistry)
@@ -13,9 +12,9 @@ const loaded = signal<MissionsById>({})
 const loading = new Map<string, Promise<Mission | null>>()
 
 async function load(id: string): Promise<Mission | null> {
-  const loaders = Object.hasOwn(missionRegistry, id) ? missionRegistry[id] : undefined
-  if (loaders === undefined) return null
-  const mission = await loaders[language]()
+  const entry = Object.hasOwn(missionRegistry, id) ? missionRegistry[id] : undefined
+  if (entry === undefined) return null
+  const mission = await entry.load()
   loaded.value = { ...loaded.value, [id]: mission }
   return mission
 }

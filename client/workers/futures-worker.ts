@@ -28,7 +28,7 @@ const runners = new Map<string, (n: number) => string[]>()
 async function loadMission(id: string): Promise<Mission> {
   const mission = missionRegistry[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
-  return mission.en()
+  return mission.load()
 }
 
 async function getRunner(plan: ForkPlan): Promise<(n: number) => string[]> {

@@ -322,7 +322,7 @@ export class Tour {
     await this.#goToCue(resultCue('cause'))
     // The views search the recordings for the same cause meanwhile.
     this.views.resume()
-    const mission = (await missionRegistry[DEMO_MISSION_ID]?.[language]()) ?? fail('the demo has no mission')
+    const mission = (await missionRegistry[DEMO_MISSION_ID]?.load()) ?? fail('the demo has no mission')
     const recordings = session.record.playing?.clusters.flatMap(
       ({ recordingId }) => store.recordingOf(recordingId) ?? [],
     )

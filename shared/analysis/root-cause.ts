@@ -2,8 +2,8 @@
 // and one wrong move can lead to dozens of violations.
 //
 // The candidates are the wrong moves in the causal past of the violation's witness (Lamport, 1978), except refusals,
-// which cannot make anything unsafe, and those that the mission's `couldCause` rules out. The cause is the first of
-// these that exists:
+// which cannot make anything unsafe, and those that the mission's `couldCause` rules out. Only an unsafe mistake can
+// violate safety. The cause is the first of these that exists:
 //   1. the first candidate that is in the witness or sent one of its messages, or else the first about a request in it;
 //   2. the latest candidate at a node of the witness;
 //   3. the latest candidate;
@@ -53,6 +53,8 @@ const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
 
 const isSentBy = (fact: Fact, move: FactOf<'acted'>): boolean => fact.kind === 'sent' && fact.before.includes(move.n)
 
+type WrongMove = Extract<Blame, { kind: 'wrong-move' }>
+
 interface Traced {
   violation: Violation
   blame: Blame
@@ -96,8 +98,11 @@ export class RootCauseFinder {
     const { actions } = this.#mission.protocol
     const wrongMoves = decisions
       .filter(decision => isWrongMove(decision) && actions[decision.choice]?.refuses !== true)
-      .map(({ fact }) => this.#facts[fact])
-      .filter(fact => fact?.kind === 'acted')
+      .flatMap(({ fact, mistake }): WrongMove[] => {
+        const move = this.#facts[fact]
+        if (move?.kind !== 'acted' || mistake === null) return []
+        return [{ kind: 'wrong-move', node: move.node, atMs: move.atMs, move, mistake }]
+      })
     const lateDecisions = decisions.filter(isLate)
     for (const violation of this.#untraced.splice(0)) {
       const blame = this.#trace(violation, wrongMoves, lateDecisions)
@@ -125,23 +130,24 @@ export class RootCauseFinder {
     return move.n <= fact && (this.#clocks.clockOf(fact)[seat] ?? 0) >= (this.#clocks.clockOf(move.n)[seat] ?? Infinity)
   }
 
-  #trace(violation: Violation, wrongMoves: readonly FactOf<'acted'>[], lateDecisions: readonly NodeDecision[]): Blame {
+  #trace(violation: Violation, wrongMoves: readonly WrongMove[], lateDecisions: readonly NodeDecision[]): Blame {
     if (isExcused(violation)) return { kind: 'assumption' }
     const witness = this.#witnessOf(violation)
     const candidates = wrongMoves
-      .filter(move => this.#mission.scoring.couldCause?.(move, violation, this.#facts) ?? true)
-      .filter(move => witness.some(({ n }) => this.#precedes(move, n)))
-    const move =
-      candidates.find(candidate => witness.some(fact => fact === candidate || isSentBy(fact, candidate))) ??
-      candidates.find(({ request }) => request !== null && witness.some(fact => requestOf(fact) === request)) ??
+      .filter(({ mistake }) => mistake.severity === 'unsafe' || !isUnsafe(violation))
+      .filter(({ move, mistake }) => this.#mission.scoring.couldCause?.(move, violation, this.#facts, mistake) ?? true)
+      .filter(({ move }) => witness.some(({ n }) => this.#precedes(move, n)))
+    const wrongMove =
+      candidates.find(({ move }) => witness.some(fact => fact === move || isSentBy(fact, move))) ??
+      candidates.find(({ move }) => move.request !== null && witness.some(fact => requestOf(fact) === move.request)) ??
       candidates.findLast(({ node }) => witness.some(fact => fact.node === node)) ??
       candidates.at(-1)
-    if (move !== undefined) return { kind: 'wrong-move', node: move.node, atMs: move.atMs, move }
+    if (wrongMove !== undefined) return wrongMove
     const late = lateDecisions.findLast(({ node, atMs }) => node === violation.values['node'] && atMs <= violation.atMs)
     const trigger = this.#facts[late?.fact ?? -1]
-    return late === undefined || trigger === undefined
+    return late === undefined || late.mistake === null || trigger === undefined
       ? { kind: 'unknown' }
-      : { kind: 'late', node: late.node, atMs: late.atMs, trigger }
+      : { kind: 'late', node: late.node, atMs: late.atMs, trigger, mistake: late.mistake }
   }
 
   #toCause(group: readonly Traced[]): RootCause[] {

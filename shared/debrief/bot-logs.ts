@@ -2,6 +2,8 @@
 // example, a node does not announce whom it suspects. In this exercise only, the player can therefore read lines from
 // all peers' bot logs.
 
+import { stateBefore } from '../analysis/decisions/evaluate-decision.ts'
+import { judgeUnprompted } from '../analysis/decisions/judge-move.ts'
 import type { BotLogLine } from '../sim/model/view/screen.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
@@ -39,7 +41,10 @@ export function watchBotLogs(
       const index = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[index]?.runningSinceMs) return
-      const line = mission.debrief.botLog?.(sim.self(index), fact.kind === 'acted' ? fact.action : null) ?? null
+      const self = sim.self(index)
+      const action = fact.kind === 'acted' ? fact.action : null
+      const mistake = action && judgeUnprompted(mission, stateBefore(self, action), action).mistake
+      const line = mission.debrief.botLog?.(self, action, mistake) ?? null
       if (line === null) return
       // Take turns, so that the number of its lines does not give a peer away.
       if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return

@@ -57,5 +57,7 @@ export function createRetryScript(recording: Recording, seat: number, { atMs, de
 
 /** Returns whether an action is a sound answer to the card of a retry. Call it before the action is submitted. */
 export function isRetrySound(mission: Mission, self: Self, { event }: Situation, action: PartialAction): boolean {
-  return mission.protocol.allows(self, event, isWait(action) ? 'nothing' : completeAction(mission, self, action))
+  return (
+    mission.protocol.judge(self, event, isWait(action) ? 'nothing' : completeAction(mission, self, action)) === null
+  )
 }

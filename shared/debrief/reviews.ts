@@ -117,12 +117,12 @@ function omissionOf(mission: Mission, level: Level, self: Self, trigger: Fact): 
   const situations = situationsOf(mission, level, self)
   const situation =
     situations.find(candidate => expected.some(action => offers(candidate, action))) ??
-    situations.find(candidate => !mission.protocol.allows(self, candidate.event, 'nothing'))
+    situations.find(candidate => mission.protocol.judge(self, candidate.event, 'nothing') !== null)
   return { self, action: 'nothing', situation: situation ?? null }
 }
 
 /** A decision that may be reviewed. `fact` is its action or, if the student did not answer, its trigger. */
-interface Candidate extends Pick<Decision, 'atMs' | 'fact' | 'isSound'> {
+interface Candidate extends Pick<Decision, 'atMs' | 'fact' | 'mistake'> {
   choice?: Decision['choice']
   cause?: RootCause
   /** Set if the candidate is no decision, but this violation, for which nobody is at fault. */
@@ -144,17 +144,19 @@ function listCandidates({ level, decisions, ownCauses, brokenAssumption, history
     const { decision } = cause
     if (!('node' in decision)) return []
     const { n } = decision.kind === 'late' ? decision.trigger : decision.move
-    return [{ atMs: decision.atMs, fact: n, isSound: false, cause }]
+    return [{ atMs: decision.atMs, fact: n, mistake: decision.mistake, cause }]
   })
-  const mistakes = decisions.filter(({ isSound, fact }) => !isSound && !causes.some(cause => cause.fact === fact))
+  const mistakes = decisions.filter(
+    ({ mistake, fact }) => mistake !== null && !causes.some(cause => cause.fact === fact),
+  )
   const excused = brokenAssumption
-    ? [{ atMs: brokenAssumption.atMs, fact: brokenAssumption.n, isSound: true, excused: brokenAssumption }]
+    ? [{ atMs: brokenAssumption.atMs, fact: brokenAssumption.n, mistake: null, excused: brokenAssumption }]
     : []
   if (causes.length + mistakes.length > 0) return [...causes, ...mistakes, ...excused]
   // At L3 the metrics say whether a setting was good.
   if (level === 'L3') return []
   if (excused.length > 0) return excused
-  return [...decisions, ...history.waits.map(({ n, atMs }) => ({ atMs, fact: n, isSound: true }))]
+  return [...decisions, ...history.waits.map(({ n, atMs }) => ({ atMs, fact: n, mistake: null }))]
 }
 
 /** Returns the local number of the request that a choice was about, if any. */
@@ -197,28 +199,29 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
   let highestCost = 0
 
   /** Returns null for a decision that is no good example, such as one that only the grace period made sound. */
-  function rankOf({ isSound, cause }: Candidate, choice: Choice, { world }: Simulation): Review['rank'] | null {
+  function rankOf({ mistake, cause }: Candidate, choice: Choice, { world }: Simulation): Review['rank'] | null {
     if (cause !== undefined) return rankOfCause(cause)
-    if (!isSound) {
+    if (mistake !== null) {
       const request = world.nodes[seat]?.requestIds[requestOf(choice) ?? -1]
       const hasLostClient = request !== undefined && history.lostRequests.has(request)
       if (choice.action === 'nothing') return hasLostClient ? 'delay-lost-client' : 'delay'
       return hasLostClient ? 'lost-client' : 'unsound'
     }
     const { self, situation, action } = choice
-    if (situation === null || !protocol.allows(self, situation.event, action)) return null
+    if (situation === null || protocol.judge(self, situation.event, action) !== null) return null
     const kind = action === 'nothing' || protocol.actions[action.kind]?.refuses === true ? 'restraint' : 'move'
     return world.faults.length > 0 && situation.options.length > 1 ? `${kind}-during-fault` : kind
   }
 
   function consider(candidate: Candidate, choice: Choice, sim: Simulation): void {
     pending.delete(candidate)
-    const { isSound, cause } = candidate
+    const { mistake, cause } = candidate
     const rank = rankOf(candidate, choice, sim)
-    const key = isSound ? 'sound' : lessonKeyOf(choice)
+    const key = mistake === null ? 'sound' : lessonKeyOf(choice)
     const rival = best.get(key)
     if (rank === null) return
-    const cost = isSound ? mission.play.costOf?.({ ...choice, isSound, violation: null, truth: groundTruthOf(sim) }) : 0
+    const cost =
+      mistake === null ? mission.play.costOf?.({ ...choice, mistake, violation: null, truth: groundTruthOf(sim) }) : 0
     const isCostliest = cost !== undefined && cost > highestCost
     if (isCostliest) highestCost = cost
     else if (rival !== undefined && RANKS.indexOf(rival.rank) <= RANKS.indexOf(rank)) return
@@ -227,7 +230,7 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
       return void best.set(key, { ...rival, rank, decision: { ...rival.decision, violation: cause.effect } })
     const decision = {
       ...cloneJson(choice),
-      isSound,
+      mistake,
       violation: cause?.effect ?? null,
       truth: snapshotGroundTruth(sim),
     }
@@ -239,15 +242,15 @@ export function watchReviews(mission: Mission, evaluation: SeatEvaluation): Revi
     const truth = snapshotGroundTruth(sim)
     const own = truth.nodes[seat]
     if (own === undefined || own.state === 'crashed') return
-    const decision = { self: own.self, situation: null, action: 'nothing', isSound: true, violation, truth } as const
+    const decision = { self: own.self, situation: null, action: 'nothing', mistake: null, violation, truth } as const
     best.set('excused', { atMs: violation.atMs, rank: 'broken-assumption', decision })
   }
 
   /** Returns the strongest rank that a candidate may get once its state is known. */
-  function bestRankOf({ isSound, choice, cause, excused }: Candidate): Review['rank'] {
+  function bestRankOf({ mistake, choice, cause, excused }: Candidate): Review['rank'] {
     if (excused !== undefined) return 'broken-assumption'
     if (cause !== undefined) return rankOfCause(cause)
-    if (isSound) return mission.play.costOf === undefined ? 'restraint-during-fault' : 'costly'
+    if (mistake === null) return mission.play.costOf === undefined ? 'restraint-during-fault' : 'costly'
     if (history.lostRequests.size === 0) return choice === 'nothing' ? 'delay' : 'unsound'
     return choice === 'nothing' ? 'delay-lost-client' : 'lost-client'
   }

@@ -8,6 +8,7 @@ import type { FaultParams } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { describeFault, describeFaultRefusal, faultTitle } from './faults.ts'
 import { assumptionName } from './invariant-name.ts'
+import { DELAY } from '../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { RootCause } from '../sim/model/results.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
@@ -159,6 +160,8 @@ export function describeChain({ decision, fault, effect }: Omit<RootCause, 'viol
   const stepAt = ({ atMs, n }: Fact, sentence: string): ChainStep => ({ atMs, fact: n, sentence })
   const missingStep = (sentence: string): ChainStep => ({ atMs: null, fact: null, sentence })
   const describeDecision = (): ChainStep => {
+    if (decision.kind === 'late' && decision.mistake.code !== DELAY.code)
+      return stepAt(decision.trigger, mission.view.describeMistake(decision.node, decision.mistake).sentence)
     if (decision.kind === 'late' && isWaitFact(decision.trigger))
       return stepAt(decision.trigger, t.decidesToWait(decision))
     if (decision.kind === 'late')
@@ -172,8 +175,7 @@ export function describeChain({ decision, fault, effect }: Omit<RootCause, 'viol
         code === undefined ? t.chain.unknown : t.chain.assumption({ name: assumptionName(mission, code) }),
       )
     }
-    const { move } = decision
-    return stepAt(move, mission.view.describeWrongMove?.(move) ?? describeFact(move, mission, effect))
+    return stepAt(decision.move, mission.view.describeMistake(decision.node, decision.mistake).sentence)
   }
   const step = describeDecision()
   // A bare "A" at the start of a sentence reads as an article.

@@ -15,7 +15,7 @@ export function resolveText(
 ): string {
   if (typeof text === 'string') return text
   const durations = timings(level)
-  return text(name => formatSecondsWithUnit(durations[name] ?? fail(`${id} has no duration named ${name}`)))
+  return text(Object.assign((name: string) => formatSecondsWithUnit(durations[name] ?? fail(id)), durations) as never)
 }
 
 /** Returns the rules of a mission's rule card, with their durations filled in for a help level. */

@@ -8,7 +8,7 @@ import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
 /** All missions in English, loaded eagerly, in the order of the registry. */
 export const missions: MissionsById = Object.fromEntries(
-  await Promise.all(Object.entries(missionRegistry).map(async ([id, mission]) => [id, await mission.en()])),
+  await Promise.all(Object.entries(missionRegistry).map(async ([id, mission]) => [id, await mission.load()])),
 )
 
 /** Returns the mission that a validated header or setup names. Throws if the mission is unknown. */

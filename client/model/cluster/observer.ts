@@ -91,7 +91,7 @@ const POWER_BY_FACT_KIND: { readonly [kind: string]: Power } = {
   paused: 'paused',
   resumed: 'ok',
 }
-const EMPTY_BADGE: NodeBadge = { fill: 'empty', isLeader: false, label: '', summary: '' }
+const EMPTY_BADGE: NodeBadge = { fill: 'empty', isLeader: false, label: '', summary: null }
 
 /**
  * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
@@ -168,8 +168,10 @@ export function createClusterObserver(
     }
     const workMs = faultTracker.workMs(id, nowMs)
     return workMs === 0
-      ? badge.summary
-      : [badge.summary, texts.stage.slow(workMs / 1_000)].filter(part => part !== '').join(', ')
+      ? mission.view.describeBadge(badge.summary)
+      : [mission.view.describeBadge(badge.summary), texts.stage.slow(workMs / 1_000)]
+          .filter(part => part !== '')
+          .join(', ')
   }
 
   const nodesAt = (nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageNode[] =>

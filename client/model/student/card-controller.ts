@@ -2,6 +2,7 @@
 // the student chooses to wait, so that nothing changes under their finger. Everything here uses only what the node
 // knows. Times are in ms on the page's clock, unless they are the node's `ClockMs`.
 
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { signal } from '@preact/signals'
 import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
@@ -166,10 +167,11 @@ export function createDecisionCardController({
       : options
   }
 
-  function warningFor(action: PartialAction): string | null {
+  function warningOf(action: PartialAction): string | null {
     if (seat === null || seat.level === 'L0') return null
     const { mission, self } = seat
-    return mission.protocol.actions[action.kind]?.warning?.(self, completeAction(mission, self, action)) ?? null
+    const option = current?.options.find(one => actionsOf([one]).some(offered => includesFields(action, offered)))
+    return option?.warning ?? warningFor(mission, self, completeAction(mission, self, action), option && current?.event)
   }
 
   function stateOf(option: DecisionOption): OptionView['state'] {
@@ -188,7 +190,7 @@ export function createDecisionCardController({
   }
 
   function feedback(): DecisionCardView['feedback'] {
-    const warning = warned === null ? null : warningFor(warned.action)
+    const warning = warned === null ? null : warningOf(warned.action)
     if (warning !== null) return { kind: 'alert', text: warning }
     if (refusal !== null && now() - refusal.atMs < REFUSAL_MS) return { kind: 'alert', text: refusal.text }
     const press = pressWithin(FEEDBACK_MS)
@@ -248,7 +250,7 @@ export function createDecisionCardController({
       refusal = { text: describeRefusal(reason, mission), atMs: now() }
       return onActivity()
     }
-    if (warningFor(action) === null) return send(action, label, rootId)
+    if (warningOf(action) === null) return send(action, label, rootId)
     if (warned === null || JSON.stringify(warned.action) !== JSON.stringify(action)) {
       warned = { action, atMs: now() }
       return onActivity()
@@ -308,7 +310,7 @@ export function createDecisionCardController({
       waitIds = waitIds.filter(id => openIds.includes(id))
       if (lastPress !== null && lastPress.action.kind !== WAIT_KIND && isQueued(lastPress.action))
         lastPress.pendingAtMs = now()
-      if (warned !== null && (now() - warned.atMs > CONFIRM_MS_MAX || warningFor(warned.action) === null)) warned = null
+      if (warned !== null && (now() - warned.atMs > CONFIRM_MS_MAX || warningOf(warned.action) === null)) warned = null
       const lingering = lingeringCard()
       if (lingering === null) show(chooseSituation(), isDeciding)
       const situation = lingering?.situation ?? current

@@ -35,7 +35,8 @@ export const NO_PROGRESS: LessonProgress = { undoneIds: [], frameIndex: null }
 function stepsOf(mission: Mission, { self }: ScriptedNode, { event, options }: Situation, id: string): ScriptStep[] {
   const actions = actionsOf(options.filter(option => option.id === id))
   const act =
-    actions.find(action => mission.protocol.allows(self, event, completeAction(mission, self, action))) ?? actions[0]
+    actions.find(action => mission.protocol.judge(self, event, completeAction(mission, self, action)) === null) ??
+    actions[0]
   return act === undefined ? [] : [{ act }]
 }
 

@@ -30,7 +30,7 @@ export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
   ]
   for (const event of events) {
     const match = pendingRules(mission, level, self, event).find(
-      ([, rule]) => rule.category === 'routine' || !mission.protocol.allows(self, event, 'nothing'),
+      ([, rule]) => rule.category === 'routine' || mission.protocol.judge(self, event, 'nothing') !== null,
     )
     if (match === undefined) continue
     backlog.rule ??= match[0]

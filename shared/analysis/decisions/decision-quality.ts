@@ -1,5 +1,5 @@
 // Measures decision quality: the share of a student's decisions that a correct node with the same knowledge could have
-// made, regardless of the outcome. The mission's `allows` defines which those are, and they are called sound. An event
+// made, regardless of the outcome. The mission's `judge` defines which those are, and they are called sound. An event
 // is an offer (a chance to decide) if a rule that is not automated at this help level would act on it, and some
 // response would be wrong. The decision is the student's first action on it. After ten seconds of the node's running
 // time, if a rule would still act, the decision is to do nothing.
@@ -181,7 +181,7 @@ function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: 
   for (const offer of due) {
     const self = { ...node.self, clockMs: clockMs() - overdueMs(offer) }
     const decision = evaluateInaction(mission, node, self, offer, nowMs - overdueMs(offer))
-    if (decision?.isSound !== false || seat.waits.covers(offer)) continue
+    if (decision === null || decision.mistake === null || seat.waits.covers(offer)) continue
     seat.decisions.push(decision)
     seat.late.add(offer)
   }
@@ -256,14 +256,15 @@ function evaluateWithGrace(
   offer: DecisionOffer | undefined,
 ): Decision | null {
   const decision = evaluateAction(mission, node, fact, offer)
-  if (decision === null || decision.isSound) return decision
+  if (decision === null || decision.mistake === null) return decision
   const { message, request } = fact.action
   const wasSound = seat.recentStates
     .before(fact.atMs, node.self)
     .filter(({ inbox }) => message === undefined || inbox.some(({ n }) => n === message))
     .filter(({ requests }) => request === undefined || requests.some(({ n }) => n === request))
-    .some(self => evaluateAction(mission, { ...node, self }, fact, offer && { ...offer, isDecision: true })?.isSound)
-  return { ...decision, isSound: wasSound }
+    .map(self => evaluateAction(mission, { ...node, self }, fact, offer && { ...offer, isDecision: true }))
+    .some(earlier => earlier?.mistake === null)
+  return wasSound ? { ...decision, mistake: null } : decision
 }
 
 /** A delayed action was queued behind messages that the student could not see, so it is not held against them. */
@@ -290,13 +291,13 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
   const offer = matchAction(mission, seat, node, fact)
   const decision = evaluateWithGrace(mission, seat, node, fact, offer)
   if (decision === null) return
-  const { about, choice, isSound, atMs } = decision
+  const { about, choice, mistake, atMs } = decision
   // A slider passes through wrong values on its way, so only the last of quick successive changes is evaluated.
   if (about === 'start' && hasIntegerField(mission, choice))
     seat.decisions = seat.decisions.filter(
       other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECISION_TIMEOUT_MS,
     )
-  if (!isSound) {
+  if (mistake !== null) {
     if (wasDelayed(seat, atMs)) seat.delayedMistakes.push({ ...decision, node: fact.node })
     else seat.decisions.push(decision)
     // Repeating a sound action is taken for a double click. Each repetition of a wrong one can do more harm.
@@ -315,7 +316,7 @@ function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: 
 function findBotMistake(mission: Mission, node: NodeWorld, fact: FactOf<'acted'>): NodeDecision[] {
   const replacedRules = mission.protocol.misconceptions[node.misconception ?? '']?.replaces ?? {}
   const decision = (fact.rule ?? '') in replacedRules ? evaluateAction(mission, node, fact, undefined) : null
-  return decision?.isSound === false ? [{ ...decision, node: fact.node }] : []
+  return decision?.mistake ? [{ ...decision, node: fact.node }] : []
 }
 
 /**
@@ -402,13 +403,13 @@ export function* computeDecisionQualityInSteps(
 }
 
 /** Returns whether a decision is to do nothing when something had to be done. */
-export const isLate = ({ choice, isSound }: Decision): boolean => !isSound && choice === 'nothing'
+export const isLate = ({ choice, mistake }: Decision): boolean => mistake !== null && choice === 'nothing'
 
 /** Returns whether a decision is an action that a correct node could not have taken. */
-export const isWrongMove = ({ choice, isSound }: Decision): boolean => !isSound && choice !== 'nothing'
+export const isWrongMove = ({ choice, mistake }: Decision): boolean => mistake !== null && choice !== 'nothing'
 
 export const countMoves = (decisions: readonly Decision[]): MoveCounts => ({
-  right: decisions.filter(({ isSound }) => isSound).length,
+  right: decisions.filter(({ mistake }) => mistake === null).length,
   wrong: decisions.filter(isWrongMove).length,
   late: decisions.filter(isLate).length,
 })
@@ -423,7 +424,7 @@ export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
 /** Returns a seat's counts and its first few unsound decisions. */
 export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySummary => ({
   moves: countMoves(decisions),
-  mistakes: decisions.filter(other => !other.isSound).slice(0, MISTAKES_LISTED_MAX),
+  mistakes: decisions.filter(other => other.mistake !== null).slice(0, MISTAKES_LISTED_MAX),
 })
 
 /** Returns the summary so far for one seat, or null if no student has played it. */

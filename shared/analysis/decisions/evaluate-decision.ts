@@ -1,13 +1,14 @@
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, InboxMessage, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
-import { candidateEventsFor } from './offers.ts'
+import { judgeUnprompted } from './judge-move.ts'
 import type { DecisionOffer } from './offers.ts'
 import { pendingActions, pendingRules } from './pending-rules.ts'
 
-/** A student's decision, evaluated with the mission's `allows` against what the node knew at the time. */
+/** A student's decision, evaluated with the mission's `judge` against what the node knew at the time. */
 export interface Decision {
   /**
    * When it was made, and the fact of the action or wait or, if the student did not respond, of the triggering event.
@@ -18,7 +19,8 @@ export interface Decision {
   about: Trigger
   /** The kind of the action, or `nothing` for a wait or no response. */
   choice: string
-  isSound: boolean
+  /** Null if the decision was sound. */
+  mistake: Mistake | null
   /** Ids of the rules that would have acted. */
   applicableRules: readonly string[]
 }
@@ -34,7 +36,7 @@ export function evaluateInaction(
   { event, fact, trigger, applicableRules, ruleActions, isDecision }: DecisionOffer,
   atMs: SimMs,
 ): Decision | null {
-  const isSound = mission.protocol.allows(self, event, 'nothing')
+  const mistake = mission.protocol.judge(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
   const isPostponed = event.on === 'timer' && (mission.protocol.timers(self)[event.name] ?? Infinity) > self.clockMs
   const isStillPending = pendingActions(mission, level, self, event).some(
@@ -42,8 +44,8 @@ export function evaluateInaction(
       (request !== undefined || !isPostponed) &&
       ruleActions.some(expected => expected.kind === kind && expected.request === request),
   )
-  if ((!isDecision && isSound) || !isStillPending) return null
-  return { atMs, fact, about: trigger, choice: 'nothing', isSound, applicableRules }
+  if ((!isDecision && mistake === null) || !isStillPending) return null
+  return { atMs, fact, about: trigger, choice: 'nothing', mistake, applicableRules }
 }
 
 const unanswered = (message: InboxMessage, action: FactOf<'acted'>['action']): InboxMessage =>
@@ -70,29 +72,24 @@ export function evaluateAction(
   offer: DecisionOffer | undefined,
 ): Decision | null {
   const self = stateBefore(node.self, action)
-  const isAllowed = (event: NodeEvent): boolean => mission.protocol.allows(self, event, action)
-  const toDecision = (about: Trigger, isSound: boolean, applicableRules: readonly string[]): Decision => ({
+  const toDecision = (about: Trigger, mistake: Mistake | null, applicableRules: readonly string[]): Decision => ({
     atMs,
     fact: n,
     about,
     choice: action.kind,
-    isSound,
+    mistake,
     applicableRules,
   })
   if (offer !== undefined) {
     const { event, trigger, applicableRules, isDecision } = offer
-    const isSound = isAllowed(eventBefore(event, action))
-    return isDecision || !isSound ? toDecision(trigger, isSound, applicableRules) : null
+    const mistake = mission.protocol.judge(self, eventBefore(event, action), action)
+    return isDecision || mistake !== null ? toDecision(trigger, mistake, applicableRules) : null
   }
-  const events = candidateEventsFor(mission, self, action)
-  const allowed = events.find(isAllowed)
-  const event = allowed ?? events[0]
+  const { event, mistake } = judgeUnprompted(mission, self, action)
   if (event !== undefined) {
     const applicableRules = pendingRules(mission, node.level, self, event).map(([id]) => id)
-    return toDecision(triggerOf(event), allowed !== undefined, applicableRules)
+    return toDecision(triggerOf(event), mistake, applicableRules)
   }
   // An action without a rule, such as setting a parameter, has no triggering event.
-  return mission.protocol.rules[action.kind] === undefined
-    ? toDecision('start', isAllowed({ on: 'start', restarted: false }), [])
-    : null
+  return mission.protocol.rules[action.kind] === undefined ? toDecision('start', mistake, []) : null
 }

@@ -98,12 +98,12 @@ function availableActions(mission: Mission, self: Self, event: NodeEvent): Actio
 
 /** Returns true if some response to the event would be wrong, including doing nothing until the deadline. */
 function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, ruleActions: readonly Action[]): boolean {
-  const isWrong = (action: Action): boolean => !mission.protocol.allows(self, event, action)
+  const isWrong = (action: Action): boolean => mission.protocol.judge(self, event, action) !== null
   const later = { ...self, clockMs: self.clockMs + DECISION_TIMEOUT_MS }
   return (
     ruleActions.some(isWrong) ||
     availableActions(mission, self, event).some(isWrong) ||
-    !mission.protocol.allows(later, event, 'nothing')
+    mission.protocol.judge(later, event, 'nothing') !== null
   )
 }
 
@@ -165,25 +165,4 @@ export function findAnsweredOffer(
       key === offerKey && (buttons.includes(action.kind) || ruleActions.some(({ kind }) => kind === action.kind)),
   )
   return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', message } }
-}
-
-/**
- * Returns the events that an unprompted action may respond to: the message or request that it names, or else the latest
- * event for each trigger of its rule.
- */
-export function candidateEventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
-  const message = self.inbox.find(({ n }) => n === action.message)
-  const request = self.requests.find(({ n }) => n === action.request)
-  if (message !== undefined) return [{ on: 'message', message }]
-  if (request !== undefined) return [{ on: 'request', request }]
-  const timers = mission.protocol.timers(self)
-  return (mission.protocol.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
-    const [on, name = ''] = trigger.split(' ')
-    if (on === 'timer') {
-      const dueMs = timers[name]
-      return dueMs === undefined ? [] : [{ on: 'timer', name, dueMs: dueMs ?? self.clockMs }]
-    }
-    const latest = on === 'message' ? self.inbox.findLast(({ body }) => body.kind === name) : undefined
-    return latest === undefined ? [] : [{ on: 'message', message: latest }]
-  })
 }

@@ -42,11 +42,11 @@ const answersAny = (actions: readonly PartialAction[], offer: DecisionOffer): bo
   actions.some(action => answersOffer(action, offer))
 
 /** Returns whether a decision is to wait when that was right. */
-export const isSoundWait = ({ choice, isSound }: Decision): boolean => isSound && choice === 'nothing'
+export const isSoundWait = ({ choice, mistake }: Decision): boolean => mistake === null && choice === 'nothing'
 
 /** Removes the sound waits that exceed the number of right actions. */
 export function withoutExcessWaits(decisions: readonly Decision[]): Decision[] {
-  let allowance = decisions.filter(decision => decision.isSound && !isSoundWait(decision)).length
+  let allowance = decisions.filter(decision => decision.mistake === null && !isSoundWait(decision)).length
   return decisions.filter(decision => !isSoundWait(decision) || allowance-- > 0)
 }
 
@@ -72,10 +72,11 @@ export class Waits {
     const revisionId = `${idOf(situation)} ${situation.revision}`
     if (this.#evaluatedRevisions.has(revisionId)) return null
     this.#evaluatedRevisions.add(revisionId)
-    const isSound = matches.some(match => this.#mission.protocol.allows(match.self, match.situation.event, 'nothing'))
-    const isCounted = isSound ? this.#credit(situation) : this.#recordLate(situation, context)
+    const verdicts = matches.map(match => this.#mission.protocol.judge(match.self, match.situation.event, 'nothing'))
+    const [mistake = null] = verdicts.includes(null) ? [] : verdicts
+    const isCounted = mistake === null ? this.#credit(situation) : this.#recordLate(situation, context)
     if (!isCounted) return null
-    return { atMs, fact: n, about: triggerOf(situation.event), choice: 'nothing', isSound, applicableRules: [] }
+    return { atMs, fact: n, about: triggerOf(situation.event), choice: 'nothing', mistake, applicableRules: [] }
   }
 
   /** Returns whether a wait has been counted as the late decision about this offer. */

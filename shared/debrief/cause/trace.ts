@@ -46,6 +46,7 @@ export function traceCause(
     node: decision.node,
     decision: decision.kind === 'late' ? decision.trigger : decision.move,
     isLate: decision.kind === 'late',
+    mistake: decision.mistake,
     fault,
     violation: effect,
     witness: effect.because.toSorted((a, b) => a - b).flatMap(n => facts[n] ?? []),

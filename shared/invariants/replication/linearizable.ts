@@ -130,25 +130,22 @@ export function linearizable<S extends MissionTypes>(
       unreachable: onCallFact,
     },
     coverage: linearizabilityCoverage(spec, model),
-    sentence(values) {
-      const {
-        object,
-        model: type,
-        shape,
-        operations,
-        from,
-      } = values as unknown as {
-        object: string
-        model: string
-        shape: string
-        operations: readonly Operation[]
-        from: readonly Json[]
-      }
-      if (shape === TOO_FAR)
-        return `${capitalize(describeOperation(operations[0] as Operation, naming))}. No order of the operations on ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
-      return explainViolation(type, { operations, from, before: realTimeOrder }, naming).sentence
-    },
+    sentence: values => explainNonLinearizable(values as unknown as NonLinearizable),
   }
+}
+
+/** The values of a violation: its witness, and the name of the anomaly as `shape`. */
+export interface NonLinearizable extends SmallWitness {
+  object: string
+  model: string
+  shape: string
+}
+
+/** Returns the checker's detailed reason for a violation. Like the command line, it exists only in English. */
+export function explainNonLinearizable({ object, model, shape, operations, from }: NonLinearizable): string {
+  if (shape === TOO_FAR)
+    return `${capitalize(describeOperation(operations[0] as Operation, naming))}. No order of the operations on ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
+  return explainViolation(model, { operations, from, before: realTimeOrder }, naming).sentence
 }
 
 type ViolationTest = (subset: readonly Operation[], from: readonly Json[]) => boolean | 'unknown'

@@ -3,7 +3,7 @@
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo, onceLeaderExists } from '../kit/defaults.ts'
-import { defineMission } from '../kit/define-mission.ts'
+import { defineMission } from '../kit/legacy-mission.ts'
 import { english } from './en.ts'
 import type { ElectionText } from './en.ts'
 import { invariants } from './invariants.ts'

@@ -1,7 +1,9 @@
 // Assembles a mission from its parts and the text of one language. The parts contain no sentences, so a run, its facts
 // and its recording are the same in every language. See docs/contributors/writing-a-mission.md.
 
-import type { Translation } from '../../i18n/catalogue.ts'
+import type { KitText } from '#text/missions/kit'
+import { formatText } from '../../i18n/message.ts'
+import type { TextMessage, TextTable } from '../../i18n/message.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Field } from '../../sim/model/fields.ts'
@@ -17,43 +19,64 @@ import type {
   Scoring,
   MissionSetup,
 } from '../../sim/model/mission.ts'
-import type { InboxMessage, Level, MissionTypes, PendingRequest, Self } from '../../sim/model/types.ts'
+import type { Mistake } from '../../sim/model/mistake.ts'
+import type {
+  InboxMessage,
+  Level,
+  MissionTypes,
+  NodeEvent,
+  PendingRequest,
+  Self,
+  TimingsOf,
+} from '../../sim/model/types.ts'
 import type { Lesson, TimedText } from '../../sim/model/view/screen.ts'
 import type { MetricDefinition } from './checks.ts'
 import { DEFAULT_LATENCY, defaultSpeed } from './defaults.ts'
+import { createMistakeDescriber, withMistakeText } from './mistakes.ts'
+import type { MistakeTable, PlayDefinition } from './mistakes.ts'
 import { isMessage, messageOf, requestOf } from './protocol.ts'
 import type { ActionDefinition, ActionDefinitions, MisconceptionDefinition, RuleDefinition } from './protocol.ts'
 import type { ActionButton, ActionButtons, FieldText } from './view.ts'
 
 type ById<T> = { readonly [id: string]: T }
 
-/** The text that every mission has. The tables use the ids of the rules, misconceptions, invariants and metrics. */
-export interface MissionText<S extends MissionTypes> {
+/** An invariant's text. The arguments of `sentence` are the values that the invariant reports with a violation. */
+export interface InvariantEntry extends Omit<InvariantText, 'sentence'> {
+  sentence: TextMessage<never>
+}
+
+/** The parts of a lesson that join its text with times, faults and facts. */
+export type LessonPlan = Pick<Lesson, 'runbook' | 'questions'>
+
+/** What every mission's catalogue has. The tables use the ids of the rules, misconceptions and metrics. */
+interface MissionText<S extends MissionTypes, M extends Mistake> {
   title: string
-  lesson: Lesson
-  refusals: MissionRefusalFormatters<S['refusal']>
-  rules: ById<TimedText>
+  lesson: Omit<Lesson<TimingsOf<S>>, keyof LessonPlan | 'glossary'> & {
+    glossary: ById<{ term: string; definition: string }>
+  }
+  refusals: TextTable<S['refusal'], 'code'>
+  mistakes: MistakeTable<M>
+  /** The summaries of a node's badge, by code. */
+  badges: ById<TextMessage<never>>
+  rules: ById<TimedText<TimingsOf<S>>>
   /** Each misconception, phrased as a student who holds it would state it. */
   misconceptions: ById<string>
   /** One or two words for each kind of message. */
   messageLabels: { readonly [K in S['message']['kind']]: string }
   /** The labels of the kinds that mean something else when they are hollow. */
   hollowMessageLabels?: ById<string>
-  invariants: ById<InvariantText>
   /** `Scoring` documents it. */
   assumptions?: ById<string>
   /** The title of each metric. */
   metrics: ById<string>
 }
 
-/** The type of a mission's text in any language, derived from its English text `T`. */
-export type TranslatedText<T> = Omit<Translation<T>, 'lesson'> & { readonly lesson: Lesson }
-
 /** A mission's algorithm, without text. The rules of each help level follow from the rules' categories. */
-export interface ProtocolDefinition<S extends MissionTypes> extends Omit<
+export interface ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mistake> extends Omit<
   Protocol<S>,
-  'messages' | 'actions' | 'refusals' | 'rules' | 'levels' | 'misconceptions'
+  'messages' | 'actions' | 'refusals' | 'rules' | 'levels' | 'misconceptions' | 'judge'
 > {
+  judge(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): M | null
   messages: { readonly [K in S['message']['kind']]: MessageDefinition<Extract<S['message'], { kind: K }>> }
   actions: ActionDefinitions<S>
   rules: ById<RuleDefinition<S>>
@@ -63,19 +86,22 @@ export interface ProtocolDefinition<S extends MissionTypes> extends Omit<
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Omit<
   MissionView<S>,
-  'describeFact' | 'describeWrongMove'
+  'describeFact' | 'describeMistake' | 'describeBadge'
 > {
-  describeWrongMove?(move: FactOf<'acted', S>): string | null
+  /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
+  invariants: ById<InvariantEntry>
   describeFact?(fact: Fact<S>, violation?: FactOf<'violated'>): string | null
 }
 
 /** The parts of a mission. `Mission` documents the members. */
-export interface MissionDefinition<S extends MissionTypes> extends Pick<
+interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends Pick<
   Mission<S>,
-  'id' | 'version' | 'workload' | 'faults' | 'play' | 'debrief'
+  'id' | 'version' | 'workload' | 'faults' | 'debrief'
 > {
+  lesson: LessonPlan
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
-  protocol: ProtocolDefinition<S>
+  protocol: ProtocolDefinition<S, M>
+  play: PlayDefinition<S, M>
   scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions'> & {
     invariants: ById<InvariantCheck>
     metrics: ById<MetricDefinition>
@@ -84,16 +110,28 @@ export interface MissionDefinition<S extends MissionTypes> extends Pick<
   view: ViewDefinition<S>
 }
 
-/** Returns the mission in the language of `text`. Throws if an entry of `text` or a field's label is missing. */
-export function defineMission<S extends MissionTypes>(
-  text: MissionText<S>,
-  { setup, protocol, scoring, buttons, ...parts }: MissionDefinition<S>,
+/**
+ * Returns the mission in the language of its catalogue `text`. `kit` is the text that all missions share. Throws if an
+ * entry of `text` or a field's label is missing.
+ */
+export function defineMission<S extends MissionTypes, M extends Mistake>(
+  text: MissionText<S, M>,
+  kit: KitText,
+  { setup, protocol, scoring, buttons, lesson, play, view: { invariants, ...view }, ...parts }: MissionDefinition<S, M>,
 ): Mission<S> {
+  const describeMistake = createMistakeDescriber(text.mistakes, kit)
+  const glossary = Object.values(text.lesson.glossary).map(({ term, definition }) => [term, definition])
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
     ...parts,
     title: text.title,
-    lesson: text.lesson,
+    lesson: { ...text.lesson, ...lesson, glossary: Object.fromEntries(glossary) },
+    view: {
+      ...view,
+      describeMistake,
+      describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
+    },
+    play: withMistakeText<S>(play, describeMistake, kit),
     setup: { speed: defaultSpeed, latency: DEFAULT_LATENCY, ...setup },
     protocol: {
       ...protocol,
@@ -103,7 +141,9 @@ export function defineMission<S extends MissionTypes>(
         hollowLabel: text.hollowMessageLabels?.[kind],
       })) as Protocol<S>['messages'],
       actions: createActions(protocol.actions, buttons),
-      refusals: text.refusals,
+      refusals: mapValues<TextMessage<never>, unknown>(text.refusals, toFormatter) as MissionRefusalFormatters<
+        S['refusal']
+      >,
       rules: mapValues(protocol.rules, (rule, id) => ({ ...rule, sentence: textOf(text.rules, id) })),
       levels: rulesByLevel(protocol.rules),
       misconceptions: mapValues(protocol.misconceptions, (misconception, id) => {
@@ -118,13 +158,19 @@ export function defineMission<S extends MissionTypes>(
       ...scoring,
       assumptions: text.assumptions ?? {},
       invariants: mapValues(scoring.invariants, (check, id) => {
-        const { name, statement, prevention, sentence } = textOf(text.invariants, id)
-        return { ...check, name, statement, prevention, sentence }
+        const { name, statement, prevention, sentence } = textOf(invariants, id)
+        return { ...check, name, statement, prevention, sentence: toFormatter(sentence) }
       }),
       metrics: mapValues(scoring.metrics, (metric, id) => ({ ...metric, title: textOf(text.metrics, id) })),
     },
   }
 }
+
+/** The engine holds a mission's values as plain JSON, without the types that its messages expect. */
+const toFormatter =
+  (message: TextMessage<never>) =>
+  (values: object): string =>
+    formatText(message, values as never)
 
 const mapValues = <T, R>(table: ById<T>, map: (value: T, key: string) => R): ById<R> =>
   Object.fromEntries(Object.entries(table).map(([key, value]) => [key, map(value, key)]))
@@ -147,7 +193,7 @@ function createActions<S extends MissionTypes>(
   // Both tables have one entry per kind, and each entry receives only actions of its kind. The compiler cannot follow
   // that through a loop.
   const definitions = actions as ById<ActionDefinition<MissionTypes, never>>
-  return mapValues(buttons as ById<ActionButton<MissionTypes, never>>, (button, kind) =>
+  return mapValues(buttons as object as ById<ActionButton<MissionTypes, never>>, (button, kind) =>
     createAction(kind, definitions[kind] ?? fail(`there is no action "${kind}"`), button),
   ) as unknown as Protocol<S>['actions']
 }
@@ -155,7 +201,7 @@ function createActions<S extends MissionTypes>(
 function createAction(
   kind: string,
   { fields = {}, refusal, extraFactFields, perform, ...action }: ActionDefinition<MissionTypes, never>,
-  { label, fields: fieldText, isOffered, autofill, warning, ...button }: ActionButton<MissionTypes, never>,
+  { label, fields: fieldText, isOffered, autofill, ...button }: ActionButton<MissionTypes, never>,
 ): ActionSpec<MissionTypes, AnyAction> {
   const messageKinds = fields['message']?.type === 'message' ? fields['message'].kinds : null
   const takesRequest = 'request' in fields
@@ -174,7 +220,6 @@ function createAction(
       respondsTo(subject) &&
       (isOffered?.(self, subject as never) ?? (messageKinds === null || (isMessage(subject) && !subject.handled))),
     ...(autofill && { autofill: (self, subject) => (respondsTo(subject) ? autofill(self, subject as never) : {}) }),
-    ...(warning && { warning: (self, raw) => warning(self, resolve(self, raw)) }),
     ...(refusal && { refusal: (self, raw) => refusal(self, resolve(self, raw)) }),
     ...(extraFactFields && {
       extraFactFields: (self, raw, decidedAtMs = self.clockMs) =>

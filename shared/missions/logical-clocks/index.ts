@@ -3,7 +3,7 @@
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/define-mission.ts'
+import { defineMission } from '../kit/legacy-mission.ts'
 import { english } from './en.ts'
 import type { LogicalClocksText } from './en.ts'
 import { couldCause, invariants } from './invariants.ts'

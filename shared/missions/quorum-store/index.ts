@@ -1,20 +1,24 @@
 // The mission `quorum-store`: replicated registers with read and write quorums. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/quorum-store'
+import type { QuorumStoreText } from '#text/missions/quorum-store'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { majorityOf } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause } from './blame.ts'
-import { english } from './en.ts'
-import type { QuorumStoreText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -56,8 +60,8 @@ const faultPlan: readonly MissionStep[] = [
 /** The range of R and of W. The default is a majority. */
 const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: majorityOf }
 
-export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
-  defineMission<QuorumStoreTypes>(t, {
+export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumStoreTypes> =>
+  defineMission<QuorumStoreTypes, Mistake>(t, kit, {
     id: 'quorum-store',
     version: 9,
     setup: {
@@ -85,10 +89,14 @@ export const createMission = (t: QuorumStoreText): Mission<QuorumStoreTypes> =>
       },
     },
     buttons: createButtons(t.buttons),
-    view: createView(t),
+    lesson: createLesson(t.lesson),
+    view: createView(t, kit),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
+    },
   })
 
-export const quorumStore = createMission(english)
+export const quorumStore = createMission(texts, kitTexts)
 export { quorumStore as mission }

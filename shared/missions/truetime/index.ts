@@ -4,7 +4,7 @@ import type { Mission, RandomFaultLimits, Rng } from '../../sim/model/mission.ts
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
-import { defineMission } from '../kit/define-mission.ts'
+import { defineMission } from '../kit/legacy-mission.ts'
 import { couldCause } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { english } from './en.ts'

@@ -10,6 +10,7 @@ import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
 import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
+import type { Mistake, MistakeDescription } from './mistake.ts'
 import type { SecretRoles } from './secret-roles.ts'
 import type { Fields } from './fields.ts'
 import type { Invariant } from './invariant.ts'
@@ -102,11 +103,6 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
    * except for `GRACE_MS` after it became unsafe. The mission's `refusals` has the text for each code.
    */
   refusal?(self: Self<S>, action: A): S['refusal'] | null
-  /**
-   * Returns a warning if the action would violate the protocol. Shown at help level L1 and above; pressing the button
-   * again performs the action anyway.
-   */
-  warning?(self: Self<S>, action: A): string | null
   /**
    * Returns extra fields for the `acted` fact, computed from the state just before the action, e.g. the term of the
    * committed entry. Invariants read only facts, and a witness of a few facts must suffice to show a violation.
@@ -447,8 +443,11 @@ export interface Protocol<S extends MissionTypes = MissionTypes> {
   /** The rules that run automatically at each help level. A bot runs all rules. */
   levels: { readonly [L in Level]: readonly string[] }
   misconceptions: { readonly [id: string]: Misconception<S> }
-  /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
-  allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
+  /**
+   * Returns the mistake in responding to `event` with `action`, or null if a correct node could have done so. `nothing`
+   * means ignoring the event. A student's page calls it too, so it must not read the `hiddenFields`.
+   */
+  judge(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): Mistake | null
 }
 
 /** The faults that a mission injects and allows, and how fault plans find their targets. */
@@ -475,11 +474,16 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
    */
   assumptions?: { readonly [code: string]: string }
   /**
-   * Returns whether a wrong move can lead to this violation at all. Use it to rule out moves that only waste time, or
-   * that concern other data. The action has its `extraFactFields`, and `facts` are indexed by number. Default: every
-   * wrong move can.
+   * Returns whether a wrong move can lead to this violation at all. Use it to rule out moves that concern other data or
+   * another invariant. The action has its `extraFactFields`, and `facts` are indexed by number. Default: every wrong
+   * move can, except that a wasteful one never violates safety.
    */
-  couldCause?(move: FactOf<'acted', S>, violation: FactOf<'violated'>, facts: readonly Fact<S>[]): boolean
+  couldCause?(
+    move: FactOf<'acted', S>,
+    violation: FactOf<'violated'>,
+    facts: readonly Fact<S>[],
+    mistake: Mistake,
+  ): boolean
   /**
    * Returns whether a fault can help to explain this violation. Use it to rule out faults that merely coincide with it.
    * `move` is the wrong move that caused the violation, if there is one. Default: every fault can.
@@ -513,13 +517,10 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    * witness, `violation` is the violation that it belongs to.
    */
   describeFact?(fact: Fact, violation?: FactOf<'violated'>): string | null
-  /**
-   * Says what a wrong move was and why it was wrong, in one sentence in the past tense that begins with the node's
-   * name, such as "B replied with 2 of the 3 acknowledgements that it needed." The action has its `extraFactFields`.
-   * Return null to use `describeFact`.
-   */
-  describeWrongMove?(move: FactOf<'acted'>): string | null
+  /** Formats the catalogue entry of a mistake that `node` has made or is about to make. */
+  describeMistake(node: NodeId, mistake: Mistake): MistakeDescription
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
+  describeBadge(summary: NodeBadge['summary']): string
 }
 
 /** What students predict during a round and review after it. */
@@ -532,9 +533,9 @@ export interface MissionDebrief<S extends MissionTypes = MissionTypes> {
   counterfactual?: Counterfactual<Mission>
   /**
    * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
-   * the log to identify a misconception.
+   * the log to identify a misconception. `mistake` is the verdict of `judge` on the action.
    */
-  botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
+  botLog?(self: Self<S>, action: S['action'] | null, mistake: Mistake | null): BotLogLine | null
 }
 
 /** A mission: a playable protocol with its invariants, metrics, faults and lesson. Build one with `defineMission`. */

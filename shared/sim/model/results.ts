@@ -1,6 +1,7 @@
 // The results of a round, which `shared/analysis` computes and `shared/describe` puts into words.
 
 import type { Fact, FactOf } from './facts.ts'
+import type { Mistake } from './mistake.ts'
 import type { NodeId, SimMs } from './types.ts'
 
 /**
@@ -47,8 +48,8 @@ export interface RoundResult {
  * broke an assumption of the algorithm, so nobody is at fault. `unknown`: no wrong move was found.
  */
 export type Blame =
-  | { kind: 'wrong-move'; node: NodeId; atMs: SimMs; move: FactOf<'acted'> }
-  | { kind: 'late'; node: NodeId; atMs: SimMs; trigger: Fact }
+  | { kind: 'wrong-move'; node: NodeId; atMs: SimMs; move: FactOf<'acted'>; mistake: Mistake }
+  | { kind: 'late'; node: NodeId; atMs: SimMs; trigger: Fact; mistake: Mistake }
   | { kind: 'assumption' | 'unknown' }
 
 /**

@@ -12,8 +12,10 @@ import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 
 /** Returns whether a correct node could choose this option, or one of the options that it leads to. */
 export function isOptionAllowed(mission: Mission, self: Self, { event }: Situation, option: DecisionOption): boolean {
-  if (option.choice === 'wait') return mission.protocol.allows(self, event, 'nothing')
-  return actionsOf([option]).some(action => mission.protocol.allows(self, event, completeAction(mission, self, action)))
+  if (option.choice === 'wait') return mission.protocol.judge(self, event, 'nothing') === null
+  return actionsOf([option]).some(
+    action => mission.protocol.judge(self, event, completeAction(mission, self, action)) === null,
+  )
 }
 
 /** Computes decision quality for a whole recording synchronously. */

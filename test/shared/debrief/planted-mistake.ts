@@ -30,10 +30,10 @@ function judgeOptions(mission: Mission, self: Self, situation: Situation) {
   const actions = actionsOf(options).map(choice => ({
     id: `${key} ${JSON.stringify(choice)}`,
     choice,
-    isAllowed: mission.protocol.allows(self, event, completeAction(mission, self, choice)),
+    isAllowed: mission.protocol.judge(self, event, completeAction(mission, self, choice)) === null,
   }))
   if (!options.some(({ choice }) => choice === 'wait')) return actions
-  const isAllowed = mission.protocol.allows(self, event, 'nothing')
+  const isAllowed = mission.protocol.judge(self, event, 'nothing') === null
   return [...actions, { id: `${key} wait`, choice: waitActionFor(situation), isAllowed }]
 }
 
@@ -92,7 +92,7 @@ export const firstReviewOf = (mission: Mission, { recording, seat }: PlantedRoun
 
 /** Returns whether a review is about the planted mistake: its time, its card and its option. */
 export function isAboutMistake(review: Review | undefined, { mistake }: PlantedRound): boolean {
-  if (review === undefined || review.decision.isSound) return false
+  if (review === undefined || review.decision.mistake === null) return false
   const { action, situation } = review.decision
   const isSameOption = action === 'nothing' ? isWait(mistake.choice) : action.kind === mistake.choice.kind
   return review.atMs === mistake.atMs && situation?.key === mistake.situationKey && isSameOption

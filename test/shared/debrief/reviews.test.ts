@@ -44,7 +44,7 @@ describe('the reviewed decision', () => {
   test('is the first unanswered card of an idle student, whose client was lost', () => {
     const { decision, rank } = debriefOf(play(() => null)).reviews[0]!
     expect([rank, decision.action, decision.isSound]).toEqual(['delay-lost-client', 'nothing', false])
-    expect(quorumStore.protocol.allows(decision.self, decision.situation!.event, 'nothing')).toBe(false)
+    expect(quorumStore.protocol.judge(decision.self, decision.situation!.event, 'nothing') === null).toBe(false)
   })
 
   test(

@@ -162,7 +162,7 @@ function scriptedMission(
       rules: {},
       levels: { L0: [], L1: [], L2: [], L3: [] },
       misconceptions: {},
-      allows: () => true,
+      judge: () => null,
     },
     scoring: {
       invariants,
@@ -176,7 +176,9 @@ function scriptedMission(
       describeMessage: () => '',
       describeRequest: () => '',
       describeReply: () => '',
-      badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: '' }),
+      badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
+      describeBadge: () => '',
+      describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
     },
     play: EMPTY_PLAY,
     faults: {

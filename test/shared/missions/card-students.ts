@@ -87,7 +87,7 @@ interface Student {
 export const answerCorrectly: Strategy = ({ mission, level, self, situation }) => {
   const { protocol } = mission
   const isAllowed = (action: PartialAction): boolean =>
-    protocol.allows(self, situation.event, completeAction(mission, self, action))
+    protocol.judge(self, situation.event, completeAction(mission, self, action)) === null
   const offered = actionsOf(situation.options)
   const { event } = situation
   // A card may ask about a timer before it is due, when no rule would run yet.
@@ -107,7 +107,7 @@ export const answerCorrectly: Strategy = ({ mission, level, self, situation }) =
     .find(isAllowed)
   if (byRule !== undefined) return byRule
   const canWait = situation.options.some(({ choice }) => choice === 'wait')
-  if (canWait && protocol.allows(self, situation.event, 'nothing')) return waitActionFor(situation)
+  if (canWait && protocol.judge(self, situation.event, 'nothing') === null) return waitActionFor(situation)
   const allowed = offered.filter(isAllowed)
   return allowed.find(({ kind }) => protocol.actions[kind]?.refuses !== true) ?? allowed[0] ?? null
 }

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeRefusal } from '#shared/describe/refusals.ts'
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
+import { completeAction } from '#shared/analysis/decisions/situations.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -33,7 +35,7 @@ function screenTexts(mission: Mission, self: Self): string[] {
             spec.label(self),
             target === null && kind !== 'start-election' && kind !== 'become-leader'
               ? null
-              : spec.warning?.(self, action),
+              : warningFor(mission, self, completeAction(mission, self, action)),
             refusalOf(spec.refusal?.(self, action) ?? null),
           ]
         : []

@@ -36,10 +36,10 @@ function explainOptions(
   return situation.options.flatMap(option => {
     const [chosen] = actionsOf([option])
     const action = chosen === undefined ? 'nothing' : completeAction(mission, self, chosen)
-    const isSound = mission.protocol.allows(self, situation.event, action)
-    const decision = { self, situation, action, isSound, violation: null, truth: groundTruthOf(sim) } as const
+    const mistake = mission.protocol.judge(self, situation.event, action)
+    const decision = { self, situation, action, mistake, violation: null, truth: groundTruthOf(sim) } as const
     const explanation = mission.play.explain(decision, PLAYER_NAMES)
-    return [{ option: option.id, isSound, explanation }]
+    return [{ option: option.id, isSound: mistake === null, explanation }]
   })
 }
 

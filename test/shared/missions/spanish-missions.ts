@@ -1,7 +1,17 @@
+import { existsSync } from 'node:fs'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { textsIn as kitTextsIn } from '#text/missions/kit'
+
+async function loadInSpanish(id: string): Promise<Mission> {
+  const { createMission } = await import(`#shared/missions/${id}/index.ts`)
+  if (existsSync(`shared/missions/${id}/es.ts`))
+    return createMission((await import(`#shared/missions/${id}/es.ts`)).spanish)
+  const { textsIn } = await import(`#text/missions/${id}`)
+  return createMission(textsIn('es'), kitTextsIn('es'))
+}
 
 /** All missions in Spanish. */
 export const spanishMissions: { readonly [id: string]: Mission } = Object.fromEntries(
-  await Promise.all(Object.entries(missionRegistry).map(async ([id, mission]) => [id, await mission.es()])),
+  await Promise.all(Object.keys(missionRegistry).map(async id => [id, await loadInSpanish(id)])),
 )

@@ -165,7 +165,7 @@ export const probe: Mission<Probe> = {
     levels: { L0: [], L1: ['mark'], L2: ['mark', 'answer'], L3: ['mark', 'answer', 'serve'] },
     misconceptions: { silent: { statement: '', replaces: { answer: null }, violates: [], heldBy: 'one' } },
     corrupt: message => ({ ...message, text: `not ${message.text}` }),
-    allows: () => true,
+    judge: () => null,
   },
   scoring: {
     invariants: {},
@@ -179,7 +179,9 @@ export const probe: Mission<Probe> = {
     describeMessage: () => '',
     describeRequest: () => '',
     describeReply: () => '',
-    badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: '' }),
+    badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
+    describeBadge: () => '',
+    describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
   },
   play: EMPTY_PLAY,
   faults: {

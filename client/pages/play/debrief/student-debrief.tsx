@@ -132,7 +132,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     setRetrySound(null)
   }
   const canRetry = step === 'review' && script !== null
-  const suggestsRetry = canRetry && review?.decision.isSound === false && isRetrySound !== true
+  const suggestsRetry = canRetry && review !== undefined && review.decision.mistake !== null && isRetrySound !== true
   const chartOutcome = chartOutcomeOf(mission, debrief)
   const replayHash = `#decision=${debrief.node}.${Math.max(0, (review?.atMs ?? 0) - REPLAY_LEAD_IN_MS)}`
   return (

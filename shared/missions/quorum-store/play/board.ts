@@ -6,7 +6,7 @@ import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { activeRequests, localValue, replicaCount, responseCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
+import type { PlayText } from '#text/missions/quorum-store'
 import { drawQuorums, pitchOf, stackSizeOf } from './quorum-picture.ts'
 import type { Quorum, Replica } from './quorum-picture.ts'
 
@@ -42,7 +42,7 @@ export function gatheredQuorum({ request, coordination }: ActiveRequest, t: Play
   const { readQuorum, writeQuorum } = request.operation
   const isStoring = coordination.phase === 'store'
   const count = isStoring ? coordination.acks.length : responseCount(coordination)
-  const label = isStoring ? t.board.stored(count, writeQuorum) : t.board.replied(count, readQuorum)
+  const label = isStoring ? t.board.stored({ count, size: writeQuorum }) : t.board.replied({ count, size: readQuorum })
   return { first: 0, count, color: 'accent', label }
 }
 
@@ -68,7 +68,7 @@ function writeBackHandle(
         copy !== null &&
         replicas.some(other => other.copy !== null && isNewerVersion(other.copy.version, copy.version)),
     )
-    .map(({ id }) => ({ key: `middle ${id}`, label: t.board.writeBackTo(id), action }))
+    .map(({ id }) => ({ key: `middle ${id}`, label: t.board.writeBackTo({ node: id }), action }))
   if (targets.length === 0) return undefined
   return { kind: 'drag', label: t.board.newestValue, size: stackSizeOf(size, replicas.length), targets }
 }
@@ -78,7 +78,7 @@ function movableQuorum(self: Self, active: ActiveRequest | undefined, context: C
   const { readQuorum, writeQuorum } = sizesInFocus(self, active)
   const isStoring = active?.coordination.phase === 'store'
   const count = isStoring ? readQuorum : writeQuorum
-  const label = isStoring ? t.board.anyRead(count) : t.board.anyWrite(count)
+  const label = isStoring ? t.board.anyRead({ size: count }) : t.board.anyWrite({ size: count })
   const max = replicaCount(self) - count
   const first = Math.min(max, context.explored['first'] ?? max)
   const range = { min: 0, max, step: 1, pxPerStep: pitchOf(context.size, replicaCount(self)) }
@@ -94,7 +94,7 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const replicas = knownReplicas(self, active)
   const own: Quorum =
     active === undefined
-      ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum(readQuorum) }
+      ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum({ size: readQuorum }) }
       : gatheredQuorum(active, t)
   const handle: Handle = { kind: 'act', label: t.board.setQuorums, size: [0, 0], action: { kind: 'set-quorum-sizes' } }
   const quorums = [{ ...own, handle }, movableQuorum(self, active, context, t)]

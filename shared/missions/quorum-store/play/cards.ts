@@ -1,17 +1,22 @@
-// The decision cards of `quorum-store`: one for each request that the node coordinates.
+// The decision cards of `quorum-store`: one for each request that the node coordinates. The buttons at the end
+// label the routine steps and the sliders.
 
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeRequests,
+  coordinationOf,
+  findCoordination,
   isPastHalfOfTimeout,
   nextVersionCounter,
   responseCount,
   resultOf,
   upToDateCount,
 } from '../protocol.ts'
-import type { Action, ActiveRequest, QuorumStoreTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
+import { quorumSizes } from '../state.ts'
+import type { Action, ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
+import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
 
 type Card = Pick<Situation<QuorumStoreTypes>, 'facts' | 'rule' | 'options'>
 
@@ -27,28 +32,29 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
   const { value } = resultOf(coordination)
   if (coordination.phase === 'store')
     return {
-      facts: t.storing(key, value, coordination.acks.length),
-      rule: t.replyRule(writeQuorum),
+      facts: t.storing({ count: coordination.acks.length, key, value }),
+      rule: t.replyRule({ writeQuorum }),
       options: [
-        operation.kind === 'read' ? option('reply-value', t.returnValue(value)) : option('reply-ok', t.confirm),
+        operation.kind === 'read' ? option('reply-value', t.returnValue({ value })) : option('reply-ok', t.confirm),
         ...lastOptions,
       ],
     }
+  const counter = nextVersionCounter(coordination)
   return operation.kind === 'read'
     ? {
-        facts: t.reading(key, responseCount(coordination)),
-        rule: t.readRule(readQuorum, writeQuorum),
+        facts: t.reading({ key, count: responseCount(coordination) }),
+        rule: t.readRule({ readQuorum, writeQuorum }),
         options: [
-          option('reply-value', t.returnValue(value)),
-          option('write-back', t.writeBack(value)),
+          option('reply-value', t.returnValue({ value })),
+          option('write-back', t.writeBack({ value })),
           ...lastOptions,
         ],
       }
     : {
-        facts: t.writing(key, operation.value, responseCount(coordination)),
-        rule: t.writeRule(readQuorum),
+        facts: t.writing({ value: operation.value, key, count: responseCount(coordination) }),
+        rule: t.writeRule({ readQuorum }),
         options: [
-          option('store', t.storeNext(nextVersionCounter(coordination))),
+          option('store', t.storeNext({ counter, isShort: counter < 1_000 })),
           option('store-with-timestamp', t.storeByClock),
           ...lastOptions,
         ],
@@ -72,3 +78,56 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
       ...cardFor(active, t),
     }
   })
+
+/** Offers a button for one kind of operation, in the given phases. */
+const offeredFor =
+  (kind: Operation['kind'], ...phases: Coordination['phase'][]) =>
+  (self: Self, request: Request): boolean =>
+    request.operation.kind === kind && phases.some(phase => phase === coordinationOf(self, request)?.phase)
+
+export const createButtons = (t: ButtonsText): ActionButtons<QuorumStoreTypes> => ({
+  query: {
+    label: t.query,
+    isOffered: (self, request) => coordinationOf(self, request) === undefined,
+  },
+  store: {
+    label: t.store,
+    isOffered: offeredFor('write', 'query'),
+  },
+  'store-with-timestamp': {
+    label: t.storeWithTimestamp,
+    isOffered: offeredFor('write', 'query'),
+  },
+  'write-back': {
+    label: t.writeBack,
+    isOffered: offeredFor('read', 'query'),
+  },
+  'reply-value': {
+    label: t.replyValue,
+    isOffered: offeredFor('read', 'query', 'store'),
+  },
+  'reply-ok': {
+    label: t.replyOk,
+    isOffered: offeredFor('write', 'store'),
+  },
+  'reply-fail': {
+    label: t.replyFail,
+  },
+  respond: {
+    label: t.respond,
+  },
+  ack: { label: t.storeLocally },
+  'count-response': {
+    label: t.count,
+    isOffered: (self, { body, handled }) => !handled && findCoordination(self, body.operationId) !== undefined,
+  },
+  retransmit: {
+    label: t.retransmit,
+    isOffered: self => activeRequests(self).length > 0,
+  },
+  'set-quorum-sizes': {
+    label: t.setQuorums,
+    fields: { readQuorum: { label: t.readQuorumField }, writeQuorum: { label: t.writeQuorumField } },
+    currentValues: self => quorumSizes(self.timings),
+  },
+})

@@ -1,10 +1,12 @@
 // The class's debrief of a violation in `quorum-store`: each replica's value of the affected key, and the replicas on
 // which each coordinator relied.
 
+import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { CauseExplanation, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
 import { findStaleRead, isReply, outranks } from '../blame.ts'
 import type { Reply } from '../blame.ts'
 import {
@@ -15,13 +17,13 @@ import {
   responseCount,
   resultOf,
 } from '../protocol.ts'
-import { isNewerVersion, quorumSizes, tieLetter } from '../state.ts'
+import type { Mistake } from '../protocol.ts'
+import { isNewerVersion, tieLetter } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Key, QuorumStoreTypes, Version } from '../state.ts'
-import type { PlayText } from './en.ts'
+import type { PlayText } from '#text/missions/quorum-store'
 
-type Cause = TracedCause<QuorumStoreTypes>
+type Cause = TracedCause<QuorumStoreTypes, Mistake>
 type Scene = CauseScene<QuorumStoreTypes>
-type Mistake = keyof PlayText['cause']['mistakes']
 
 const coordinationAt = (cause: Cause, fact: Fact<QuorumStoreTypes>, request: number): Coordination | undefined =>
   selfAt(cause, fact, fact.node)?.memory.coordinations[request]
@@ -91,8 +93,8 @@ function rowsAt(
     const { value, version } = responses[self.id] ?? current
     const note =
       value === current.value
-        ? t.cause.version(versionLabel(cause, key, version))
-        : t.cause.whenAsked(versionLabel(cause, key, version))
+        ? t.cause.version({ label: versionLabel(cause, key, version) })
+        : t.cause.whenAsked({ label: versionLabel(cause, key, version) })
     const fill = replies.some(({ reply }) => isNewerVersion(reply.version, version)) ? 'outlined' : 'solid'
     return { node: self.id, cells: [{ label: `${key} = ${value}`, note, fill }] }
   })
@@ -102,7 +104,7 @@ function rowsAt(
 function pictureReply(cause: Cause, fact: Reply, t: PlayText) {
   const { node, client, reply } = fact
   const coordination = answeredRequest(cause, fact)?.coordination
-  const heading = t.cause.client(client + 1)
+  const heading = t.cause.client({ number: client + 1 })
   if (reply.kind !== 'value')
     return { outcome: { node, sources: coordination?.acks ?? [], heading, value: t.cause.stored, isWrong: false } }
   const isWrong = fact.n === staleReadOf(cause)?.n
@@ -110,16 +112,6 @@ function pictureReply(cause: Cause, fact: Reply, t: PlayText) {
     outcome: { node, sources: respondersOf(coordination), heading, value: `${reply.key} = ${reply.value}`, isWrong },
     rows: rowsAt(cause, cause.stateAt(fact), reply.key, t, coordination?.responses),
   }
-}
-
-function mistakeOf(action: Action, responses: number, readQuorum: number): Mistake | null {
-  if (action.kind === 'set-quorum-sizes') return 'noOverlap'
-  if (action.kind === 'store-with-timestamp') return 'clockVersion'
-  if ('durable' in action && !action.durable) return 'notPersisted'
-  if (action.kind === 'reply-ok') return 'earlyAck'
-  if (action.kind === 'reply-value') return responses < readQuorum ? 'earlyRead' : 'noWriteBack'
-  if (responses >= readQuorum) return null
-  return action.kind === 'store' ? 'earlyVersion' : 'earlyRead'
 }
 
 /** Returns what a move produced, unless it was a reply to a client. */
@@ -145,18 +137,22 @@ function replyScene(cause: Cause, other: Reply, t: PlayText): Scene {
   const describeRead = outcome.isWrong ? t.cause.readStale : t.cause.read
   return {
     fact: other,
-    title: reply.kind === 'value' ? t.cause.answersRead(node) : t.cause.answersWrite(node),
-    sentence: reply.kind === 'value' ? describeRead(client + 1, key, reply.value) : t.cause.wrote(client + 1, key),
+    title: reply.kind === 'value' ? t.cause.answersRead({ node }) : t.cause.answersWrite({ node }),
+    sentence:
+      reply.kind === 'value'
+        ? describeRead({ ...reply, client: client + 1 })
+        : t.cause.wrote({ client: client + 1, key }),
     ...picture,
-    ...(isCorrect && { evidence: { nodes: outcome.sources, text: t.cause.hadQuorum(node), isCorrect } }),
+    ...(isCorrect && { evidence: { nodes: outcome.sources, text: t.cause.hadQuorum({ node }), isCorrect } }),
   }
 }
 
 /** Returns the scene of the client's operation that conflicts with the decision. */
 function effectOf(cause: Cause, other: Reply | undefined, key: Key, t: PlayText): Scene {
   if (cause.violation.invariant === 'no-lost-write')
-    return { fact: cause.violation, title: t.cause.recovered, sentence: t.cause.writeLost(key) }
-  if (other === undefined) return { fact: cause.violation, title: t.cause.afterwards, sentence: t.cause.atRisk(key) }
+    return { fact: cause.violation, title: t.cause.recovered, sentence: t.cause.writeLost({ key }) }
+  if (other === undefined)
+    return { fact: cause.violation, title: t.cause.afterwards, sentence: t.cause.atRisk({ key }) }
   return replyScene(cause, other, t)
 }
 
@@ -168,36 +164,30 @@ function symptomOf(cause: Cause): keyof PlayText['cause']['symptoms'] {
 }
 
 /** Returns whether the operation that a coordinator got wrong is one of those that contradict each other. */
-function explainsWitness(mistake: Mistake, { request }: FactOf<'acted'>, replies: readonly Reply[]): boolean {
-  if (mistake === 'noOverlap' || mistake === 'notPersisted' || mistake === 'clockVersion') return true
+function explainsWitness({ code }: Mistake, { request }: FactOf<'acted'>, replies: readonly Reply[]): boolean {
+  if (code === 'noOverlap' || code === 'notPersisted' || code === 'clockVersion') return true
   const own = replies.find(reply => reply.request === request)
   if (own === undefined) return false
-  return mistake !== 'earlyVersion' || replies.some(other => outranks(other, own))
+  return code !== 'earlyVersion' || replies.some(other => outranks(other, own))
 }
 
 /** Returns the replicas that the broken rule counts. */
-function sourcesOf(mistake: Mistake, node: string, coordination: Coordination | undefined): string[] {
-  if (coordination === undefined || mistake === 'notPersisted' || mistake === 'clockVersion') return [node]
-  return mistake === 'earlyAck' || mistake === 'noWriteBack' ? confirmersOf(coordination) : respondersOf(coordination)
+function sourcesOf({ code }: Mistake, node: string, coordination: Coordination | undefined): string[] {
+  if (coordination === undefined || code === 'notPersisted' || code === 'clockVersion') return [node]
+  return code === 'earlyAck' || code === 'noWriteBack' ? confirmersOf(coordination) : respondersOf(coordination)
 }
 
-export function explainCause(cause: Cause, t: PlayText): CauseExplanation<QuorumStoreTypes> | null {
-  const { node, decision, witness, facts } = cause
+export function explainCause(cause: Cause, t: PlayText): CausePictures<QuorumStoreTypes> | null {
+  const { node, decision, mistake, witness, facts } = cause
   const replies = witness.filter(isReply)
   const key = replies.at(-1)?.reply.key
   const self = selfAt(cause, decision, node)
   if (decision.kind !== 'acted' || key === undefined || self === undefined) return null
   const { action } = decision
   const coordination = 'request' in action ? coordinationAt(cause, decision, action.request) : undefined
-  const sizes = action.kind === 'set-quorum-sizes' ? action : quorumSizes(self.timings)
-  const mistake = mistakeOf(action, respondersOf(coordination).length, sizes.readQuorum)
-  if (mistake === null || !explainsWitness(mistake, decision, replies)) return null
+  if (!explainsWitness(mistake, decision, replies)) return null
 
   const sources = sourcesOf(mistake, node, coordination)
-  const replicas = self.peers.length + 1
-  const count = sources.length
-  const details = { node, key, count, replicas, readQuorum: sizes.readQuorum, writeQuorum: sizes.writeQuorum }
-  const text = t.cause.mistakes[mistake](details)
   const ownReply = action.kind.startsWith('reply-')
     ? facts.filter(isReply).find(({ request }) => request === decision.request)
     : undefined
@@ -206,24 +196,20 @@ export function explainCause(cause: Cause, t: PlayText): CauseExplanation<Quorum
   // The question would have two right answers.
   if (conflicting.length > 0 && other === undefined) return null
   // Quorum sizes are chosen long before they matter, so the operation that was missed explains more than a fault does.
-  const missed = mistake === 'noOverlap' && other ? replies.findLast(reply => outranks(reply, other)) : undefined
+  const missed = mistake.code === 'noOverlap' && other ? replies.findLast(reply => outranks(reply, other)) : undefined
   const picture =
     ownReply === undefined ? { outcome: describeMove(action, coordination, t.cause) } : pictureReply(cause, ownReply, t)
   return {
     ...t.cause.symptoms[symptomOf(cause)],
-    legend: text.legend,
-    mistake: text.headline,
-    advice: text.advice,
     otherNode: otherNodeOf(self, other?.node, ...self.peers.filter(peer => peer !== missed?.node)),
     rowsOf: state => rowsAt(cause, state, key, t),
-    blockedNote: t.cause.blocked,
+    blockedNote: linesOf(t.cause.blocked),
     decision: {
       fact: decision,
-      title: action.kind === 'reply-value' ? t.cause.answersRead(node) : text.title,
-      sentence: text.sentence,
+      title: action.kind === 'reply-value' ? t.cause.answersRead({ node }) : undefined,
       ...picture,
       outcome: { ...picture.outcome, node, sources },
-      evidence: { nodes: sources, text: text.evidence, isCorrect: false },
+      evidence: { nodes: sources },
     },
     ...(missed && { fault: replyScene(cause, missed, t) }),
     effect: effectOf(cause, other, key, t),

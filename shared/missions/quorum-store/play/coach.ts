@@ -5,7 +5,7 @@ import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import type { QuorumStoreTypes, VersionedValue } from '../state.ts'
 import { drawQuorums } from './quorum-picture.ts'
 import type { Quorum } from './quorum-picture.ts'
-import type { PlayText } from './en.ts'
+import type { PlayText } from '#text/missions/quorum-store'
 
 type Step = ScriptStep<QuorumStoreTypes>
 type Lesson = CoachLesson<QuorumStoreTypes>
@@ -55,8 +55,8 @@ export const createLessons = (t: PlayText): Lesson[] => [
     drawRisk: riskOf(
       t,
       [OLD, OLD, NEW, NEW, NEW],
-      { first: 0, count: 2, label: t.pictures.yourRead(OLD.value) },
-      { first: 2, count: 3, label: t.pictures.missedWrite(NEW.value) },
+      { first: 0, count: 2, label: t.pictures.yourRead({ value: OLD.value }) },
+      { first: 2, count: 3, label: t.pictures.missedWrite({ value: NEW.value }) },
     ),
   },
   {
@@ -70,8 +70,8 @@ export const createLessons = (t: PlayText): Lesson[] => [
           ownId: self.id,
           replicas: ['C', 'A', 'B', 'D', 'E'].map(id => ({ id, copy: id === 'C' ? NEW : OLD })),
           quorums: [
-            { first: 0, count: 3, color: 'accent', label: t.pictures.yourRead(NEW.value) },
-            { first: 2, count: 3, color: 'fault', label: t.pictures.nextRead(OLD.value) },
+            { first: 0, count: 3, color: 'accent', label: t.pictures.yourRead({ value: NEW.value }) },
+            { first: 2, count: 3, color: 'fault', label: t.pictures.nextRead({ value: OLD.value }) },
           ],
         },
         context,
@@ -93,8 +93,8 @@ export const createLessons = (t: PlayText): Lesson[] => [
     drawRisk: riskOf(
       t,
       [NEW, NEW, OLD, OLD, OLD],
-      { first: 0, count: 2, label: t.pictures.yourWrite(NEW.value) },
-      { first: 2, count: 3, label: t.pictures.nextRead(OLD.value) },
+      { first: 0, count: 2, label: t.pictures.yourWrite({ value: NEW.value }) },
+      { first: 2, count: 3, label: t.pictures.nextRead({ value: OLD.value }) },
     ),
   },
 ]

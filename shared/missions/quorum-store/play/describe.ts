@@ -1,29 +1,40 @@
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { QuorumStoreText } from '../en.ts'
-import { activeRequests, localValue, replicaCount } from '../protocol.ts'
-import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
-import type { Message, QuorumStoreFactTypes, QuorumStoreTypes, Self } from '../state.ts'
+// Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
 
-type ViewText = QuorumStoreText['view']
+import type { KitText } from '#text/missions/kit'
+import type { BadgesText, DebriefText, InvariantsText, QuorumStoreText, ViewText } from '#text/missions/quorum-store'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import { versionCounter } from '../../../invariants/replication/sessions.ts'
+import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { linearizabilityText } from '../../kit/linearizability.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import {
+  activeRequests,
+  findActiveRequest,
+  localValue,
+  newestResponse,
+  replicaCount,
+  upToDateCount,
+} from '../protocol.ts'
+import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
+import type { Action, Message, QuorumStoreTypes, Self } from '../state.ts'
 
 function studentView(self: Self, t: ViewText): StudentView {
   const { readQuorum, writeQuorum } = quorumSizes(self.timings)
   const replicas = replicaCount(self)
   return {
     statePanel: [
-      { label: t.statePanel.readQuorum, value: t.outOf(readQuorum, replicas), where: null },
+      { label: t.statePanel.readQuorum, value: t.outOf({ count: readQuorum, total: replicas }), where: null },
       {
         label: t.statePanel.writeQuorum,
-        value: t.outOf(writeQuorum, replicas),
+        value: t.outOf({ count: writeQuorum, total: replicas }),
         note: readQuorum + writeQuorum > replicas ? t.overlap : t.noOverlap,
         where: null,
       },
       ...keysInEpoch(currentEpoch(self.timings)).map(key => ({
-        label: t.statePanel.localValue(key),
+        label: t.statePanel.localValue({ key }),
         value: localValue(self, key).value,
         where: 'disk' as const,
       })),
@@ -32,25 +43,18 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
-function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
-  switch (body.kind) {
-    case 'query':
-      return t.queryMessage(from, body.key)
-    case 'store':
-      return t.storeMessage(from, body.key, body.versionedValue.value, body.versionedValue.version[0])
-    case 'query-response':
-      return t.valueMessage(from, body.key, body.versionedValue.value, body.versionedValue.version[0])
-    case 'store-ack':
-      return t.storedMessage(from, body.key, body.version[0])
-  }
+/** Returns a message's fields as its text names them. The screens call a version's counter the version. */
+function argumentsOf(message: Message) {
+  if (message.kind === 'query') return message
+  if (message.kind === 'store-ack') return { ...message, version: message.version[0] }
+  return { ...message, value: message.versionedValue.value, version: message.versionedValue.version[0] }
 }
 
 /** Shows the node's version of the key that clients use most, so that a class can compare the replicas. */
 function badge(
   { disk, memory }: { disk: Self['disk']; memory: Partial<Self['memory']> },
   self: Self,
-  t: ViewText,
-): NodeBadge {
+): NodeBadge<Coded<BadgesText>> {
   // A crashed node's memory is an empty object.
   const count = Object.keys(memory.coordinations ?? {}).length === 0 ? 0 : activeRequests(self).length
   const [key] = keysInEpoch(currentEpoch(self.timings))
@@ -60,7 +64,7 @@ function badge(
     fill: count === 0 ? 'empty' : 'third',
     isLeader: false,
     label: count === 0 ? '' : String(count),
-    summary: t.holds(key, value, version[0]),
+    summary: { code: 'holds', key, value, version: version[0] },
     quorumSize: Math.max(readQuorum, writeQuorum),
   }
 }
@@ -71,51 +75,85 @@ function describeFact(
   violation: FactOf<'violated'> | undefined,
   { facts, evidence }: QuorumStoreText,
 ): string | null {
-  if (fact.kind === 'stored') {
-    const key = violation?.values['key']
-    const registers = Object.entries(fact.disk.registers).filter(([name]) => key === undefined || name === key)
-    return evidence.stored(fact.node, registers)
+  switch (fact.kind) {
+    case 'timer':
+      return facts.timerFired(fact)
+    case 'stored': {
+      const registers = Object.entries(fact.disk.registers)
+        .filter(([key]) => key === (violation?.values['key'] ?? key))
+        .map(([key, { value, version }]) => evidence.register({ key, value, version: version[0] }))
+      return registers.length === 0 ? evidence.emptyDisk(fact) : evidence.stored({ node: fact.node, registers })
+    }
+    case 'replied': {
+      const { node, client, reply } = fact
+      if (violation === undefined || reply.kind === 'failed') return null
+      const values = { node, client: client + 1, key: reply.key, version: reply.version[0] }
+      return reply.kind === 'stored'
+        ? evidence.acknowledged(values)
+        : evidence.returned({ ...values, value: reply.value })
+    }
+    default:
+      return describeFactByKind(facts, fact, { message: argumentsOf })
   }
-  if (fact.kind !== 'replied' || violation === undefined || fact.reply.kind === 'failed')
-    return describeMissionFact(facts, fact)
-  const { node, client, reply } = fact
-  return reply.kind === 'stored'
-    ? evidence.acknowledged(node, client + 1, reply.key, reply.version[0])
-    : evidence.returned(node, client + 1, reply.key, reply.value, reply.version[0])
 }
 
-function describeWrongMove(
-  { node, action }: FactOf<'acted', QuorumStoreFactTypes>,
-  t: QuorumStoreText['wrongMoves'],
-): string | null {
+/** Returns the text of a session guarantee. A violation across two keys also names the client that saw it. */
+const sessionText = (t: InvariantsText['monotonic-reads'] | InvariantsText['monotonic-writes']): InvariantEntry => ({
+  ...t,
+  sentence(violation: FactOf<'violated'>['values']) {
+    const version = versionCounter(violation['version'])
+    const newest = versionCounter(violation['newest'])
+    const values = {
+      client: Number(violation['session']) + 1,
+      key: String(violation['key']),
+      atMs: Number(violation['atMs']),
+      version,
+      newest,
+      isSameNumber: version === newest,
+    }
+    return 'reader' in violation && 'seenByReader' in t
+      ? t.seenByReader({ ...values, reader: Number(violation['reader']) + 1, written: String(violation['written']) })
+      : t.sentence({ ...values, newestMs: Number(violation['newestMs']) })
+  },
+})
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  isClue: boolean,
+  { botLog: t }: DebriefText,
+): BotLogLine | null {
+  if (action.kind === 'ack') return { text: t.ack({ isDurable: action.durable }), isClue }
+  const active = 'request' in action ? findActiveRequest(self, action.request) : undefined
+  if (active === undefined) return null
   switch (action.kind) {
     case 'store':
-    case 'write-back':
-      if (action.responses < action.readQuorum) return t[action.kind](node, action)
-      return action.durable ? t.needlessWriteBack(node, action) : t.countedUnpersisted(node, action)
+      // The entry does not say whether the value is persisted, so it gives no mistake away.
+      return { text: t.store({ version: newestResponse(active.coordination).version[0] }), isClue: false }
     case 'store-with-timestamp':
-      return t.storeWithTimestamp(node, action)
-    case 'reply-ok':
-      return t.replyOk(node, action)
+      return { text: t.storeWithTimestamp({ version: self.clockMs }), isClue }
     case 'reply-value':
-      return action.responses < action.readQuorum ? t.replyEarly(node, action) : t.replyUnreplicated(node, action)
-    case 'ack':
-    case 'respond':
-      return action.durable ? null : t[action.kind](node)
-    case 'set-quorum-sizes':
-      return t.setQuorums(node, action.readQuorum, action.writeQuorum, action.replicas)
+      return { text: t.replyValue({ upToDate: upToDateCount(active.coordination), nodes: replicaCount(self) }), isClue }
     default:
       return null
   }
 }
 
-export const createView = (text: QuorumStoreText): ViewDefinition<QuorumStoreTypes> => ({
-  student: self => studentView(self, text.view),
-  describeMessage: (_self, message) => describeMessage(message, text.view),
-  describeRequest: (_self, { operation }) => text.view.command(operation),
-  describeReply: text.view.reply,
-  describeOperation: text.view.command,
-  describeFact: (fact, violation) => describeFact(fact, violation, text),
-  describeWrongMove: (move: FactOf<'acted', QuorumStoreFactTypes>) => describeWrongMove(move, text.wrongMoves),
-  badge: (state, self) => badge(state, self, text.view),
+export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<QuorumStoreTypes> => ({
+  student: self => studentView(self, t.view),
+  describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
+  describeRequest: (_self, { operation }) => formatByKind(t.view.command, operation),
+  describeReply: reply => formatByKind(t.view.reply, reply),
+  describeOperation: operation => formatByKind(t.view.command, operation),
+  describeFact: (fact, violation) => describeFact(fact, violation, t),
+  badge,
+  invariants: {
+    ...t.invariants,
+    linearizable: linearizabilityText(kit, t.invariants.linearizable),
+    'read-your-writes': sessionText(t.invariants['read-your-writes']),
+    'monotonic-reads': sessionText(t.invariants['monotonic-reads']),
+    'monotonic-writes': sessionText(t.invariants['monotonic-writes']),
+    'writes-follow-reads': sessionText(t.invariants['writes-follow-reads']),
+  },
 })

@@ -1,9 +1,11 @@
 // The debrief of one decision in `quorum-store`: what the coordinator knew, what the replicas held, and what to do.
 
+import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { majorityOf } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import {
   findActiveRequest,
@@ -14,15 +16,16 @@ import {
   resultOf,
   upToDateCount,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { isNewerVersion, UNWRITTEN } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, VersionedValue } from '../state.ts'
 import { compareVersions } from '../../../invariants/replication/session-step.ts'
 import { gatheredQuorum, keyInFocus, knownReplicas, requestInFocus, sizesInFocus } from './board.ts'
-import type { PlayText } from './en.ts'
+import type { PlayText } from '#text/missions/quorum-store'
 import { drawQuorums } from './quorum-picture.ts'
 import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
 
-type Decision = ReviewedDecision<QuorumStoreTypes>
+type Decision = ReviewedDecision<QuorumStoreTypes, Mistake>
 type TrueReplicas = Pick<QuorumPicture, 'replicas' | 'partitionAfter'>
 
 /** A decision, with what its three panels have in common. */
@@ -78,16 +81,15 @@ function reviewOf(decision: Decision): Review {
 const couldReadMiss = ({ actual, sizes, subject }: Review): boolean =>
   isNewerVersion(subject.version, newestOf(actual.replicas.slice(-sizes.readQuorum)).version)
 
-function consequenceOf(review: Review, { debrief: t }: PlayText): string {
-  const { action, active, violation, isSound } = review
+/** Returns what followed, unless the mistake alone tells that. */
+function consequenceOf(review: Review, { debrief: t }: PlayText): string | undefined {
+  const { violation, mistake } = review
   if (violation?.invariant === 'quorum-before-ack') return t.tooFewStored
   if (violation?.invariant === 'no-lost-write') return t.lostWrite
   if (violation !== null) return t.staleRead
-  if (isSound) return t.sound
-  if (action === 'nothing') return t.delayedClient
-  if (action.kind === 'reply-fail') return t.gaveUpEarly
-  if (action.kind === 'write-back' && active !== undefined && preconditions['reply-value'](active))
-    return t.needlessWriteBack
+  if (mistake === null) return t.sound
+  if (mistake.code === 'delay') return t.delayedClient
+  if (mistake.severity === 'wasteful') return undefined
   return couldReadMiss(review) ? t.nobodyRead : t.replicasAgreed
 }
 
@@ -95,7 +97,7 @@ const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
   first: 0,
   count,
   color: 'accent',
-  label: t.pictures.writeQuorum(count),
+  label: t.pictures.writeQuorum({ size: count }),
 })
 
 /** Returns the outline of a later read, around the replicas that are drawn last. */
@@ -103,7 +105,7 @@ const nextReadOf = (replicas: readonly Replica[], count: number, color: Quorum['
   first: replicas.length - count,
   count,
   color,
-  label: t.pictures.nextRead(newestOf(replicas.slice(-count)).value),
+  label: t.pictures.nextRead({ value: newestOf(replicas.slice(-count)).value }),
 })
 
 function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
@@ -112,14 +114,14 @@ function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
     return {
       replicas,
       quorums: [writeQuorumOf(sizes.writeQuorum, t)],
-      caption: t.debrief.sizes(sizes, replicas.length),
+      caption: t.debrief.sizes({ sum: sizes.readQuorum + sizes.writeQuorum, total: replicas.length }),
     }
   const { coordination } = active
   const { value } = resultOf(coordination)
   const caption =
     coordination.phase === 'store'
-      ? t.debrief.sawStored(coordination.acks.length, value)
-      : t.debrief.saw(responseCount(coordination), upToDateCount(coordination), value)
+      ? t.debrief.sawStored({ count: coordination.acks.length, value })
+      : t.debrief.saw({ responses: responseCount(coordination), upToDate: upToDateCount(coordination), value })
   return { replicas, quorums: [gatheredQuorum(active, t)], caption }
 }
 
@@ -128,8 +130,18 @@ function truthPanel(review: Review, t: PlayText): Panel {
   const { replicas, partitionAfter } = actual
   const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(subject.version, copy.version))
   const caption = isNewerVersion(newest.version, subject.version)
-    ? t.debrief.overwritten(holders.length, replicas.length, subject.value, newest.value)
-    : t.debrief.truth(holders.length, replicas.length, subject.value, partitionAfter !== undefined)
+    ? t.debrief.overwritten({
+        count: holders.length,
+        total: replicas.length,
+        value: subject.value,
+        newer: newest.value,
+      })
+    : t.debrief.truth({
+        count: holders.length,
+        total: replicas.length,
+        value: subject.value,
+        isPartitioned: partitionAfter !== undefined,
+      })
   return {
     ...actual,
     quorums: [nextReadOf(replicas, sizes.readQuorum, couldReadMiss(review) ? 'fault' : 'ink', t)],
@@ -165,11 +177,11 @@ function advicePanel(review: Review, t: PlayText): Panel {
   return {
     replicas,
     quorums: [writeQuorumOf(safe.writeQuorum, t), nextReadOf(replicas, safe.readQuorum, 'ink', t)],
-    caption: t.debrief.advice[active === undefined ? 'overlap' : nextStepOf(active)](safe),
+    caption: formatText(t.debrief.advice[active === undefined ? 'overlap' : nextStepOf(active)], safe),
   }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const review = reviewOf(decision)
   const { self, action, active, sizes } = review
   const result = active === undefined ? localValue(self, keyInFocus(self, active)) : resultOf(active.coordination)
@@ -178,7 +190,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     caption,
   })
   return {
-    decision: t.debrief.decision(kindOf(action), result.value, sizes),
+    decision: formatText(messageOrOther(t.debrief.decision, kindOf(action)), { ...sizes, value: result.value }),
     consequence: consequenceOf(review, t),
     saw: draw(sawPanel(review, t)),
     truth: draw(truthPanel(review, t)),

@@ -1,13 +1,14 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { QuorumStoreTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
+import type { PlayText } from '#text/missions/quorum-store'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<QuorumStoreTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<QuorumStoreTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),

@@ -21,7 +21,7 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
 import type { VersionedValue } from '../state.ts'
-import type { PlayText } from './en.ts'
+import type { PlayText } from '#text/missions/quorum-store'
 
 type Context = Pick<BoardContext, 'size' | 'names'>
 
@@ -226,7 +226,9 @@ function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
   const ids = replicas.map(({ id }) => id)
   return [
     ...replicas.map(({ id, copy }) =>
-      copy === null ? t.board.unknownReplica(id) : t.board.knownReplica(id, copy.value, copy.version[0]),
+      copy === null
+        ? t.board.unknownReplica({ node: id })
+        : t.board.knownReplica({ node: id, value: copy.value, version: copy.version[0] }),
     ),
     ...quorums.map(({ first, count, label }) => `${label}: ${ids.slice(first, first + count).join(', ')}.`),
   ].join(' ')

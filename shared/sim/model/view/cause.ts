@@ -3,16 +3,18 @@
 // Text names nodes ("Node A") and clients, and never students or clusters.
 
 import type { Fact, FactOf } from '../facts.ts'
+import type { Mistake } from '../mistake.ts'
 import type { MissionTypes, NodeId } from '../types.ts'
 import type { GlobalState } from './screen.ts'
 
 /** A violation, the decision that caused it, and access to the round in which it happened. */
-export interface TracedCause<S extends MissionTypes = MissionTypes> {
+export interface TracedCause<S extends MissionTypes = MissionTypes, M extends Mistake = Mistake> {
   /** The node that broke a rule. */
   node: NodeId
   /** The wrong move or, if `isLate`, the fact to which the node did not respond in time. */
   decision: Fact<S>
   isLate: boolean
+  mistake: M
   fault: FactOf<'fault-started'> | null
   violation: FactOf<'violated'>
   /** The facts that prove the violation, in order. */

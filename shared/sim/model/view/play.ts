@@ -2,6 +2,7 @@
 // card. In every sentence here, `**` marks bold text.
 
 import type { Fact, FactOf } from '../facts.ts'
+import type { Mistake } from '../mistake.ts'
 import type { ClockMs, Json, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
 import type { Board, BoardSize, PartialAction } from './board.ts'
 import type { CauseExplanation, TracedCause } from './cause.ts'
@@ -14,6 +15,8 @@ export interface DecisionOption<S extends MissionTypes = MissionTypes> {
   label: string
   /** A few words below the label. Either all options of a card have one, or none. */
   note?: string
+  /** Asks for a second press before a move that is allowed but rarely meant. A mistake brings its own warning. */
+  warning?: string
   /**
    * The action, a decision to wait, or further options that replace the card's, such as one per peer. If an action
    * lacks a field that is not filled in automatically, the page asks for it.
@@ -35,7 +38,7 @@ export interface Situation<S extends MissionTypes = MissionTypes> {
   revision: string
   /** Situations of the same group are shown one after another, before any that are due earlier. */
   group?: string
-  /** The event against which `Protocol.allows` evaluates the options. */
+  /** The event against which `Protocol.judge` evaluates the options. */
   event: NodeEvent<S>
   /** When the situation arose, on the node's clock. */
   sinceMs: ClockMs
@@ -105,14 +108,14 @@ export interface CoachLesson<S extends MissionTypes = MissionTypes> {
 }
 
 /** The decision that a debrief is about. All states are those just before it. */
-export interface ReviewedDecision<S extends MissionTypes = MissionTypes> {
+export interface ReviewedDecision<S extends MissionTypes = MissionTypes, M extends Mistake = Mistake> {
   self: Self<S>
   /** The situation that the student faced, or null for an action that nothing prompted. */
   situation: Situation<S> | null
   /** What the student did. `nothing` means that they waited or did not answer in time. */
   action: S['action'] | 'nothing'
-  /** Whether a correct node could have done the same. If so, the debrief shows it as a good decision. */
-  isSound: boolean
+  /** Null if a correct node could have done the same. The debrief then shows it as a good decision. */
+  mistake: M | null
   /** The first violation that the decision caused, if any. See also `MissionPlay.reviewsBrokenAssumptions`. */
   violation: FactOf<'violated'> | null
   truth: GlobalState<S>

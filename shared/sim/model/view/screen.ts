@@ -28,12 +28,13 @@ export interface StudentView {
   incorrectReplies?: readonly string[]
 }
 
-/** A node's summary in the instructor view. It is localised and meant for display only. */
-export interface NodeBadge {
+/** A node's summary in the instructor view. The server sends it, so it is the same in every language. */
+export interface NodeBadge<Summary = { code: string }> {
   fill: 'empty' | 'third' | 'full'
   isLeader: boolean
   label: string
-  summary: string
+  /** The key of a message under `badges` in the mission's catalogue, with its arguments. Null for no text. */
+  summary: Summary | null
   /** How many nodes, including this one, it needs to serve a client. Absent in a mission without quorums. */
   quorumSize?: number
   /**
@@ -43,12 +44,8 @@ export interface NodeBadge {
   recentItems?: readonly (readonly [column: number, label: string | number, isFinal: boolean])[]
 }
 
-/**
- * Text that may mention durations that depend on the help level. `time` formats a duration, given its name in the
- * mission's `timings`.
- */
-export type TimedText = string | ((time: DurationFormatter) => string)
-export type DurationFormatter = (name: string) => string
+/** Text that may mention durations that depend on the help level. Its arguments are the mission's `timings`. */
+export type TimedText<Timings = never> = string | ((timings: Timings) => string)
 
 /** A table whose rows have as many cells as `head`. The first cell of a row is its label. */
 export interface SmallTable {
@@ -57,25 +54,25 @@ export interface SmallTable {
 }
 
 /** A one-screen summary of the rules. Each rule has a bold opening and a remainder. */
-interface RuleCard {
+interface RuleCard<Timings> {
   title: string
-  rules: readonly { strong: TimedText; rest: TimedText }[]
+  rules: readonly { strong: TimedText<Timings>; rest: TimedText<Timings> }[]
 }
 
 /** A role as introduced to its player. `name` is a word or two; `description` is one sentence. */
-interface RoleText {
+interface RoleText<Timings> {
   name: string
   description: string
-  ruleCard: RuleCard
+  ruleCard: RuleCard<Timings>
 }
 
-export interface Lesson {
+export interface Lesson<Timings = never> {
   /** The student's briefing, at most 60 words. */
   brief: string
   /** In a mission with roles, the card for the projector and instructor views. Students see their role's card. */
-  ruleCard: RuleCard
+  ruleCard: RuleCard<Timings>
   /** The roles that `setup.assignRoles` assigns, the most common first. */
-  roles?: { readonly [role: string]: RoleText }
+  roles?: { readonly [role: string]: RoleText<Timings> }
   /**
    * The instructor's timed cues: what to say or do, and when. `faultType` is the fault that `cue` calls for, if the
    * default fault plan has one at about that time. `answers` has two to five options for a question to the whole class.

@@ -91,7 +91,9 @@ describe('the bank', () => {
     perform({ kind: 'query-peers', request: request.n })
     self.clockMs = 15_000
     expect(
-      buttons.filter(kind => cap.protocol.allows(self, { on: 'request', request }, { kind, request: request.n })),
+      buttons.filter(
+        kind => cap.protocol.judge(self, { on: 'request', request }, { kind, request: request.n }) === null,
+      ),
     ).toEqual([best])
   })
 
@@ -128,7 +130,7 @@ describe('the chat', () => {
     for (const post of [question, reply]) publish(a, post)
     const request = a.addRequest({ kind: 'read' })
     const action = { kind: 'hold-back', request: request.n } as const
-    expect(cap.protocol.allows(a.self, { on: 'request', request }, action)).toBe(false)
+    expect(cap.protocol.judge(a.self, { on: 'request', request }, action) === null).toBe(false)
     a.perform(action)
     expect(a.replies.at(-1)).toEqual({ kind: 'thread', posts: [question], heldCount: 1 })
   })

@@ -23,7 +23,7 @@ describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix
     const texts = textsOf(mission)
     expect(
       texts
-        .map(text => (typeof text === 'string' ? text : text(name => name)))
+        .map(text => (typeof text === 'string' ? text : text({} as never)))
         .filter(text => text.match(DURATION_PATTERN) !== null),
     ).toEqual([])
     for (const level of LEVELS) for (const text of texts) expect(resolveText(text, mission, level)).not.toBe('')

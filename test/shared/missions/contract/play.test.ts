@@ -1,6 +1,7 @@
 // What every mission must provide to the student's screens.
 
 import { afterAll, describe, expect, test } from 'vitest'
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { announcementKey } from '#client/model/announcement.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
@@ -125,7 +126,7 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
         const card = first && situationsOf(mission, level, later).find(({ key }) => key === first.key)
         if (card === undefined) return Object.values({ ...play.idleStatus?.(later) }).map(line => announcementKey(line))
         const warnings = actionsOf(card.options).map(action =>
-          mission.protocol.actions[action.kind]?.warning?.(later, completeAction(mission, later, action)),
+          warningFor(mission, later, completeAction(mission, later, action), card.event),
         )
         return [card.rule, ...[card.facts, ...warnings].map(line => announcementKey(line ?? '', card.revision))]
       })

@@ -197,7 +197,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
               const chosen = rule.act(self, event, rng)
               for (const action of chosen) {
                 checkedCount++
-                if (!mission.protocol.allows(self, event, action))
+                if (mission.protocol.judge(self, event, action) !== null)
                   throw new Error(
                     `${self.id} chose ${JSON.stringify(action)} at ${JSON.stringify(event)}, which its mission does not allow: ${JSON.stringify(self)}`,
                   )

@@ -88,9 +88,11 @@ describe('a voter', () => {
       const self = nodeA(5, overrides)
       const event = messageEvent('B', message)
       expect(election.protocol.rules['grant-vote']?.when(self, event)).toBe(mayGrant)
-      expect(election.protocol.allows(self, event, { kind: 'grant-vote', message: 1, durable: true })).toBe(mayGrant)
-      expect(election.protocol.allows(self, event, { kind: 'deny-vote', message: 1 })).toBe(!mayGrant)
-      expect(election.protocol.allows(self, event, 'nothing')).toBe(!mayGrant)
+      expect(election.protocol.judge(self, event, { kind: 'grant-vote', message: 1, durable: true }) === null).toBe(
+        mayGrant,
+      )
+      expect(election.protocol.judge(self, event, { kind: 'deny-vote', message: 1 }) === null).toBe(!mayGrant)
+      expect(election.protocol.judge(self, event, 'nothing') === null).toBe(!mayGrant)
     },
   )
 })

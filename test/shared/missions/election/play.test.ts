@@ -47,9 +47,9 @@ test('a candidate may wait only until it has a majority or its timeout expires',
 test('a redirect is right only to the leader that the node heard', () => {
   const self = after(heartbeat('C', 1), { request: { kind: 'request', id: 1 } })
   const { event } = play.situations(self, 'L2')[0]!
-  expect(self.peers.filter(to => election.protocol.allows(self, event, { kind: 'redirect', request: 1, to }))).toEqual([
-    'C',
-  ])
+  expect(
+    self.peers.filter(to => election.protocol.judge(self, event, { kind: 'redirect', request: 1, to }) === null),
+  ).toEqual(['C'])
 })
 
 test('the board names the leaders that the node heard, and none for a term that it missed', () => {

@@ -72,7 +72,7 @@ describe('a wrong move', () => {
     ],
   ])('is rejected by `allows` and explained: %s', (sentence, body, overrides, action) => {
     const self = nodeWith(body, overrides)
-    expect(election.protocol.allows(self, messageEvent('B', body), action)).toBe(false)
+    expect(election.protocol.judge(self, messageEvent('B', body), action) === null).toBe(false)
     const fields = mission.protocol.actions[action.kind]?.extraFactFields?.(self, action)
     const move = { kind: 'acted', node: 'A', action: { ...action, ...fields } } as never
     expect(mission.view.describeWrongMove?.(move)).toBe(sentence)
@@ -82,7 +82,7 @@ describe('a wrong move', () => {
 
 test('a candidate may grant its vote for a higher term, which also adopts that term', () => {
   const self = nodeWith(requestVote, { disk: { term: 2, votedFor: 'A' }, memory: { role: 'candidate' } })
-  expect(election.protocol.allows(self, messageEvent('B', requestVote), grant)).toBe(true)
+  expect(election.protocol.judge(self, messageEvent('B', requestVote), grant) === null).toBe(true)
 })
 
 test('a former candidate can still grant the RequestVote whose term it adopted, but only once', () => {

@@ -68,7 +68,7 @@ describe('a till', () => {
     const leaving = [...retried, { afterMs: 24_000 }, retry, { afterMs: 12_000 }]
     const mayRetry = (steps: readonly ScriptStep[]): boolean => {
       const self = run('till', steps)
-      return mission.protocol.allows(self, { on: 'request', request: self.requests[0]! }, retry.act)
+      return mission.protocol.judge(self, { on: 'request', request: self.requests[0]! }, retry.act) === null
     }
     expect(situationsOf(mission, 'L2', run('till', leaving))[0]?.facts).toContain('leaves soon')
     expect([leaving, [...leaving, retry, { afterMs: 8_000 }]].map(mayRetry)).toEqual([true, false])

@@ -168,7 +168,7 @@ describe('the debrief of a suspicion', () => {
       syncedDisk: self.disk,
       state: id === 'B' ? state : ('ok' as const),
     }))
-    const isSound = heartbeat.protocol.allows(self, situation.event, action)
+    const isSound = heartbeat.protocol.judge(self, situation.event, action) === null
     const decision = { self, situation, action, isSound, violation: null, truth: { nodes, link: () => link } }
     expect(play.explain(decision, {}).consequence).toBe(consequence)
   })

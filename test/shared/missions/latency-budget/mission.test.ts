@@ -56,7 +56,7 @@ function nodeAt(clockMs: number) {
       latencyBudget.protocol.onDelivery(self, from, body)
       return n
     },
-    allows: (action: Action) => latencyBudget.protocol.allows(self, { on: 'request', request }, action),
+    allows: (action: Action) => latencyBudget.protocol.judge(self, { on: 'request', request }, action) === null,
   }
 }
 

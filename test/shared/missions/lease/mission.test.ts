@@ -434,10 +434,12 @@ describe('the lock service', () => {
         atMs: lock.clockMs,
         handled: false,
       }
-      return mission.protocol.allows(
-        { ...lock, inbox: [message] },
-        { on: 'message', message },
-        { kind: 'grant', message: 9 },
+      return (
+        mission.protocol.judge(
+          { ...lock, inbox: [message] },
+          { on: 'message', message },
+          { kind: 'grant', message: 9 },
+        ) === null
       )
     }
     expect([isAllowed('B'), isAllowed('D')]).toEqual([expected, false])
@@ -479,7 +481,7 @@ describe('allows', () => {
     cluster.until(() => (cluster.self('B').memory.lease?.batch?.finishedAtMs ?? null) !== null)
     const worker = cluster.self('B')
     const mayIgnore = (name: string) =>
-      mission.protocol.allows(worker, { on: 'timer', name, dueMs: worker.clockMs }, 'nothing')
+      mission.protocol.judge(worker, { on: 'timer', name, dueMs: worker.clockMs }, 'nothing') === null
     expect([mayIgnore('work-done'), mayIgnore('retry')]).toEqual([false, true])
   })
 
@@ -490,7 +492,7 @@ describe('allows', () => {
     const lock = cluster.self('A')
     const mayIgnore = (body: Message): boolean => {
       const message = { n: 9, from: 'B', body, atMs: lock.clockMs, handled: false }
-      return mission.protocol.allows({ ...lock, inbox: [message] }, { on: 'message', message }, 'nothing')
+      return mission.protocol.judge({ ...lock, inbox: [message] }, { on: 'message', message }, 'nothing') === null
     }
     expect(mayIgnore({ kind: 'acquire', acquireId: 0, sentAtMs: 0 })).toBe(false)
     expect(mayIgnore({ kind: 'release', token: 1 })).toBe(true)

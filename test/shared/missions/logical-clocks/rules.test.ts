@@ -126,7 +126,7 @@ test('automates routines from L1, steps without a choice from L2, and held opera
 
 describe('allows', () => {
   const allows = (self: Self, event: Event, action: Action | 'nothing'): boolean =>
-    logicalClocks.protocol.allows(self, event, action)
+    logicalClocks.protocol.judge(self, event, action) === null
   /** Returns every timestamp that differs from the correct one by 1 in a single component. */
   const offByOne = (correct: readonly number[]): number[][] =>
     correct.flatMap((_, i) => [-1, 1].map(by => correct.map((value, j) => (j === i ? value + by : value))))

@@ -65,7 +65,7 @@ test('accepting implies a promise, and an acceptor may ignore a lower ballot', (
   })
   const mayIgnore = (ballot: number): boolean => {
     deliver('A', { kind: 'accept', flight, ballot, value: 'south' })
-    return paxos.protocol.allows(self, { on: 'message', message: self.inbox.at(-1)! }, 'nothing')
+    return paxos.protocol.judge(self, { on: 'message', message: self.inbox.at(-1)! }, 'nothing') === null
   }
   expect([mayIgnore(21), mayIgnore(31)]).toEqual([true, false])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import type { Coordination, Self, VersionedValue } from '#shared/missions/quorum-store/state.ts'
@@ -28,9 +28,7 @@ describe('a student who does not persist', () => {
     const strategyOf = (seat: number): string => (seat === 1 ? 'ack-volatile' : 'slipping')
     const { watcher, facts } = playPacedClass(store, { seed: 12, paceMs: 3_000, strategyOf })
     const cause = watcher.causes()[0]!
-    expect(describeChain(cause, store)[0].sentence).toMatch(
-      /^Node B counted its own replica of [xy] towards W without persisting/,
-    )
+    expect(cause.decision).toMatchObject({ node: 'B', mistake: { code: 'notPersisted' } })
     const steps = cause.effect.because.map(n => describeFact(facts[n]!, store, cause.effect))
     expect(steps).toContainEqual(expect.stringMatching(/^[A-E] has persisted [xy] = \d+ \(version \d+\)\.$/))
   })
@@ -41,9 +39,7 @@ test.each([1, 2])('every violation is traced to the one student who never waits 
   const causes = playPacedClass(store, { seed, paceMs: 3_000, strategyOf }).watcher.causes()
   expect(causes.length).toBeGreaterThan(0)
   for (const cause of causes)
-    expect(describeChain(cause, store)[0].sentence).toMatch(
-      /^Node B .* with 1 of the 3 (responses|replicas) that it needed\.$/,
-    )
+    expect(cause.decision).toMatchObject({ node: 'B', mistake: { severity: 'unsafe', values: { count: 1 } } })
 })
 
 test('a violated session guarantee gives times as m:ss, and versions without the id that breaks ties', () => {
@@ -55,5 +51,5 @@ test('a violated session guarantee gives times as m:ss, and versions without the
 
 test('the badge of a node shows its value and version, so that a class can compare the replicas', () => {
   const node = createNode('B', 8)
-  expect(quorumStore.view.badge(node, node).summary).toBe('x = 8, v8')
+  expect(quorumStore.view.badge(node, node).summary).toEqual({ code: 'holds', key: 'x', value: '8', version: 8 })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { english } from '#shared/missions/quorum-store/play/en.ts'
+import { texts as english } from '#text/missions/quorum-store'
 import { drawQuorums } from '#shared/missions/quorum-store/play/quorum-picture.ts'
 import type { VersionedValue } from '#shared/missions/quorum-store/state.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
@@ -19,7 +19,7 @@ function draw(size: BoardSize, nodeCount: number): Board {
     id,
     copy: { value: '7', version: VERSIONS[index % VERSIONS.length]! },
   }))
-  return drawQuorums({ ownId: 'A', replicas, quorums: [] }, { size, names: {} }, english)
+  return drawQuorums({ ownId: 'A', replicas, quorums: [] }, { size, names: {} }, english.play)
 }
 
 test('labels a large version with its counter', () => {

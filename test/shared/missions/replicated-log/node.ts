@@ -82,6 +82,6 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     },
     /** Returns those of the actions that a correct node could take. */
     allowed: (...actions: Action[]): Action[] =>
-      actions.filter(action => replicatedLog.protocol.allows(self, { on: 'start', restarted: false }, action)),
+      actions.filter(action => replicatedLog.protocol.judge(self, { on: 'start', restarted: false }, action) === null),
   }
 }

@@ -25,7 +25,7 @@ function allowedOptions(self: Self, key: string): string[] {
 }
 
 function explain({ sim, self }: Cluster, seat: number, action: PartialAction) {
-  const isSound = sharding.protocol.allows(self(seat), { on: 'start', restarted: false }, action)
+  const isSound = sharding.protocol.judge(self(seat), { on: 'start', restarted: false }, action) === null
   const truth = groundTruthOf(sim)
   return play.explain({ self: self(seat), situation: null, action, isSound, violation: null, truth }, {})
 }

@@ -1,0 +1,118 @@
+// Puts a mistake's catalogue entry on every screen that shows the mistake. A mission draws the pictures, and words only
+// what the mistake alone cannot tell, such as what was true at the time.
+
+import type { KitText } from '#text/missions/kit'
+import { formatText } from '../../i18n/message.ts'
+import type { TextMessage } from '../../i18n/message.ts'
+import { fail } from '../../sim/model/assert.ts'
+import type { MissionView } from '../../sim/model/mission.ts'
+import type { Mistake, MistakeDescription } from '../../sim/model/mistake.ts'
+import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
+import type { CauseExplanation, CauseScene, TracedCause } from '../../sim/model/view/cause.ts'
+import type {
+  BoardContext,
+  DebriefPanel,
+  DecisionExplanation,
+  MissionPlay,
+  ReviewedDecision,
+} from '../../sim/model/view/play.ts'
+
+type Entry<Values> = { readonly [Part in keyof MistakeDescription]: TextMessage<Values & { node: NodeId }> }
+
+/** One entry for each of the mistakes `M`, apart from those that all missions share. */
+export type MistakeTable<M extends Mistake> = {
+  readonly [Code in Exclude<M['code'], keyof KitText['mistakes']>]: Entry<Extract<M, { code: Code }>['values']> &
+    (Extract<M, { code: Code }>['severity'] extends 'wasteful' ? unknown : { headline: unknown; advice: unknown })
+}
+
+type WithOptional<T, Key extends keyof T> = Omit<T, Key> & { [K in Key]?: T[K] | undefined }
+
+/** A mission's part of a decision's debrief. The mistake's `consequence` and `advice` take precedence. */
+export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation, 'advice'>, 'consequence'> {
+  advice: WithOptional<DebriefPanel, 'caption'>
+}
+
+/** The picture of the wrong move. Its title and the text of its evidence default to the mistake's. */
+export interface DecisionScene<S extends MissionTypes> extends WithOptional<
+  Omit<CauseScene<S>, 'sentence' | 'evidence'>,
+  'title'
+> {
+  evidence: WithOptional<Omit<NonNullable<CauseScene['evidence']>, 'isCorrect'>, 'text'>
+}
+
+/** A mission's part of a cause's explanation. The legend defaults to the mistake's. */
+export interface CausePictures<S extends MissionTypes> extends WithOptional<
+  Omit<CauseExplanation<S>, 'mistake' | 'advice' | 'decision'>,
+  'legend'
+> {
+  decision: DecisionScene<S>
+}
+
+/** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
+export interface PlayDefinition<S extends MissionTypes, M extends Mistake> extends Omit<
+  MissionPlay<S>,
+  'explain' | 'explainCause'
+> {
+  explain(decision: ReviewedDecision<S, M>, names: BoardContext['names']): DecisionPictures
+  explainCause(cause: TracedCause<S, M>): CausePictures<S> | null
+}
+
+type DescribeMistake = MissionView['describeMistake']
+
+/** Returns the function that formats a mistake's entry. That function throws if the code has none. */
+export function createMistakeDescriber(table: object, kit: KitText): DescribeMistake {
+  // `MistakeTable` has checked each entry against the values of its code.
+  const entries: { readonly [code: string]: Entry<Mistake['values']> } = { ...kit.mistakes, ...table }
+  return (node, { code, values }) => {
+    const { sentence, warning, ...parts } = entries[code] ?? fail(`there is no text for the mistake "${code}"`)
+    const format = (message: typeof sentence): string => formatText(message, { ...values, node })
+    return {
+      ...Object.fromEntries(Object.entries(parts).map(([part, message]) => [part, format(message)])),
+      ...(warning && { warning: kit.confirmation({ warning: format(warning) }) }),
+      sentence: format(sentence),
+    }
+  }
+}
+
+/** Completes a mission's debriefs with the text of their mistakes. */
+export function withMistakeText<S extends MissionTypes>(
+  play: PlayDefinition<S, Mistake>,
+  describeMistake: DescribeMistake,
+  { anyMistake }: KitText,
+): MissionPlay<S> {
+  return {
+    ...play,
+    explain(decision, names) {
+      const { self, mistake, violation } = decision
+      const { consequence, advice, ...pictures } = play.explain(decision, names)
+      const text = mistake && describeMistake(self.id, mistake)
+      const isHarmless = mistake !== null && violation === null
+      return {
+        ...pictures,
+        consequence: isHarmless
+          ? (text?.consequence ?? consequence ?? anyMistake.consequence[mistake.severity])
+          : (consequence ?? fail('expected the consequence of a sound decision or a violation')),
+        advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
+      }
+    },
+    explainCause(cause) {
+      const { headline, advice, sentence, ...text } = describeMistake(cause.node, cause.mistake)
+      if (headline === undefined || advice === undefined) return null
+      const pictures = play.explainCause(cause)
+      if (pictures === null) return null
+      const { title, evidence } = pictures.decision
+      return {
+        ...pictures,
+        legend: pictures.legend ?? text.legend ?? anyMistake.legend,
+        mistake: headline,
+        advice: advice.replaceAll('**', ''),
+        decision: {
+          ...pictures.decision,
+          title: title ?? text.title ?? anyMistake.title(cause),
+          sentence,
+          evidence: { ...evidence, text: evidence.text ?? text.evidence ?? anyMistake.evidence, isCorrect: false },
+        },
+      }
+    },
+  }
+}
