@@ -13,7 +13,6 @@ const BELIEFS = ['trusted', 'suspected', 'away'] as const
 const PEER_STATES = ['runs', 'crashed', 'paused'] as const
 /** States of the link from the peer to the student. `loses` and `delays` may affect some messages or all. */
 const LINK_STATES = ['open', 'cut', 'held', 'loses', 'delays'] as const
-export type Belief = (typeof BELIEFS)[number]
 export type PeerState = (typeof PEER_STATES)[number]
 export type LinkState = (typeof LINK_STATES)[number]
 

@@ -3,7 +3,6 @@ import { NODE_IDS } from '../../../sim/model/types.ts'
 import { nodeIdSchema, timeMsSchema, boundedText } from '../field-schemas.ts'
 
 export const REFLECTION_QUESTIONS = ['weaken', 'notice', 'old-value', 'order', 'measure'] as const
-export type ReflectionQuestion = (typeof REFLECTION_QUESTIONS)[number]
 
 export const WORD_COUNT_MIN = 50
 export const WORD_COUNT_MAX = 150
