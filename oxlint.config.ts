@@ -168,8 +168,6 @@ export default defineConfig({
     ...importRules,
     // A mission's whole algorithm belongs in one file.
     { files: ['shared/missions/*/protocol.ts'], rules: { 'max-lines': ['warn', { max: 1_000 }] } },
-    // Each English catalogue loads its translation, which imports the catalogue's type in return.
-    { files: ['client/texts/**'], rules: { 'import/no-cycle': ['error', { ignoreTypes: true }] } },
     {
       files: PURE.map(directory => `${directory}/**`),
       rules: {

@@ -2,7 +2,7 @@
  * Runs before every page, as a classic script that ten-year-old browsers can parse, so that no page fails silently.
  * Reports missing browser features and uncaught errors. It does not depend on the page's code.
  */
-import { texts } from '../texts/boot.ts'
+import { texts } from '#text/boot'
 import { findMissingFeatures } from './missing-features.ts'
 import { restoreQuery } from './query-copy.ts'
 import { BROWSER_VERSIONS_MIN } from './browser-versions.ts'
@@ -31,8 +31,12 @@ function showError(sentence: string, detail: string, doesReloadHelp = true): voi
 const missingFeatures = findMissingFeatures()
 if (missingFeatures.length > 0)
   showError(
-    texts.missingFeatures(missingFeatures.join(', ')),
-    texts.supportedBrowsers(BROWSER_VERSIONS_MIN.chrome, BROWSER_VERSIONS_MIN.firefox, BROWSER_VERSIONS_MIN.safari),
+    texts.missingFeatures({ names: missingFeatures.join(', ') }),
+    texts.supportedBrowsers({
+      chrome: BROWSER_VERSIONS_MIN.chrome,
+      firefox: BROWSER_VERSIONS_MIN.firefox,
+      safari: BROWSER_VERSIONS_MIN.safari,
+    }),
     false,
   )
 

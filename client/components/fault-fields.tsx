@@ -4,7 +4,7 @@ import { Slider } from './controls.tsx'
 import { formatNumber, formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
-import { texts } from '../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 
 /** Target selectors that resolve to exactly one node. */
 const SINGLE_NODE_SELECTORS: readonly string[] = ['leader', 'any', 'any-other']

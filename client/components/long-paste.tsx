@@ -1,5 +1,5 @@
 import { render } from 'preact'
-import { texts } from '../texts/long-paste.ts'
+import { texts } from '#text/long-paste'
 import { Button } from './controls.tsx'
 import './long-paste.css'
 
@@ -36,7 +36,7 @@ export function reportLongPastes(): void {
     ;(field.closest('dialog') ?? document.body).append(host)
     render(
       <div class="long-paste">
-        <p role="alert">{texts.leftOut(Array.from(rest).length, field.maxLength)}</p>
+        <p role="alert">{texts.leftOut({ max: field.maxLength, count: Array.from(rest).length })}</p>
         <textarea class="field" readOnly rows={2} dir="auto" aria-label={texts.rest} value={rest} />
         <Button onClick={dismiss}>{texts.close}</Button>
       </div>,

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
 import { Wordmark } from './stage/brand.tsx'
-import { texts } from '../texts/common.ts'
+import { texts } from '#text/common'
 import { crackPath } from '../stage/packet-paths.ts'
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
@@ -116,7 +116,7 @@ export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal, onSt
         </span>
       </div>
       {onStop && (
-        <button type="button" class="chip-stop" aria-label={texts.stop(title)} onClick={onStop}>
+        <button type="button" class="chip-stop" aria-label={texts.stop({ title })} onClick={onStop}>
           <Icon name="cross" sizePx={14} />
         </button>
       )}

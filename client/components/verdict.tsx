@@ -1,6 +1,6 @@
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
-import { texts } from '../texts/common.ts'
+import { texts } from '#text/common'
 import { Icon } from './icon.tsx'
 
 export interface ObjectiveVerdictProps {

@@ -1,5 +1,5 @@
 import { formatServerReason, isServerReason } from '#shared/wire/error-text.ts'
-import { texts } from '../texts/errors.ts'
+import { texts } from '#text/errors'
 
 /**
  * Formats an error or notice from the server in the page's language. Code that the join page or the game page loads

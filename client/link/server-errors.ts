@@ -2,7 +2,7 @@
 // join page or the game page. A connected page fetches them in the background, and an error that arrives earlier waits
 // for them.
 
-import { texts } from '../texts/errors.ts'
+import { texts } from '#text/errors'
 import { preload } from './loader/lazy-import.ts'
 
 /** Longest time that an error waits for its text. */
@@ -30,5 +30,5 @@ export async function describeReason(reason: { code: string }): Promise<string> 
       setTimeout(resolve, TEXT_TIMEOUT_MS)
       void loadErrorText().then(resolve)
     })
-  return format?.(reason) ?? texts.unknown(reason.code)
+  return format?.(reason) ?? texts.unknown({ code: reason.code })
 }

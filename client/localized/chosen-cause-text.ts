@@ -2,7 +2,7 @@
 
 import type { ChosenCause } from '#shared/debrief/cause/choose.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { texts } from '../texts/projector.ts'
+import { texts } from '#text/projector'
 
 const t = texts.cause
 
@@ -21,9 +21,9 @@ export function describeChosenCause({ story, source, origin }: ChosenCause): Cau
   const isFuture = source === 'future'
   const realCount = isFuture ? moments.findIndex(({ step }) => step === 'decision') + 1 : moments.length
   const sentences = moments.map(({ sentence }) => sentence)
-  const labels = { ...t.sources, class: null, future: t.whatIf.label(formatClock(origin?.atMs ?? 0, 'm:ss')) }
+  const labels = { ...t.sources, class: null, future: t.whatIf.label({ time: formatClock(origin?.atMs ?? 0, 'm:ss') }) }
   return {
-    title: isFuture ? t.whatIf.title(symptom) : symptom,
+    title: isFuture ? t.whatIf.title({ symptom }) : symptom,
     label: labels[source],
     headings: moments.map(({ step, isReply }, index) => {
       const { steps, clientSaw } = index < realCount ? t : t.whatIf

@@ -6,7 +6,7 @@ import { isRetrySound } from '#shared/debrief/retry.ts'
 import type { RetryScript } from '#shared/debrief/retry.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { texts } from '../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 

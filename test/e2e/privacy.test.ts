@@ -1,8 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { seatUrl } from '#client/link/storage/seats.ts'
-import { english } from '#client/texts/privacy.ts'
-import { texts as spanish } from '#client/texts/es/privacy.ts'
+import { texts as english, textsIn } from '#text/privacy'
 import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass } from '../server/harness/played-class.ts'
 import { isMissing } from '../needs.ts'
@@ -11,6 +10,8 @@ import { findAxeViolations } from '../shots/axe.ts'
 import { setUpApp } from './browser.ts'
 import { waitForDebrief } from './student/steps.ts'
 import { showClassActions } from './instructor/steps.ts'
+
+const spanish = textsIn('es')
 
 const classStatus = async (url: string, code: string): Promise<number> =>
   (await fetch(`${url}/api/classes/${code}`)).status

@@ -84,7 +84,7 @@ function userFacingTexts(node: AstNode): { offset: number; text: string }[] {
 
 /** Lists the hard-coded user-facing text in a file. The style guide is exempt, because it only shows samples. */
 export function findUntranslatedText({ path, text }: SourceFile): string[] {
-  if (!/^client\/(?!pages\/styleguide\/|texts\/).*\.tsx$/.test(path)) return []
+  if (!/^client\/(?!pages\/styleguide\/).*\.tsx$/.test(path)) return []
   const problems: string[] = []
   const visit = (value: unknown): void => {
     if (Array.isArray(value)) {

@@ -2,7 +2,7 @@ import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { conceptCardsOfMission, conceptCardsOfTerm } from '#shared/lesson/cards/registry.ts'
 import { texts as cardIndex } from '#text/lesson/card-index'
 import { pathTo } from '../../link/page/paths.ts'
-import { texts } from '../../texts/card-links.ts'
+import { texts } from '#text/card-links'
 import './card-links.css'
 
 interface ConceptCardLinksProps {
@@ -17,7 +17,7 @@ export function ConceptCardLinks({ ids, isOnCardsPage = false, hasGlossary = fal
   if (ids.length === 0) return null
   return (
     <p class="card-links">
-      <span>{texts.cards(ids.length)}</span>
+      <span>{texts.cards({ count: ids.length })}</span>
       {ids.map(id => (
         <a
           key={id}

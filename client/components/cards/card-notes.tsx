@@ -1,7 +1,7 @@
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSourceId } from '#shared/lesson/reading/sources.ts'
-import { texts } from '../../texts/cards.ts'
+import { texts } from '#text/cards'
 import { Icon } from '../icon.tsx'
 import { Citation } from './citation.tsx'
 import './card-notes.css'
@@ -28,7 +28,7 @@ export function ConceptCardNotes({ id }: { id: ConceptCardId }) {
         <dl>
           {commonResponses.map(({ response, reply }) => (
             <div>
-              <dt>{texts.notes.quoted(response)}</dt>
+              <dt>{texts.notes.quoted({ remark: response })}</dt>
               <dd>{reply}</dd>
             </div>
           ))}

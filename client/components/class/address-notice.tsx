@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks'
 import { addressScopeOf, containerHosts, getPublicUrl, startPollingOrigins } from '../../link/api/origins.ts'
-import { texts } from '../../texts/address.ts'
+import { texts } from '#text/address'
 import { Icon } from '../icon.tsx'
 import './address-notice.css'
 

@@ -1,4 +1,4 @@
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { pathTo } from '../../link/page/paths.ts'
 
 /**
@@ -12,7 +12,7 @@ export function BlockedNotice({ audience }: { audience: 'student' | 'instructor'
       <h1>{title}</h1>
       <p>{why}</p>
       <p>{ask[audience]}</p>
-      <blockquote>{request(location.host)}</blockquote>
+      <blockquote>{request({ hostname: location.host })}</blockquote>
       <p>{waits}</p>
       <p>
         <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">

@@ -12,7 +12,7 @@ import {
 } from '../../link/api/retention.ts'
 import { deleteTermData } from '../../link/storage/saved-classes.ts'
 import { language } from '../../texts/language.ts'
-import { texts as all } from '../../texts/privacy.ts'
+import { texts as all } from '#text/privacy'
 import { Button, SegmentedControl } from '../controls.tsx'
 import './class-retention.css'
 
@@ -113,7 +113,7 @@ export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, child
               }}
               options={RETENTION_OPTIONS.map(value => ({
                 value,
-                label: value === 'usual' ? all.days(retention.retentionDays) : texts[value],
+                label: value === 'usual' ? all.days({ days: retention.retentionDays }) : texts[value],
               }))}
             />
           </div>
@@ -146,13 +146,16 @@ export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, child
 }
 
 function describeRetention({ deletedAtMs, restorableUntilMs, clockAnomaly, open, hasRecord }: Keeping): string {
-  if (restorableUntilMs !== null) return texts.wasDeleted(dateFormat.format(restorableUntilMs))
+  if (restorableUntilMs !== null) return texts.wasDeleted({ until: dateFormat.format(restorableUntilMs) })
   const until =
     deletedAtMs === null
       ? texts.never
       : clockAnomaly === null
-        ? (open ? texts.unused : texts.on)(dateFormat.format(deletedAtMs))
-        : texts.doubt(dateFormat.format(clockAnomaly.clockMs), dateFormat.format(clockAnomaly.lastRunMs))
+        ? (open ? texts.unused : texts.on)({ date: dateFormat.format(deletedAtMs) })
+        : texts.doubt({
+            clockDate: dateFormat.format(clockAnomaly.clockMs),
+            ran: dateFormat.format(clockAnomaly.lastRunMs),
+          })
   return hasRecord ? until : `${until} ${texts.nameless}`
 }
 

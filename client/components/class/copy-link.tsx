@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { Button } from '../controls.tsx'
 
 export interface CopyableLinkProps {

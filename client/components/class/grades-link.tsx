@@ -1,6 +1,6 @@
 import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass } from '../../link/storage/saved-classes.ts'
-import { texts } from '../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 
 /**
  * Returns the URL of the grading page. The instructor key (`secret`) goes in the URL fragment unless this browser has

@@ -6,7 +6,7 @@ import { getPublicUrl } from '../../link/api/origins.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { findSavedClass, removeSavedClass, saveClass } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
-import { texts } from '../../texts/instructor-link.ts'
+import { texts } from '#text/instructor-link'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import './instructor-link.css'
@@ -59,7 +59,7 @@ export function SaveLinkButtons({
     onResult(text, true)
   }
   const download = (): void => {
-    saveFile(`netsplit-instructor-link-${code}.txt`, [texts.file(title, url)], 'text/plain')
+    saveFile(`netsplit-instructor-link-${code}.txt`, [texts.file({ title, url })], 'text/plain')
     finish(texts.downloaded)
   }
   const copy = async (): Promise<void> =>
@@ -92,7 +92,7 @@ export function SaveLinkReminder({ hasWork, ...savedClass }: SavedClass & { hasW
 export function ForgetClassButton({ onForgotten, ...savedClass }: SavedClass & { onForgotten: () => void }) {
   const [isOpen, setOpen] = useState(false)
   const [statusText, setStatusText] = useState('')
-  const label = texts.forgetOne(savedClass.title)
+  const label = texts.forgetOne({ title: savedClass.title })
   const forget = (): void => {
     removeSavedClass(savedClass.code)
     onForgotten()

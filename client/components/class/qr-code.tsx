@@ -1,5 +1,5 @@
 import { encode } from 'uqr'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 
 export interface QrCodeProps {
   text: string
@@ -8,7 +8,7 @@ export interface QrCodeProps {
 }
 
 /** A QR code, dark on white in both themes. */
-export function QrCode({ text, sizePx = 96, label = texts.codeFor(text) }: QrCodeProps) {
+export function QrCode({ text, sizePx = 96, label = texts.codeFor({ text }) }: QrCodeProps) {
   const { data, size } = encode(text, { border: 2 })
   const path = data.map((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : '')).join('')).join('')
   return (

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchRounds } from '../../link/api/rounds.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common } from '#text/common'
 import { Button } from '../controls.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 
@@ -55,7 +55,7 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
         {visibleRounds.map(({ round, mission, clusters }) => (
           <li key={round}>
             <h3>
-              {texts.round(round)} <span class="quiet">{missionTitle?.(mission)}</span>
+              {texts.round({ n: round })} <span class="quiet">{missionTitle?.(mission)}</span>
             </h3>
             <ul>
               {clusters.map(({ id, name }) => (
@@ -65,7 +65,7 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
                     href={pathTo(`/replay/${id}`)}
                     target="_blank"
                     rel="noreferrer"
-                    aria-label={texts.replayOf(name, round)}
+                    aria-label={texts.replayOf({ cluster: name, n: round })}
                   >
                     {texts.replay}
                   </a>
@@ -73,7 +73,7 @@ export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, 
                     href={pathTo(`/report/${id}`)}
                     target="_blank"
                     rel="noreferrer"
-                    aria-label={texts.reportOf(name, round)}
+                    aria-label={texts.reportOf({ cluster: name, n: round })}
                   >
                     {texts.report}
                   </a>

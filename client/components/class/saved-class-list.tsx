@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { Notice } from '../inbox-cards.tsx'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 

@@ -1,5 +1,5 @@
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
-import { texts } from '../../texts/vote.ts'
+import { texts } from '#text/vote'
 import { Icon } from '../icon.tsx'
 import './vote-result.css'
 
@@ -88,7 +88,11 @@ function Bar({ name, tally, option, isOwn, withConfidence }: BarProps) {
       </span>
       <b>{count}</b>
       <small>
-        {[texts.percent(percent), withConfidence && confidence !== null && texts.sure(confidence), isOwn && texts.own]
+        {[
+          texts.percent({ percent }),
+          withConfidence && confidence !== null && texts.sure({ percent: confidence }),
+          isOwn && texts.own,
+        ]
           .filter(note => note !== false)
           .join(' · ')}
       </small>

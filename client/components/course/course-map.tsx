@@ -6,7 +6,7 @@ import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { readFontScale } from '../../style/rem.ts'
 import { nextMission, missionsInCourse } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
-import { texts } from '../../texts/course.ts'
+import { texts } from '#text/course'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import { Stars } from '../stars.tsx'
@@ -103,7 +103,7 @@ function MapTile({
           {number > 0 && <i>{number}</i>}{' '}
           {progress.bestStars !== undefined && <Stars stars={progress.bestStars.get(entry.id) ?? 0} />}
           {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
-          {status === 'played' ? texts.played : minutesOf && texts.minutes(minutesOf(entry))}
+          {status === 'played' ? texts.played : minutesOf && texts.minutes({ minutes: minutesOf(entry) })}
         </small>{' '}
         <small class="course-unseen">
           {status === 'next' && texts.isNext} {texts.parts[entry.part]}. {describePrerequisites(entry, progress)}
@@ -122,7 +122,9 @@ function describePrerequisites({ prerequisites }: CourseEntry, { played }: Cours
       .join(texts.and)
   const missing = prerequisites.filter(id => !played.has(id))
   if (prerequisites.length === 0) return texts.needsNothing
-  return missing.length === 0 ? texts.needsPlayed(formatNames(prerequisites)) : texts.needsFirst(formatNames(missing))
+  return missing.length === 0
+    ? texts.needsPlayed({ names: formatNames(prerequisites) })
+    : texts.needsFirst({ names: formatNames(missing) })
 }
 
 /** Shows the selected mission and its prerequisites below the map. */
@@ -131,7 +133,9 @@ export function SelectedMissionSummary({ entry, progress }: { entry: CourseEntry
   const next = nextMission(courseEntries, progress)
   return (
     <p class="course-chosen">
-      <b>{entry !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}
+      <b>
+        {entry !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith({ name }) : texts.next({ name })}
+      </b>{' '}
       {question} <span>{describePrerequisites(entry, progress)}</span> {next === null && <span>{texts.through}</span>}
     </p>
   )

@@ -1,7 +1,7 @@
 import { courseEntries } from '../../localized/course.ts'
 import { COURSES, missionsInCourse } from '../../model/course/built-in-courses.ts'
 import type { Course, CourseProgress } from '../../model/course/built-in-courses.ts'
-import { texts } from '../../texts/course.ts'
+import { texts } from '#text/course'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
 
 /** Lists the preset courses with their missions, and the map's legend. */
@@ -20,7 +20,7 @@ export function PresetCourses({
           <label key={course} class={course === progress.course ? 'is-chosen' : undefined}>
             <input type="radio" name="course" checked={course === progress.course} onChange={() => onSelect(course)} />
             <b>{texts.courses[course].name}</b>{' '}
-            <small>{texts.missions(missionsInCourse(courseEntries, course).length)}</small>{' '}
+            <small>{texts.missions({ count: missionsInCourse(courseEntries, course).length })}</small>{' '}
             <span class="course-about">{texts.courses[course].about}</span>
             <span class="course-strip">
               {missionsInCourse(courseEntries, course).map(entry => (

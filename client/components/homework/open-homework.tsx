@@ -6,8 +6,8 @@ import { sheetPath } from '../../link/page/sheet-address.ts'
 import { seatFragment } from '../../link/storage/seats.ts'
 import { listHomework, gradedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
 import type { GradedSheet } from '../../model/sheets/own-work.ts'
-import { texts } from '../../texts/homework.ts'
-import { texts as sheetTexts } from '../../texts/sheet.ts'
+import { texts } from '#text/homework'
+import { texts as sheetTexts } from '#text/sheet'
 import { exerciseTitle, formatDateTime } from './exercise-text.ts'
 import './open-homework.css'
 
@@ -38,7 +38,7 @@ export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: Own
               ? texts.open.done
               : lateMs > 0
                 ? texts.open.overdue
-                : texts.open.due(formatDateTime(exercise.dueAtMs))}
+                : texts.open.due({ when: formatDateTime(exercise.dueAtMs) })}
           </small>
         </li>
       ))}

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { texts } from '../../texts/identity.ts'
+import { texts } from '#text/identity'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import './identity.css'
@@ -18,7 +18,7 @@ export function NamesakeDialog({ name, onAnswer }: Props) {
   return (
     <Dialog
       name="namesake"
-      title={isSame ? t.claimTitle : t.title(name)}
+      title={isSame ? t.claimTitle : t.title({ name })}
       closeLabel={texts.close}
       onClose={() => onAnswer(null)}
     >

@@ -3,12 +3,12 @@
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { idOfToken, switchStudent } from '../../link/storage/identities.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
-import { texts } from '../../texts/identity.ts'
+import { texts } from '#text/identity'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import { mount } from '../mount.ts'
 import { reloadOnNewCredential, setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common } from '#text/common'
 import { Notice } from '../inbox-cards.tsx'
 import './identity.css'
 
@@ -57,7 +57,15 @@ async function signIn(code: string, token: string): Promise<boolean> {
   // If the two were merged, there is nobody to replace.
   if (isOtherId && heldWork?.student.id !== id && !own.value.formerIds.includes(idOfToken(heldToken))) {
     const heldName = heldWork?.student.name ?? held?.name ?? ''
-    if (!(await ask(t.switchTitle(name), t.switchNote(heldName), t.continueAs(name), t.stayAs(heldName)))) return true
+    if (
+      !(await ask(
+        t.switchTitle({ name }),
+        t.switchNote({ name: heldName }),
+        t.continueAs({ name }),
+        t.stayAs({ name: heldName }),
+      ))
+    )
+      return true
   }
   return switchStudent(code, { name, token })
 }

@@ -9,7 +9,7 @@ import { takeUrlCredential } from '../../link/page/url-credential.ts'
 import { findSavedClass, findUrlKey, loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
 import { listSavedSeatCodes, parseSeatHash } from '../../link/storage/seats.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common } from '#text/common'
 import type * as InstructorLink from '../class/instructor-link.tsx'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
@@ -29,7 +29,7 @@ function UnsavedLinkWarning(savedClass: SavedClass) {
   useEffect(() => void preload(async () => setModule(await import('../class/instructor-link.tsx'))), [])
   return (
     <div class="identity-actions identity-warning">
-      <p>{common.signOut.unsavedLink(savedClass.title)}</p>
+      <p>{common.signOut.unsavedLink({ title: savedClass.title })}</p>
       {module !== null && <module.SaveLinkButtons {...savedClass} onResult={setResultText} />}
       <p role="status">{resultText}</p>
     </div>

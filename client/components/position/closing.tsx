@@ -6,7 +6,7 @@ import { findEndingsInSteps, countVerdicts } from '#shared/debrief/ending.ts'
 import type { ClosingQuestion, StartPositionOutcome, StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useTimeSliced } from '../hooks/use-time-sliced.ts'
 import './closing.css'
@@ -113,7 +113,7 @@ export function VerdictCounts({ endings }: { endings: readonly StartPositionOutc
             </>
           ) : (
             <>
-              <b>{texts.clustersOf(rounds, endings.length)}</b> {verdict}
+              <b>{texts.clustersOf({ some: rounds, all: endings.length })}</b> {verdict}
             </>
           )}
         </li>

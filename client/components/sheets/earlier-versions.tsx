@@ -5,7 +5,7 @@ import type { EarlierVersion, EarlierVersionWithContent, Submission } from '#sha
 import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchEarlierVersion, fetchHistory } from '../../link/api/work.ts'
 import type { PieceAddress } from '../../link/api/work.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { Dialog } from '../dialog.tsx'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'

@@ -4,7 +4,7 @@ import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { criteriaOf, graderCriteriaOf } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { RUBRIC_LEVELS, describeCriterion } from '#shared/lesson/sheets/worksheet.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { Icon } from '../icon.tsx'
 
 /** Shows what a worksheet needs for the levels minimum, target and excellent. */

@@ -1,7 +1,7 @@
 import './sheet-links.css'
 import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 
 export interface SheetLinksProps {
   /** The mission just played, whose best-matching worksheet gets its own link. Null links only to the list. */

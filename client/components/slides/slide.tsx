@@ -4,7 +4,7 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { getPublicUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
-import { texts } from '../../texts/slides.ts'
+import { texts } from '#text/slides'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { formatClassCode } from '../class/code-boxes.tsx'
 import { QrCode } from '../class/qr-code.tsx'
@@ -74,7 +74,7 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
     case 'code':
       return (
         <div class="slide slide-code">
-          <p>{texts.join(stripProtocol(getPublicUrl()))}</p>
+          <p>{texts.join({ hostname: stripProtocol(getPublicUrl()) })}</p>
           <b class="mono">{formatClassCode(code)}</b>
           <QrCode text={joinUrl(code)} sizePx={216} label={joinUrl(code)} />
         </div>
@@ -103,7 +103,7 @@ export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideView
           <p class="slide-foot">
             {slide.sheets.length === 0
               ? texts.home.nothing
-              : texts.home.where(`${stripProtocol(getPublicUrl())}/sheet?class=${code}`)}
+              : texts.home.where({ address: `${stripProtocol(getPublicUrl())}/sheet?class=${code}` })}
           </p>
         </div>
       )
@@ -146,9 +146,9 @@ function SheetSlide({ slide: { sheet, question }, remainingMs, submissionCount }
       </p>
       <p class="slide-foot">
         <span>
-          {texts.sheet.onScreen} {question !== undefined && texts.sheet.question(question)}
+          {texts.sheet.onScreen} {question !== undefined && texts.sheet.question({ n: question })}
         </span>
-        <span role="status">{submissionCount !== null && texts.sheet.submittedCount(submissionCount)}</span>
+        <span role="status">{submissionCount !== null && texts.sheet.submittedCount({ count: submissionCount })}</span>
       </p>
     </div>
   )

@@ -2,7 +2,7 @@ import { hasDottedOutline } from '../../stage/paint-node.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import type { StageNode, StagePacket } from '../../stage/scene.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 
 export type PacketFamily = StagePacket['family']
 

@@ -1,8 +1,10 @@
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { recentItemColumns } from '../../model/cluster/recent-item-columns.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import './replica-table.css'
+
+const legends: { readonly [missionId: string]: string } = texts.held.legends
 
 /** The maximum number of numeric columns that fit the narrow layout. */
 const NARROW_COLUMNS_MAX = 6
@@ -53,7 +55,7 @@ export function ReplicaTable({ missionId, nodes, badges }: Props) {
           ))}
         </tbody>
       </table>
-      <figcaption>{texts.held.legends[missionId]}</figcaption>
+      <figcaption>{legends[missionId]}</figcaption>
     </figure>
   )
 }

@@ -4,7 +4,7 @@ import { SIDE_LABEL_PX } from '../../stage/groups.ts'
 import type { GroupQuorum, PartitionLine } from '../../stage/groups.ts'
 import { placePartitionLabel } from '../../stage/layout.ts'
 import type { NodePosition, StageNode } from '../../stage/scene.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 
 /** Shows a node's player and state, below the node or beside it. */
 export function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: StageNode; position: NodePosition }) {
@@ -52,7 +52,7 @@ export function PartitionLabels({ partitionLines, positions, width, height }: Pa
 export function GroupCaption({ ids, x, width, hasQuorum }: GroupQuorum) {
   return (
     <p class="stage-caption" style={{ left: `${x}px`, width: `${width}px` }}>
-      {texts.stage.quorum(ids.length, hasQuorum)}
+      {texts.stage[hasQuorum ? 'quorum' : 'noQuorum']({ count: ids.length })}
     </p>
   )
 }

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
 import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
 import type { NodePosition, StageHandle, StageNode, StageScene } from '../../stage/scene.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { GroupCaption, NodeLabel, PartitionLabels } from './stage-labels.tsx'
 
 export interface StageProps {
@@ -24,7 +24,7 @@ export interface StageProps {
 function describeNode(node: StageNode): string {
   const state = node.state === 'ok' ? null : texts.stage.states[node.state]
   return [
-    node.own ? texts.stage.own(node.id) : node.id,
+    node.own ? texts.stage.own({ node: node.id }) : node.id,
     node.shape === 'square' ? texts.stage.bot : null,
     state,
     node.badge,
@@ -140,7 +140,7 @@ export function Stage({
           {texts.stage.failed}
         </p>
       )}
-      <ul class={hasFailed ? 'stage-twin' : 'stage-twin sr-only'} aria-label={texts.stage.asList(label)}>
+      <ul class={hasFailed ? 'stage-twin' : 'stage-twin sr-only'} aria-label={texts.stage.asList({ label })}>
         {nodes.map(node => (
           <li key={node.id}>
             {onPick && !node.own ? (
@@ -161,11 +161,11 @@ export function Stage({
         {partitions.map(partition => (
           <li key={partition.key}>
             {[
-              texts.stage.describePartition(
-                partition.sides[0].join(' '),
-                partition.sides[1].join(' '),
-                partition.oneWay === true,
-              ),
+              texts.stage.describePartition({
+                one: partition.sides[0].join(' '),
+                oneWay: partition.oneWay === true,
+                other: partition.sides[1].join(' '),
+              }),
               partition.label,
               partition.sublabel,
             ]
@@ -174,7 +174,9 @@ export function Stage({
           </li>
         ))}
         {quorums.map(({ ids, hasQuorum }) => (
-          <li key={ids.join()}>{`${ids.join(' ')}: ${texts.stage.quorum(ids.length, hasQuorum)}`}</li>
+          <li
+            key={ids.join()}
+          >{`${ids.join(' ')}: ${texts.stage[hasQuorum ? 'quorum' : 'noQuorum']({ count: ids.length })}`}</li>
         ))}
       </ul>
     </section>

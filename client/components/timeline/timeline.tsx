@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { toRem } from '../../style/rem.ts'
 import { useRef } from 'preact/hooks'
 import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layout.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
 import { useSize } from '../hooks/use-size.ts'
@@ -153,7 +153,7 @@ export function Timeline({
         />
       )}
       {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
-        const description = more === 0 ? violation.label : texts.andMore(violation.label, more)
+        const description = more === 0 ? violation.label : texts.andMore({ label: violation.label, more })
         const attributes = {
           class: 'violation-mark',
           style: { left: percent(violation.atMs) },

@@ -4,7 +4,7 @@
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { fetchJson } from './http.ts'
 import { tryOr, storeItem } from '../storage/safe-storage.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { PHASES } from '#shared/classroom/phase.ts'
 
 const timeoutMs = 10_000

@@ -1,6 +1,6 @@
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ErrorBody, ServerError } from '#shared/wire/errors.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { describeReason } from '../server-errors.ts'
 import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from './proxy-error.ts'

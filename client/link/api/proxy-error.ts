@@ -1,5 +1,5 @@
 import { BUILD_HEADER, RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 
 /**
  * Tests whether a response appears to come from our server, as opposed to a gateway or login proxy, which also send
@@ -22,8 +22,8 @@ async function looksLikeServerResponse(response: Response): Promise<boolean> {
 export async function detectProxyError(response: Response): Promise<string | null> {
   const { status, headers } = response
   const receivedHost = headers.get(RECEIVED_HOST_HEADER)
-  if (receivedHost !== null) return texts.proxy.changesInstructor(location.host, receivedHost)
+  if (receivedHost !== null) return texts.proxy.changesInstructor({ own: location.host, receivedHost })
   // Some proxies drop unknown headers.
   const isFromServer = headers.has(BUILD_HEADER) || status === 204 || (await looksLikeServerResponse(response))
-  return isFromServer ? null : status >= 500 ? texts.proxy.noServer(status) : texts.proxy.inItsPlace(status)
+  return isFromServer ? null : status >= 500 ? texts.proxy.noServer({ status }) : texts.proxy.inItsPlace({ status })
 }

@@ -1,6 +1,6 @@
 import type { MessagesToServer } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 
 export type RequestType = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'
 /** `reason` is localised text, or the simulation's structured refusal. */

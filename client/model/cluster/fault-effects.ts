@@ -2,7 +2,7 @@ import type { ActiveFault } from '#shared/sim/model/world.ts'
 import { clockEffectOf, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { formatOffset } from './format-metric.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
@@ -139,18 +139,18 @@ function describeLinkEffect(fault: ObservedFault, stats: FaultStats): string | n
   if (first === undefined) return null
   const effect = linkEffectOf(fault, first[0], first[1], { ids: [...new Set(fault.links.flat())].toSorted(), phase: 0 })
   const { sent, lost, heldTotal, heldNow } = stats
-  if (effect?.partitioned === true) return lost === 0 ? null : texts.done.lost(lost)
-  if (effect?.hold === true) return texts.done.held(heldNow)
+  if (effect?.partitioned === true) return lost === 0 ? null : texts.done.lost({ lost })
+  if (effect?.hold === true) return texts.done.held({ heldCount: heldNow })
   if (sent === 0) return null
-  if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf(lost, sent)
-  if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf(stats.duplicated, sent)
+  if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf({ lost, sent })
+  if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf({ doubled: stats.duplicated, sent })
   // Undetected corruption produces no fact.
-  if (effect?.corrupt !== undefined) return effect.corrupt.detected ? texts.done.damagedOf(lost, sent) : null
-  if (effect?.rate !== undefined) return texts.done.narrow(heldNow, lost)
-  if (effect?.reorder !== undefined) return texts.done.overtakenOf(heldTotal, sent)
+  if (effect?.corrupt !== undefined) return effect.corrupt.detected ? texts.done.damagedOf({ lost, sent }) : null
+  if (effect?.rate !== undefined) return texts.done.narrow({ heldCount: heldNow, lost })
+  if (effect?.reorder !== undefined) return texts.done.overtakenOf({ overtaken: heldTotal, sent })
   return effect?.latency === undefined || stats.arriving === 0
     ? null
-    : texts.done.got(formatSecondsWithUnit(stats.travelMs / stats.arriving, 'tenths'))
+    : texts.done.got({ seconds: formatSecondsWithUnit(stats.travelMs / stats.arriving, 'tenths') })
 }
 
 /** Describes the handling delay on slow nodes. Returns null for other faults. */
@@ -159,7 +159,10 @@ function describeNodeEffect(fault: ObservedFault, stats: FaultStats): string | n
   const isSlow = first !== undefined && (nodeEffectOf(fault, first, { ids: fault.nodes, phase: 0 })?.workMs ?? 0) > 0
   return !isSlow || stats.handled === 0
     ? null
-    : texts.done.handled(stats.handled, formatSecondsWithUnit(stats.handlingDelayMs / stats.handled, 'tenths'))
+    : texts.done.handled({
+        count: stats.handled,
+        seconds: formatSecondsWithUnit(stats.handlingDelayMs / stats.handled, 'tenths'),
+      })
 }
 
 /** Describes a fault's effects for its chip, e.g. `3 of 14 lost`. Returns null if there is nothing to report. */
@@ -188,6 +191,8 @@ export function describeFaultState(
       : phase % 2 === 0
         ? texts.done.cut
         : texts.done.open
-  const skewText = skewedNodes.map(node => texts.done.bentBy(node, formatOffset(skewMs(node, nowMs)))).join(', ')
+  const skewText = skewedNodes
+    .map(node => texts.done.bentBy({ node, offset: formatOffset(skewMs(node, nowMs)) }))
+    .join(', ')
   return [state, skewText === '' ? null : skewText].filter(part => part !== null).join('; ') || null
 }

@@ -1,5 +1,5 @@
 import type { Metric } from '#shared/sim/model/metric.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
@@ -17,8 +17,11 @@ export function formatMetric(
 
 /** Formats a metric's objective, e.g. `at most 24 s`. Returns null if it has none. */
 export function formatObjective({ unit, objective }: Pick<Metric, 'unit' | 'objective'>): string | null {
-  if (objective?.atMost !== undefined) return texts.atMost(formatMetric({ unit, value: objective.atMost }, ''))
-  return objective?.atLeast !== undefined ? texts.atLeast(formatMetric({ unit, value: objective.atLeast }, '')) : null
+  if (objective?.atMost !== undefined)
+    return texts.atMost({ value: formatMetric({ unit, value: objective.atMost }, '') })
+  return objective?.atLeast !== undefined
+    ? texts.atLeast({ value: formatMetric({ unit, value: objective.atLeast }, '') })
+    : null
 }
 
 /** Formats an offset with its sign, e.g. `+1.0 s`. A value that rounds to zero gets a plus. */

@@ -1,7 +1,7 @@
 import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
 import type { RootCause, RoundResult } from '#shared/sim/model/results.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
-import { texts } from '../../texts/common.ts'
+import { texts } from '#text/common'
 
 /** Returns whether safety was exercised in any cluster. If not, the absence of violations proves nothing. */
 export const isSafetyExercisedInAnyCluster = (clusters: readonly { result: RoundResult }[]): boolean =>
@@ -16,13 +16,13 @@ export function isViolatedAsResult(invariant: string, causes: readonly Pick<Root
 export function formatInvariantStatus(status: InvariantOutcome, nowMs: number): string {
   switch (status.state) {
     case 'kept':
-      return texts.invariantStatus.kept(status.times)
+      return texts.invariantStatus.kept({ times: status.times })
     case 'broken':
-      return texts.invariantStatus.broken(status.times)
+      return texts.invariantStatus.broken({ times: status.times })
     case 'due':
       return status.atMs === null
         ? texts.invariantStatus.due
-        : texts.invariantStatus.dueIn(formatDuration(status.atMs - nowMs))
+        : texts.invariantStatus.dueIn({ time: formatDuration(status.atMs - nowMs) })
     case 'untried':
       return texts.invariantStatus.untried
   }

@@ -3,7 +3,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 import type { StagePartition } from '../../stage/scene.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { createFaultStatsTracker } from './fault-effects.ts'
 import type { FaultStats, ObservedFault } from './fault-effects.ts'
 
@@ -120,7 +120,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
             ? 1 - (nowMs - toMs) / PARTITION_ANIMATION_MS
             : Math.min(1, (nowMs - fromMs) / PARTITION_ANIMATION_MS)
         const healText =
-          endsAtMs === null ? texts.stage.untilHealed : texts.stage.healsIn(formatDuration(endsAtMs - nowMs))
+          endsAtMs === null ? texts.stage.untilHealed : texts.stage.healsIn({ clock: formatDuration(endsAtMs - nowMs) })
         return [
           {
             key: `${partition.fault.id}.${index}`,
@@ -128,8 +128,8 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
             oneWay: partition.oneWay,
             progress,
             // Only the first of a fault's partitions is labelled.
-            label: partition.isFirst ? texts.stage.partitionAt(formatClock(fromMs, 'm:ss')) : '',
-            sublabel: !partition.isFirst ? '' : partition.oneWay ? texts.stage.oneWay(healText) : healText,
+            label: partition.isFirst ? texts.stage.partitionAt({ clock: formatClock(fromMs, 'm:ss') }) : '',
+            sublabel: !partition.isFirst ? '' : partition.oneWay ? texts.stage.oneWay({ text: healText }) : healText,
           },
         ]
       }),

@@ -3,7 +3,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { trackClocks } from '#shared/analysis/clock-skew.ts'
 import { createFaultTracker } from './observed-faults.ts'
 import type { PartitionSpan } from './observed-faults.ts'
@@ -160,16 +160,18 @@ export function createClusterObserver(
     if (change.power === 'crashed') {
       const end = faultTracker.endOf(id, 'crash', nowMs)
       const crashText = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
-      return end === null ? crashText : texts.stage.backIn(crashText, Math.max(0, Math.ceil((end - nowMs) / 1_000)))
+      return end === null
+        ? crashText
+        : texts.stage.backIn({ what: crashText, seconds: Math.max(0, Math.ceil((end - nowMs) / 1_000)) })
     }
     if (change.power === 'paused') {
       const waiting = inFlight.countArrived(id, change.atMs, nowMs)
-      return waiting === 0 ? texts.stage.pausedNode : texts.stage.pausedWaiting(waiting)
+      return waiting === 0 ? texts.stage.pausedNode : texts.stage.pausedWaiting({ waiting })
     }
     const workMs = faultTracker.workMs(id, nowMs)
     return workMs === 0
       ? mission.view.describeBadge(badge.summary)
-      : [mission.view.describeBadge(badge.summary), texts.stage.slow(workMs / 1_000)]
+      : [mission.view.describeBadge(badge.summary), texts.stage.slow({ seconds: workMs / 1_000 })]
           .filter(part => part !== '')
           .join(', ')
   }
@@ -257,7 +259,7 @@ function nodeLabelLines(
   isIdle: boolean,
 ): string[] {
   const all = isCompact
-    ? [name === null || power !== 'ok' ? statusText : isIdle ? texts.stage.idle(name) : name]
+    ? [name === null || power !== 'ok' ? statusText : isIdle ? texts.stage.idle({ name }) : name]
     : [name, note === null ? statusText : statusText === '' ? note : `${statusText}, ${note}`]
   return all.filter((line): line is string => line !== null && line !== '')
 }

@@ -4,7 +4,7 @@ import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/descr
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField, FaultParams } from '#shared/sim/model/fault.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { language } from '../../texts/language.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 

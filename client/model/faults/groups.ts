@@ -1,6 +1,6 @@
 import { isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { createTargetContext, resolveFormValues, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */

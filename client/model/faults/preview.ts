@@ -6,7 +6,7 @@ import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shar
 import type { FaultPermissions } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { FaultPreview } from '../../stage/scene.ts'
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 
 /** What a fault would do if started, or why it cannot be started. */
 export type FaultEffectPreview =
@@ -48,7 +48,7 @@ export function faultRefusalText(
   const emptyField = Object.entries(fault.fields).find(
     ([name, field]) => field.type === 'nodes' && isEmpty(params[name]),
   )
-  if (emptyField !== undefined) return texts.faults.chooseOne(emptyField[1].label)
+  if (emptyField !== undefined) return texts.faults.chooseOne({ field: emptyField[1].label })
   const paramsError = validateFaultParams(fault, params, nodes)
   return paramsError === null ? null : describeFaultRefusal(paramsError)
 }
@@ -71,12 +71,14 @@ export const affectedNodes = (fault: Fault, params: FaultParams, nodes: readonly
 function describeReach(target: FaultPreview, nodeCount: number): string {
   const touched = nodesOf(target)
   const { links } = target
-  return texts.faults.affects(
-    [
-      ...(links.length === 0 ? [] : [texts.faults.directions(links.length, nodeCount * (nodeCount - 1))]),
-      texts.faults.touches(touched.size, nodeCount),
+  return texts.faults.affects({
+    parts: [
+      ...(links.length === 0
+        ? []
+        : [texts.faults.directions({ links: links.length, of: nodeCount * (nodeCount - 1) })]),
+      texts.faults.touches({ nodes: touched.size, of: nodeCount }),
     ].join(', '),
-  )
+  })
 }
 
 /** Returns why the mission allows none of the fault's presets, or null if it allows one. */

@@ -1,4 +1,4 @@
-import { texts } from '../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import type { ObservedCluster, MetricReading } from '../cluster/instructor-model.ts'
 
 /** Most clusters listed under one question, highest values first. */
@@ -25,7 +25,7 @@ export function describeEvidence(
   const first = metrics[0]
   if (first !== undefined) {
     const ranked = metrics.toSorted((a, b) => (b.metric.value ?? 0) - (a.metric.value ?? 0))
-    return `${first.metric.title}: ${formatList(ranked.map(({ name, metric }) => texts.evidence.value(format(metric), name)))}.`
+    return `${first.metric.title}: ${formatList(ranked.map(({ name, metric }) => texts.evidence.value({ value: format(metric), cluster: name })))}.`
   }
   const statuses = clusters.flatMap(cluster =>
     cluster
@@ -39,18 +39,20 @@ export function describeEvidence(
     .flatMap(({ name, status }) => (status.state === 'broken' ? [{ name, count: status.times }] : []))
     .toSorted((a, b) => b.count - a.count)
   const heldCount = statuses.filter(({ status }) => status.state === 'kept').length
-  if (violated.length === 0 && heldCount === 0) return texts.evidence.notExercised(invariantName)
+  if (violated.length === 0 && heldCount === 0) return texts.evidence.notExercised({ invariant: invariantName })
   return violated.length === 0
     ? heldCount === statuses.length
-      ? texts.evidence.held(invariantName)
-      : texts.evidence.heldIn(invariantName, heldCount, statuses.length)
-    : texts.evidence.broke(
-        invariantName,
-        formatList(violated.map(({ name, count }) => texts.evidence.brokeIn(count, name))),
-      )
+      ? texts.evidence.held({ invariant: invariantName })
+      : texts.evidence.heldIn({ invariant: invariantName, held: heldCount, all: statuses.length })
+    : texts.evidence.broke({
+        invariant: invariantName,
+        where: formatList(violated.map(({ name, count }) => texts.evidence.brokeIn({ count, cluster: name }))),
+      })
 }
 
 function formatList(parts: readonly string[]): string {
   const more = parts.length - LISTED_CLUSTERS_MAX
-  return [...parts.slice(0, LISTED_CLUSTERS_MAX), ...(more > 0 ? [texts.evidence.more(more)] : [])].join(', ')
+  return [...parts.slice(0, LISTED_CLUSTERS_MAX), ...(more > 0 ? [texts.evidence.more({ count: more })] : [])].join(
+    ', ',
+  )
 }

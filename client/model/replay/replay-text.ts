@@ -2,7 +2,7 @@ import { faultTitle } from '#shared/describe/faults.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
-import { texts } from '../../texts/replay.ts'
+import { texts } from '#text/replay'
 
 /** Returns the label for a fault's band on the scrubber. */
 export function faultBandLabel(type: string): string {
@@ -15,14 +15,19 @@ export function describeDigest(
   replayed: Pick<ReplayResult, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
 ): string {
   const factCount = replayed.facts.length
-  if (!replayed.digestOk) return texts.notRecorded(replayed.digest)
-  if (replayed.digestsCompared === 0) return texts.unchecked(replayed.digest, factCount)
-  return replayed.fromCache ? texts.kept(replayed.digest, factCount) : texts.same(replayed.digest, factCount)
+  if (!replayed.digestOk) return texts.notRecorded({ digest: replayed.digest })
+  if (replayed.digestsCompared === 0) return texts.unchecked({ digest: replayed.digest, facts: factCount })
+  return replayed.fromCache
+    ? texts.kept({ digest: replayed.digest, facts: factCount })
+    : texts.same({ digest: replayed.digest, facts: factCount })
 }
 
 /** Describes the versions that made a recording, and those of this page. */
-export function describeVersions({ recorded, current }: RecordedAndCurrentVersions): [recorded: string, here: string] {
-  return [texts.versions(recorded.simulation, recorded.mission), texts.versions(current.simulation, current.mission)]
+export function describeVersions({ recorded, current }: RecordedAndCurrentVersions): {
+  recordedWith: string
+  current: string
+} {
+  return { recordedWith: texts.versions(recorded), current: texts.versions(current) }
 }
 
 /** Returns the reasons not to trust a replay; empty for an intact recording. */
@@ -45,13 +50,13 @@ export function replayWarnings(
   if (replayed.facts.length >= REPLAY_FACTS_MAX && replayed.version === 'same') return [texts.full]
   const versions = describeVersions(versionsOf(replayed.mission, replayed.recording.header))
   return [
-    replayed.divergedAtFact === null ? '' : texts.differs(replayed.divergedAtFact),
-    replayed.damage === null ? '' : texts.damaged(replayed.damage),
+    replayed.divergedAtFact === null ? '' : texts.differs({ fact: replayed.divergedAtFact }),
+    replayed.damage === null ? '' : texts.damaged({ damage: replayed.damage }),
     replayed.fromCache
-      ? texts.fromCache(...versions)
+      ? texts.fromCache(versions)
       : replayed.version === 'same' || isVerified(replayed)
         ? ''
-        : texts.otherVersion(...versions),
+        : texts.otherVersion(versions),
     replayed.closed || replayed.damage !== null ? '' : texts.unfinished,
   ].filter(warning => warning !== '')
 }

@@ -17,7 +17,7 @@ import type { TimeBand } from '../timeline-layout.ts'
 import { faultBandLabel } from './replay-text.ts'
 import { createClusterObserver } from '../cluster/observer.ts'
 import type { ClusterObserver } from '../cluster/observer.ts'
-import { texts as instructorViewTexts } from '../../texts/instructor-view.ts'
+import { texts as instructorViewTexts } from '#text/instructor-view'
 
 /** A violation with the steps that explain it. */
 export interface ViolationWalkthrough {

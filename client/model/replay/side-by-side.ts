@@ -5,7 +5,7 @@ import type { MetricRow } from '#shared/report/metric-rows.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
-import { texts as all } from '../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { formatMetric } from '../cluster/format-metric.ts'
 import type { ReplayRound } from './replay.ts'
 
@@ -18,7 +18,7 @@ const P99_SAMPLES_MIN = 100
 export function distinctClusterNames(round: ReplayRound, other: ReplayRound): readonly [string, string] {
   const name = round.replayed.recording.header.cluster
   const otherName = other.replayed.recording.header.cluster
-  return name === otherName ? [texts.here(name), texts.there(otherName)] : [name, otherName]
+  return name === otherName ? [texts.here({ cluster: name }), texts.there({ cluster: otherName })] : [name, otherName]
 }
 
 /** One metric's formatted values in two rounds; null where a round has none. */

@@ -6,7 +6,7 @@ import type { ReadonlySignal } from '@preact/signals'
 import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { RequestResult } from '../../link/room/requests.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import type { ActionOutcome } from './student-types.ts'
 
 export interface ActionQueue {

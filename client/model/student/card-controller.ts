@@ -10,7 +10,7 @@ import type { Json, Self } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import { WAIT_KIND } from '#shared/sim/model/wait.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import { includesFields } from './action-queue.ts'
 import type { ActionQueue } from './action-queue.ts'
 import { missingFields } from './missing-fields.ts'
@@ -201,7 +201,7 @@ export function createDecisionCardController({
     if (press === null || isAboutAnotherCard || detour !== null) return null
     // Without a situation the card shows a status or a bet, and "You chose" would read as the answer to that.
     const describe = current === null ? texts.card.lastMove : texts.card.youChose
-    return { kind: 'done', text: describe(press.label) }
+    return { kind: 'done', text: describe({ label: press.label }) }
   }
 
   function send(action: PartialAction, label: string, rootId: string | null): void {

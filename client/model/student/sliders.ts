@@ -4,7 +4,7 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { ActionQueue } from './action-queue.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
@@ -105,7 +105,8 @@ export function buildSliders(mission: Mission, self: Self, target: NodeId | null
         group,
         name,
         label: numbers.length === 1 ? spec.label(self) : field.label,
-        note: peerField === null || selectedPeer === null ? tradeoffOf(spec, name) : texts.forPeer(selectedPeer),
+        note:
+          peerField === null || selectedPeer === null ? tradeoffOf(spec, name) : texts.forPeer({ peer: selectedPeer }),
         min: field.min,
         max: maxAllowedValue(spec, self, action, name, field),
         step: field.step,

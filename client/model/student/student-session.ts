@@ -29,7 +29,7 @@ import { createDecisionCardController } from './card-controller.ts'
 import type { DecisionCardController } from './card-controller.ts'
 import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student-types.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
 import { deleteStudentWork } from '../../link/storage/student-data.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
@@ -249,7 +249,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   const { link, student } = session
   applyTheme(session)
   effect(() => {
-    document.title = texts.pageTitle(session.seating.value?.node ?? null)
+    document.title = texts.pageTitle({ node: session.seating.value?.node ?? null })
   })
   effect(() => {
     const refusalCode = link.refusedBy.value

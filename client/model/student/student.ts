@@ -13,7 +13,7 @@ import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import { createPacketAnimations } from './packet-animations.ts'
 import type {
   CrashState,
@@ -121,7 +121,7 @@ export function createStudentModel(
       case 'replied':
         return recordOutcome('replied', item.request, current.mission.view.describeReply(item.reply), item.atMs)
       case 'redirected':
-        return recordOutcome('redirected', item.request, texts.redirectedTo(item.to), item.atMs)
+        return recordOutcome('redirected', item.request, texts.redirectedTo({ node: item.to }), item.atMs)
       case 'expired':
         return recordOutcome('expired', item.request, texts.ranOut, item.atMs)
       case 'refused':
@@ -131,7 +131,7 @@ export function createStudentModel(
       case 'resumed':
         if (!isLive) return
         lastResume.value = { atMs: now(), pausedMs: item.pausedMs }
-        return notify(texts.asleep.woke(current.self.id, item.pausedMs), 'info')
+        return notify(texts.asleep.woke({ node: current.self.id, pausedMs: item.pausedMs }), 'info')
       case 'restarted':
         return isLive ? notify(texts.restarted, 'info') : undefined
       case 'stored':

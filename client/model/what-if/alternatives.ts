@@ -5,7 +5,7 @@ import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import { inboxMessageId } from '#shared/sim/engine/inbox.ts'
 import type { ActionSpec } from '#shared/sim/model/mission.ts'
 import type { InboxMessage, NodeId, PendingRequest, Self, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
-import { texts as all } from '../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { createOpenAction, reopenAction, describeAction } from './open-action.ts'
 import type { OpenAction, FieldValues } from './open-action.ts'
 import { faultBandLabel } from '../replay/replay-text.ts'
@@ -64,7 +64,7 @@ export function removableFaults(round: ReplayRound, atMs: SimMs): RemovableFault
 /** Returns the alternative in which the fault ends at the fork or never starts. */
 export const removeFaultAlternative = ({ inputNo, isActive, description }: RemovableFault): Alternative => ({
   key: `drop ${inputNo}`,
-  label: isActive ? texts.ends(description) : texts.never(description),
+  label: isActive ? texts.ends({ fault: description }) : texts.never({ fault: description }),
   changes: [{ kind: 'drop-fault', input: inputNo }],
 })
 
@@ -102,7 +102,7 @@ export function alternativesAt(
       : [
           {
             key: `good ${seat}`,
-            label: texts.good(selectedNode ?? ''),
+            label: texts.good({ node: selectedNode ?? '' }),
             changes: [{ kind: 'play' as const, seat, misconception: null }],
           },
         ]),
@@ -157,7 +157,7 @@ export function decisionsFrom(
       alternatives: [
         {
           key: `withdraw ${inputNo}`,
-          label: texts.doesNot(node, actionLabel),
+          label: texts.doesNot({ node, did: actionLabel }),
           changes: [{ kind: 'withdraw', input: inputNo }],
         },
         ...others
@@ -177,7 +177,7 @@ export function replaceDecisionAlternative(
   const valuesKey = Object.keys(values).length === 0 ? '' : ` ${JSON.stringify(values)}`
   return {
     key: `decide ${input} ${openAction.action.kind}${valuesKey}`,
-    label: texts.does(node, describeAction(openAction, values), actionLabel),
+    label: texts.does({ node, does: describeAction(openAction, values), instead: actionLabel }),
     changes: [{ kind: 'decide', input, action: { ...openAction.action, ...values } }],
   }
 }

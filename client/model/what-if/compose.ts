@@ -4,7 +4,7 @@ import type { ForkChange, InputIndex } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { texts as all } from '../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { removeFaultAlternative } from './alternatives.ts'
 import type { Alternative, RemovableFault } from './alternatives.ts'
 import { summarizeParams } from '../faults/form.ts'
@@ -34,7 +34,7 @@ export function addFaultAlternative(
     `${shortFaultName(type) ?? fault.title} ${summarizeParams(fault, params, recording.header.nodes)}`.trim()
   return {
     key: `add ${JSON.stringify([type, params, durationMs])}`,
-    label: texts.also(description),
+    label: texts.also({ fault: description }),
     changes: [
       { kind: 'add-fault', fault: { kind: 'fault', atMs, id: freeId, type, params: { ...params }, durationMs } },
     ],
@@ -50,7 +50,7 @@ export function botAlternative(round: ReplayRound, node: NodeId, misconception: 
     misconception === null ? '' : (round.mission.protocol.misconceptions[misconception]?.statement ?? misconception)
   return {
     key: `play ${seat} ${misconception ?? ''}`,
-    label: misconception === null ? texts.good(node) : texts.believes(node, idea),
+    label: misconception === null ? texts.good({ node }) : texts.believes({ node, idea }),
     changes: [{ kind: 'play', seat, misconception }],
   }
 }

@@ -10,7 +10,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { forkPlanAt } from './alternatives.ts'
 import type { Alternative } from './alternatives.ts'
-import { texts as all } from '../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { buildReplayRound } from '../replay/replay.ts'
 import type { ReplayRound } from '../replay/replay.ts'
 
@@ -84,7 +84,7 @@ export function* buildForkComparison(
     return self === undefined ? action.kind : (round.mission.protocol.actions[action.kind]?.label(self) ?? action.kind)
   }
   return {
-    title: texts.fork(alternative.label),
+    title: texts.fork({ label: alternative.label }),
     round: other,
     decision: null,
     firstDifference: firstDifference(round.replayed.facts, replayed.facts, atMs),
@@ -127,13 +127,13 @@ export function compareRounds(
   const ownHeader = round.replayed.recording.header
   const otherHeader = other.replayed.recording.header
   if (ownHeader.missionId !== otherHeader.missionId)
-    return { ok: false, error: all.compare.otherMission(other.mission.title) }
+    return { ok: false, error: all.compare.otherMission({ title: other.mission.title }) }
   if (ownHeader.nodes.length !== otherHeader.nodes.length)
-    return { ok: false, error: all.compare.otherSize(otherHeader.nodes.length) }
+    return { ok: false, error: all.compare.otherSize({ nodes: otherHeader.nodes.length }) }
   return {
     ok: true,
     comparison: {
-      title: all.compare.title(otherHeader.cluster, ownHeader.seed === otherHeader.seed),
+      title: all.compare.title({ sameSeed: ownHeader.seed === otherHeader.seed, cluster: otherHeader.cluster }),
       round: other,
       fork: null,
       firstDifference: firstDifference(round.replayed.facts, other.replayed.facts, 0),

@@ -4,7 +4,7 @@ import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { texts } from '../../texts/cards.ts'
+import { texts } from '#text/cards'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { CONCEPT_CARD_PARTS, conceptCardsOfPart } from '#shared/lesson/cards/registry.ts'
@@ -32,7 +32,7 @@ function AllCards({ unknownId }: { unknownId: string | null }) {
         <div>
           <h1>{texts.title}</h1>
           <p class="quiet">{texts.lead}</p>
-          {unknownId !== null && <p role="alert">{texts.unknown(unknownId.slice(0, QUOTED_LENGTH_MAX))}</p>}
+          {unknownId !== null && <p role="alert">{texts.unknown({ query: unknownId.slice(0, QUOTED_LENGTH_MAX) })}</p>}
         </div>
         <div class="cards-print">
           <Button icon="save" onClick={() => printConceptCards('slides')}>
@@ -54,7 +54,7 @@ function AllCards({ unknownId }: { unknownId: string | null }) {
               <CardThumbnail key={id} id={id} />
             ))}
           </ul>
-          <aside aria-label={texts.reading.ofPart(lessonPartName(part))}>
+          <aside aria-label={texts.reading.ofPart({ part: lessonPartName(part) })}>
             <h3>{texts.views.reading}</h3>
             <PartReadings part={part} />
           </aside>
@@ -75,7 +75,7 @@ function CardThumbnail({ id }: { id: ConceptCardId }) {
         <a href={`#${id}`}>
           {CONCEPT_CARD_IDS.indexOf(id) + 1}. {title}
         </a>{' '}
-        <small>{texts.minutes(minutes)}</small>
+        <small>{texts.minutes({ minutes })}</small>
       </p>
       <ConceptCardNotes id={id} />
     </li>

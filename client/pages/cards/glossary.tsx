@@ -5,14 +5,16 @@ import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.t
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { courseEntries } from '../../localized/course.ts'
 import { loadMissions, missionIds } from '../../localized/missions.ts'
-import { texts } from '../../texts/cards.ts'
+import { texts } from '#text/cards'
 import { language } from '../../texts/language.ts'
 
 type MissionGlossaries = Parameters<typeof buildGlossary>[0]
 
 const missionNames = (ids: readonly string[]): string =>
   formatList(
-    courseEntries.filter(({ id }) => ids.includes(id)).map(entry => texts.notes.quoted(missionHeading(entry.id).name)),
+    courseEntries
+      .filter(({ id }) => ids.includes(id))
+      .map(entry => texts.notes.quoted({ remark: missionHeading(entry.id).name })),
     language === 'es' ? 'y' : 'and',
   )
 
@@ -47,8 +49,8 @@ export function Glossary() {
         {typeof missionGlossaries === 'string'
           ? texts.terms[missionGlossaries]
           : matches.length === 0
-            ? texts.terms.none(query)
-            : texts.terms.resultCount(matches.length)}
+            ? texts.terms.none({ query })
+            : texts.terms.resultCount({ count: matches.length })}
       </p>
       <dl class="terms">
         {matches.map(({ term, meanings, cards }) => (
@@ -57,7 +59,8 @@ export function Glossary() {
             <dd>
               {meanings.map(({ text, missions }) => (
                 <p key={text}>
-                  {text} {missions.length > 0 && <small>{texts.terms.inMissions(missionNames(missions))}</small>}
+                  {text}{' '}
+                  {missions.length > 0 && <small>{texts.terms.inMissions({ names: missionNames(missions) })}</small>}
                 </p>
               ))}
               <ConceptCardLinks ids={cards} isOnCardsPage />

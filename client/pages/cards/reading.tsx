@@ -4,8 +4,8 @@ import { readings } from '#shared/lesson/reading/list.ts'
 import { texts as readingText } from '#text/lesson/reading'
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Citation } from '../../components/cards/citation.tsx'
-import { texts } from '../../texts/cards.ts'
-import { texts as courseTexts } from '../../texts/course.ts'
+import { texts } from '#text/cards'
+import { texts as courseTexts } from '#text/course'
 
 export const lessonPartName = (part: ConceptCardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
 
@@ -17,7 +17,7 @@ export function PartReadings({ part }: { part: ConceptCardPart }) {
         .filter(reading => reading.part === part)
         .map(({ id, source, minutes, url }) => (
           <li key={id}>
-            <span class="readings-minutes">{texts.minutes(minutes)}</span>
+            <span class="readings-minutes">{texts.minutes({ minutes })}</span>
             <span class="readings-source">
               <Citation id={source} where={readingText[id].where} url={url} />
             </span>

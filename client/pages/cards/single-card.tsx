@@ -7,7 +7,7 @@ import { ConceptCardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { Button, ShortcutButton } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
-import { texts } from '../../texts/cards.ts'
+import { texts } from '#text/cards'
 import { PartReadings } from './reading.tsx'
 import { areNotesVisible, toggleNotes, navigateToConceptCard } from './state.ts'
 import { readKey } from '../../model/read-key.ts'
@@ -79,7 +79,8 @@ export function SingleConceptCard({ id }: { id: ConceptCardId }) {
         <div>
           <h1>{title}</h1>
           <small>
-            {texts.one.place(index + 1, CONCEPT_CARD_IDS.length)}, {texts.minutes(minutes)}. {texts.one.keys}
+            {texts.one.place({ number: index + 1, all: CONCEPT_CARD_IDS.length })}, {texts.minutes({ minutes })}.{' '}
+            {texts.one.keys}
           </small>
         </div>
         <Button icon="book" pressed={areNotesVisible.value} onClick={toggleNotes}>

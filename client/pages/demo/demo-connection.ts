@@ -9,7 +9,7 @@ import type {
   TourStatus,
 } from '#shared/wire/demo.ts'
 import { startWorker } from '../../workers/start-worker.ts'
-import { texts } from '../../texts/demo.ts'
+import { texts } from '#text/demo'
 
 /** Runs the demo class in a Web Worker, and relays to it what the frames of the views would send to a server. */
 export class DemoConnection {

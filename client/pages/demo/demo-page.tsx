@@ -6,7 +6,7 @@ import { Button, SegmentedControl } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { TopBar } from '../../components/panels.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { texts } from '../../texts/demo.ts'
+import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
 import { SCENES } from './steps.ts'
 import { TourBar } from './tour-bar.tsx'
@@ -90,7 +90,7 @@ export function DemoPage({ demo }: { demo: DemoConnection }) {
         tall
         left={
           <>
-            <b>{texts.title}</b> <span class="demo-count">{texts.students(DEMO_STUDENT_COUNT)}</span>
+            <b>{texts.title}</b> <span class="demo-count">{texts.students({ count: DEMO_STUDENT_COUNT })}</span>
           </>
         }
         right={

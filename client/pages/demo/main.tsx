@@ -2,7 +2,7 @@ import '../../style/index.css'
 import './demo.css'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { texts } from '../../texts/demo.ts'
+import { texts } from '#text/demo'
 import { DemoPage } from './demo-page.tsx'
 import { DemoConnection } from './demo-connection.ts'
 

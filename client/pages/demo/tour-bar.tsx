@@ -4,7 +4,7 @@ import { Button } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { Icon } from '../../components/icon.tsx'
 import { readKey } from '../../model/read-key.ts'
-import { texts } from '../../texts/demo.ts'
+import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
 import { SCENES, STEP_STARTS } from './steps.ts'
 
@@ -15,11 +15,11 @@ function describeMoment(moment: Moment, status: TourStatus): string {
   if (!status.isOnScript) return texts.offScript
   switch (moment) {
     case 'request':
-      return status.hasVisitorReplied ? moments.request.replied : moments.request.text(visitor?.node ?? '')
+      return status.hasVisitorReplied ? moments.request.replied : moments.request.text({ node: visitor?.node ?? '' })
     case 'violation':
-      return moments.violation.text(culprit?.node ?? '', culprit?.cluster ?? '')
+      return moments.violation.text({ node: culprit?.node ?? '', cluster: culprit?.cluster ?? '' })
     case 'comparison':
-      return moments.comparison.text(safeCounts[0] ?? 0, safeCounts[1] ?? 0)
+      return moments.comparison.text({ before: safeCounts[0] ?? 0, after: safeCounts[1] ?? 0 })
     default:
       return moments[moment].text
   }

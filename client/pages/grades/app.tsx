@@ -12,7 +12,7 @@ import { fetchClassWork } from '../../link/api/work.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass, findUrlKey } from '../../link/storage/saved-classes.ts'
-import { texts } from '../../texts/grades.ts'
+import { texts } from '#text/grades'
 import { clearPieceFromUrl } from './piece-url.ts'
 import type { GradesTab, GradesTabProps } from './tab.ts'
 import { useRecountedWork } from './use-recounted-work.ts'
@@ -111,9 +111,9 @@ function ClassGrades({ access }: { access: ClassAccess }) {
       {(pendingCount > 0 || failedNames.length > 0) && (
         <div class="grades-trouble">
           {pendingCount > 0 ? (
-            <ProgressNotice text={texts.recount.pending(pendingCount)} />
+            <ProgressNotice text={texts.recount.pending({ count: pendingCount })} />
           ) : (
-            <Notice kind="info">{texts.recount.failed(failedNames.join(', '))}</Notice>
+            <Notice kind="info">{texts.recount.failed({ names: failedNames.join(', ') })}</Notice>
           )}
         </div>
       )}

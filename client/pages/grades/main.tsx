@@ -3,7 +3,7 @@ import './grades.css'
 import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { texts } from '../../texts/grades.ts'
+import { texts } from '#text/grades'
 import { App } from './app.tsx'
 import { reloadOnNewCredential } from '../../link/page/url-credential.ts'
 

@@ -11,11 +11,11 @@ import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { texts as common } from '../../texts/common.ts'
-import { texts } from '../../texts/homework.ts'
-import { texts as identityTexts } from '../../texts/identity.ts'
-import { texts as playTexts } from '../../texts/play.ts'
-import { texts as errorTexts } from '../../texts/errors.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/homework'
+import { texts as identityTexts } from '#text/identity'
+import { texts as playTexts } from '#text/play'
+import { texts as errorTexts } from '#text/errors'
 import { waitForRefusal } from './enrolment.tsx'
 import type { Attempt, Homework } from './homework.ts'
 
@@ -32,7 +32,8 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   const play = async (event: Event): Promise<void> => {
     event.preventDefault()
     const cleaned = cleanName(name)
-    if (seat === null && !cleaned.ok) return setNameError(errorTexts.name(cleaned.reason))
+    if (seat === null && !cleaned.ok)
+      return setNameError('max' in cleaned.reason ? errorTexts.nameTooLong(cleaned.reason) : errorTexts.nameEmpty)
     // Without an enrolment, the name goes into the submission code, and submitting tries to enrol again.
     const refusal = isRefused || !homework.hasServer ? null : await waitForRefusal(homework.ensureSeat())
     if (refusal === null) return onPlay()
@@ -51,13 +52,13 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           </dd>
           <dt>{texts.round}</dt>
           <dd>
-            {texts.roundIs(exercise.minutes, exercise.nodes - 1)} {role?.description}
+            {texts.roundIs({ minutes: exercise.minutes, bots: exercise.nodes - 1 })} {role?.description}
           </dd>
           <dt>{common.levels[exercise.level]}</dt>
           <dd>{playTexts.levels[exercise.level]}</dd>
           {exercise.sheets.filter(isSheetId).map((sheet, index) => (
             <>
-              <dt>{texts.sheet(index + 1)}</dt>
+              <dt>{texts.sheet({ n: index + 1 })}</dt>
               <dd>
                 <b>{sheetTitle(sheet)}</b>
                 <br />
@@ -95,7 +96,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
         {storedAttempts.length > 0 && attempts.length === 0 && <Notice kind="info">{texts.outdated}</Notice>}
         {homework.unseatedName.value !== null && (
           <Notice kind="info" action={<Button onClick={() => homework.adoptUnseatedWork()}>{texts.adoptWork}</Button>}>
-            {texts.unseatedWork(homework.unseatedName.value)}
+            {texts.unseatedWork({ name: homework.unseatedName.value })}
           </Notice>
         )}
         {attempts.length > 0 && <AttemptPicker homework={homework} />}
@@ -120,7 +121,7 @@ function AttemptResult({ task, attempt, number }: { task: HomeworkTask; attempt:
   return (
     <b>
       {result === null
-        ? texts.attempt(number)
+        ? texts.attempt({ n: number })
         : `${resultText.stars(result)}. ${capitalize(formatMoves(result.moves))}.`}
     </b>
   )

@@ -17,7 +17,7 @@ import { isStaticSite } from '../../link/page/paths.ts'
 import { deleteClassWork } from '../../link/storage/student-data.ts'
 import { findSeatToken } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
-import { texts } from '../../texts/homework.ts'
+import { texts } from '#text/homework'
 
 /** A student's entry on the class roster, with its access token. */
 export type OwnSeat = OwnPass & { token: string; id: string; formerIds: readonly string[] }

@@ -12,7 +12,7 @@ import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { Dialog } from '../../components/dialog.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { texts } from '../../texts/homework.ts'
+import { texts } from '#text/homework'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
 import { isRoundChanged, isSheetChanged, submitHomework } from './submissions.ts'
@@ -52,7 +52,7 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
   if (selectedAttempt === null && submitted === null) return null
   const cleanedName = cleanName(homework.stored.value.name)
   const name = homework.seat.value?.name ?? (cleanedName.ok ? cleanedName.name : null)
-  const conflictText = conflictIndex < 0 ? null : texts.chooseVersion(conflictIndex + 1)
+  const conflictText = conflictIndex < 0 ? null : texts.chooseVersion({ sheet: conflictIndex + 1 })
   const disabledReason = sheets === null ? texts.playFirst : name === null ? texts.nameFirst : conflictText
   const makeCode = (submitError: string | null): void => {
     if (selectedAttempt === null || name === null) return
@@ -82,8 +82,10 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
       ? texts.byCode.status
       : submitted === null || result === null
         ? texts.notSubmitted
-        : texts.submitted(formatDateTime(submitted.atMs)),
-    result?.result ? texts.submittedResult(resultText.stars(result.result), formatMoves(result.result.moves)) : false,
+        : texts.submitted({ when: formatDateTime(submitted.atMs) }),
+    result?.result
+      ? texts.submittedResult({ stars: resultText.stars(result.result), moves: formatMoves(result.result.moves) })
+      : false,
     result !== null && 'byMs' in result.lateness && texts.wasLate,
     wasOutdated && texts.otherPage,
     errorText ?? false,
@@ -91,7 +93,7 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
     result?.lateness.is === 'in-time' &&
       Date.now() > task.exercise.dueAtMs &&
       (isRoundChanged(homework) ? texts.roundWouldBeLate : texts.wouldBeLate),
-    blankCount > 0 && texts.blankSheets(blankCount),
+    blankCount > 0 && texts.blankSheets({ count: blankCount }),
   ]
   return (
     <footer class="homework-foot">
@@ -151,7 +153,7 @@ function CodeDialog({
         </Notice>
       )}
       <p>{instructions}</p>
-      <CopyableText label={t.label(code.length)} text={code} buttonLabel={t.copy} rows={5}>
+      <CopyableText label={t.label({ length: code.length })} text={code} buttonLabel={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
           {t.save}
         </Button>

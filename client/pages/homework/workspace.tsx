@@ -16,7 +16,7 @@ import { ExampleBadge } from '../../components/sheets/parts/origin.tsx'
 import { Rubric, RubricChecklist } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
 import { Notice } from '../../components/inbox-cards.tsx'
-import { texts } from '../../texts/homework.ts'
+import { texts } from '#text/homework'
 import { ExerciseBrief } from './brief.tsx'
 import { EnrolmentQuestion } from './enrolment.tsx'
 import { SubmitBar } from './submit-bar.tsx'
@@ -74,7 +74,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
     document.addEventListener('visibilitychange', refreshIfVisible)
     return () => document.removeEventListener('visibilitychange', refreshIfVisible)
   }, [])
-  const steps = [texts.round, ...titles.map((_, index) => texts.sheet(index + 1))]
+  const steps = [texts.round, ...titles.map((_, index) => texts.sheet({ n: index + 1 }))]
   return (
     <div class="homework">
       <TopBar

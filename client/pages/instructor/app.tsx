@@ -6,8 +6,8 @@ import { fetchClassRetention } from '../../link/api/retention.ts'
 import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { findCourseEntry } from '../../localized/course.ts'
-import { texts as common } from '../../texts/common.ts'
-import { texts } from '../../texts/instructor.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/instructor'
 import { initialQuestion } from './lesson/poll/initial-question.ts'
 import { PollSheet } from './lesson/poll/poll-sheet.tsx'
 import { BetweenRoundsPage } from './between-rounds/page.tsx'
@@ -101,7 +101,9 @@ function InClass({ code, secret }: { code: string; secret: string }) {
       <div class="instructor-say">
         {link.state.value === 'lost' && (
           <Notice kind="error">
-            {link.blocked.value ? common.blocked.short(location.host) : (link.proxyError.value ?? texts.link.lost)}
+            {link.blocked.value
+              ? common.blocked.short({ hostname: location.host })
+              : (link.proxyError.value ?? texts.link.lost)}
           </Notice>
         )}
         {lobby.phase === 'round' && lobby.loadState !== '' && (

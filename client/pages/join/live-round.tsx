@@ -11,7 +11,7 @@ import { loadMission } from '../../localized/missions.ts'
 import { createDemoPlayer } from '../../model/cluster/demo.ts'
 import { momentOf, START_ROUND_FROM_MS, START_ROUND_MISSION } from '../../model/cluster/start-round.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
-import { texts } from '../../texts/join.ts'
+import { texts } from '#text/join'
 
 const CAPTION_REFRESH_MS = 250
 /** A longer gap between two frames, as in a background tab, does not advance the round. */
@@ -68,7 +68,7 @@ function LiveRound({ mission }: { mission: Mission }) {
           <Icon name={isPaused ? 'play' : 'pause'} />
         </button>
         <p>
-          <b>{isPaused ? t.paused : t.live}</b> {'node' in moment ? t[moment.kind](moment.node) : t[moment.kind]}
+          <b>{isPaused ? t.paused : t.live}</b> {'node' in moment ? t[moment.kind](moment) : t[moment.kind]}
         </p>
       </figcaption>
     </figure>

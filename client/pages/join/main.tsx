@@ -2,7 +2,7 @@ import '../../style/index.css'
 import './join.css'
 import { parseCodeFromUrl, loadTheme } from '../../link/storage/seats.ts'
 import { DeferredPicture, JoinPage, LanguageButtons } from './join-page.tsx'
-import { texts } from '../../texts/join.ts'
+import { texts } from '#text/join'
 import { mount } from '../../components/mount.ts'
 import { currentPath, isStaticSite } from '../../link/page/paths.ts'
 

@@ -4,7 +4,7 @@ import { Button } from '../../components/controls.tsx'
 import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { createClass, OpenClassKeyError } from '../../link/api/classes.ts'
 import { saveClass } from '../../link/storage/saved-classes.ts'
-import { texts } from '../../texts/join.ts'
+import { texts } from '#text/join'
 import { pathTo } from '../../link/page/paths.ts'
 
 /**
@@ -22,7 +22,7 @@ export function OpenClassForm() {
     event.preventDefault()
     if (busy) return
     if (title.trim() === '') return setError(texts.teachNeedsTitle)
-    if (title.trim().length > TITLE_LENGTH_MAX) return setError(texts.teachShorten(TITLE_LENGTH_MAX))
+    if (title.trim().length > TITLE_LENGTH_MAX) return setError(texts.teachShorten({ max: TITLE_LENGTH_MAX }))
     setBusy(true)
     setError(null)
     createClass(title.trim()).then(

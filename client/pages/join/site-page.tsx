@@ -8,7 +8,7 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { currentPath, pathTo, projectUrl } from '../../link/page/paths.ts'
 import { getOfflineState } from '../../offline/registration.ts'
 import type { OfflineState } from '../../offline/registration.ts'
-import { texts } from '../../texts/site.ts'
+import { texts } from '#text/site'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 import './site-page.css'
 

@@ -7,9 +7,9 @@ import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { fetchClassSummary } from '../../link/api/classes.ts'
 import { loadSeat, playUrl, saveSeat } from '../../link/storage/seats.ts'
-import { texts as common } from '../../texts/common.ts'
-import { texts } from '../../texts/join.ts'
-import { texts as errorTexts } from '../../texts/errors.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/join'
+import { texts as errorTexts } from '#text/errors'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
@@ -62,7 +62,7 @@ function LookupStatus({ lookup, droppedInput }: { lookup: ClassLookup; droppedIn
         <>
           <Icon name="check" />
           <span>
-            <b>{lookup.classInfo.title}</b> <span>{texts.classFound(lookup.classInfo.connectedCount)}</span>
+            <b>{lookup.classInfo.title}</b> <span>{texts.classFound({ here: lookup.classInfo.connectedCount })}</span>
           </span>
         </>
       )}
@@ -83,7 +83,11 @@ function LookupStatus({ lookup, droppedInput }: { lookup: ClassLookup; droppedIn
         ) : (
           <>
             <Icon name="help" />
-            <span>{texts[droppedInput.reason](droppedInput.chars)}</span>
+            <span>
+              {droppedInput.reason === 'lookAlike'
+                ? texts.lookAlike({ chars: [...droppedInput.chars].join(` ${texts.lookAlikeConjunction} `) })
+                : texts.otherScript(droppedInput)}
+            </span>
           </>
         ))}
       {lookup.state === 'looking' && <span>{texts.looking}</span>}
@@ -165,7 +169,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
     if (heldSeat !== null) return location.assign(playUrl(code, heldSeat.name, true))
     const clean = cleanName(name)
     if (!clean.ok) {
-      setError(errorTexts.name(clean.reason))
+      setError('max' in clean.reason ? errorTexts.nameTooLong(clean.reason) : errorTexts.nameEmpty)
       nameField.current?.focus()
       return
     }
@@ -230,7 +234,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
       )}
       {heldSeat !== null && (
         <p class="join-held">
-          {texts.backNote(heldSeat.name)}{' '}
+          {texts.backNote({ name: heldSeat.name })}{' '}
           <button type="button" class="link" onClick={() => setIsSomebodyElse(true)}>
             {texts.somebodyElse}
           </button>
@@ -240,7 +244,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
         {error}
       </p>
       <Button kind="primary" type="submit" iconAfter="right" {...(heldSeat === null && { label: texts.joinClass })}>
-        {heldSeat === null ? texts.join : texts.back(heldSeat.name)}
+        {heldSeat === null ? texts.join : texts.back({ name: heldSeat.name })}
       </Button>
     </form>
   )

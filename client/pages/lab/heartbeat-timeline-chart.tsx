@@ -1,6 +1,6 @@
 import type { HeartbeatTimeline } from '#shared/lab/heartbeat.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import { texts } from '../../texts/lab.ts'
+import { texts } from '#text/lab'
 
 const width = 1000
 const rowHeight = 40
@@ -24,7 +24,7 @@ export function HeartbeatTimelineChart({ strips, seconds }: { strips: readonly H
       role="img"
       aria-label={strips
         .map(({ heartbeatsS, suspectedS }, index) =>
-          texts.stripSpoken(ids[index] ?? '', heartbeatsS.length, suspectedS.length),
+          texts.stripSpoken({ node: ids[index] ?? '', heartbeats: heartbeatsS.length, suspicions: suspectedS.length }),
         )
         .join('. ')}
     >
@@ -65,7 +65,7 @@ export function HeartbeatTimelineChart({ strips, seconds }: { strips: readonly H
       })}
       {ticks.map(index => (
         <text key={index} x={x(index)} y={rowHeight * strips.length + axisHeight - 5} text-anchor="middle">
-          {texts.seconds(String(index))}
+          {texts.seconds({ value: String(index) })}
         </text>
       ))}
     </svg>

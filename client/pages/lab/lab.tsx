@@ -4,14 +4,14 @@ import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
 import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'
-import { texts } from '../../texts/lab.ts'
+import { texts } from '#text/lab'
 import { LineChart } from './line-chart.tsx'
 import { HeartbeatTimelineChart } from './heartbeat-timeline-chart.tsx'
 import { formatPercent, formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-const secondsLabel = (seconds: number): string => texts.seconds(formatSeconds(seconds * 1_000, 'hundredths'))
-const percentLabel = (share: number, decimals = 1): string => texts.percent(formatPercent(share, decimals))
+const secondsLabel = (seconds: number): string => texts.seconds({ value: formatSeconds(seconds * 1_000, 'hundredths') })
+const percentLabel = (share: number, decimals = 1): string => texts.percent({ value: formatPercent(share, decimals) })
 
 /** `/lab`: the failure-detector timeout experiment. The charts are recomputed as the sliders move. */
 export function LabPage() {
@@ -23,14 +23,14 @@ export function LabPage() {
   const [minExtraS, maxExtraS] = settings.extraS
   const describeChart = (template: typeof texts.shareSpoken, value: (point: TimeoutMeasurement) => string): string => {
     const [first, last] = [curve[0] ?? current, curve.at(-1) ?? current]
-    return template(
-      secondsLabel(first.timeoutS),
-      value(first),
-      secondsLabel(last.timeoutS),
-      value(last),
-      secondsLabel(current.timeoutS),
-      value(current),
-    )
+    return template({
+      from: secondsLabel(first.timeoutS),
+      first: value(first),
+      to: secondsLabel(last.timeoutS),
+      last: value(last),
+      here: secondsLabel(current.timeoutS),
+      now: value(current),
+    })
   }
   return (
     <div class="lab">
@@ -109,12 +109,12 @@ export function LabPage() {
               <b>{percentLabel(current.suspectedShare)}</b>
             </dd>
             <dt>
-              {texts.wrongly} <small>{texts.calculus(percentLabel(expectedSuspectedShare))}</small>
+              {texts.wrongly} <small>{texts.calculus({ share: percentLabel(expectedSuspectedShare) })}</small>
             </dt>
           </div>
           <div>
             <dd>
-              <b>{texts.seconds(current.detectionS.toFixed(2))}</b>
+              <b>{texts.seconds({ value: current.detectionS.toFixed(2) })}</b>
             </dd>
             <dt>{texts.noticed}</dt>
           </div>
@@ -133,7 +133,7 @@ export function LabPage() {
                 text: percentLabel(current.suspectedShare),
               }}
               formatX={secondsLabel}
-              formatY={value => texts.percent(String(Math.round(value * 10) / 10))}
+              formatY={value => texts.percent({ value: String(Math.round(value * 10) / 10) })}
             />
           </section>
           <section>
@@ -151,10 +151,10 @@ export function LabPage() {
         </div>
         <section class="lab-strips">
           <h2>
-            {texts.stripTitle} <small>{texts.stripNote(TIMELINE_DURATION_S)}</small>
+            {texts.stripTitle} <small>{texts.stripNote({ seconds: TIMELINE_DURATION_S })}</small>
           </h2>
           <HeartbeatTimelineChart strips={strips} seconds={TIMELINE_DURATION_S} />
-          <p class="quiet">{texts.runs(runs, RUN_DURATION_S)}</p>
+          <p class="quiet">{texts.runs({ runs, seconds: RUN_DURATION_S })}</p>
         </section>
       </main>
     </div>

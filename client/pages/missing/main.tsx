@@ -6,7 +6,7 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
-import { texts as all } from '../../texts/common.ts'
+import { texts as all } from '#text/common'
 import { pathTo } from '../../link/page/paths.ts'
 
 const texts = all.missing

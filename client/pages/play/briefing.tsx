@@ -1,7 +1,7 @@
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './round/glossary-text.tsx'
 import { usePreloadStage } from './lobby.tsx'
@@ -13,7 +13,7 @@ import { DisconnectedBanner, PlayTopBar } from './round/top-bar.tsx'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common } from '#text/common'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 /** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
@@ -42,7 +42,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
     <div class="play">
       <PlayTopBar game={game}>
         <b>{mission?.title}</b>
-        <span>{lobby.isPractice ? texts.practiceRound : texts.round(lobby.roundNumber + 1)}</span>
+        <span>{lobby.isPractice ? texts.practiceRound : texts.round({ n: lobby.roundNumber + 1 })}</span>
       </PlayTopBar>
       <main class={isCoachDue ? 'briefing is-before-coach' : 'briefing'}>
         <section class="briefing-mission">
@@ -62,10 +62,10 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
             <div class="briefing-you">
               <NodeGlyph glyph={place.node} isOwn sizePx={96} />
               <p>
-                <b>{texts.youAre(place.node)}</b>
+                <b>{texts.youAre({ node: place.node })}</b>
                 {role && <strong translate>{role.description}</strong>}
                 <span>
-                  <b>{texts.levelName(lobby.level)}</b> {texts.levels[lobby.level]}
+                  <b>{texts.levelName({ number: lobby.level.slice(1) })}</b> {texts.levels[lobby.level]}
                 </span>
               </p>
             </div>

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 
 /** Footer that lists the cluster's seats and what the class is waiting for. */

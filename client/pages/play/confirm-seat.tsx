@@ -2,9 +2,9 @@ import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import type { SavedSeat } from '../../link/storage/seats.ts'
-import { texts as joinTexts } from '../../texts/join.ts'
-import { texts } from '../../texts/play.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as joinTexts } from '#text/join'
+import { texts } from '#text/play'
+import { texts as common } from '#text/common'
 
 interface Props {
   /** The seat in the URL. Its name is untrusted, since it is chosen by the URL's author. */
@@ -25,12 +25,12 @@ export function ConfirmSeat({ urlSeat, ownSeat, onTake, onDecline }: Props) {
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
-        <h1>{ownSeat === null ? t.title(urlSeat.name) : t.notYours}</h1>
-        <p>{ownSeat === null ? t.putsOut : t.givesUp(ownSeat.name)}</p>
+        <h1>{ownSeat === null ? t.title({ name: urlSeat.name }) : t.notYours}</h1>
+        <p>{ownSeat === null ? t.putsOut : t.givesUp({ own: ownSeat.name })}</p>
         <Button kind="primary" onClick={onDecline}>
-          {ownSeat === null ? t.ownName : joinTexts.back(ownSeat.name)}
+          {ownSeat === null ? t.ownName : joinTexts.back({ name: ownSeat.name })}
         </Button>
-        <Button onClick={onTake}>{ownSeat === null ? t.take(urlSeat.name) : t.change}</Button>
+        <Button onClick={onTake}>{ownSeat === null ? t.take({ name: urlSeat.name }) : t.change}</Button>
         <p class="quiet">{common.signOut.signInNote}</p>
       </main>
     </FogPanel>

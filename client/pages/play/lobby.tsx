@@ -7,7 +7,7 @@ import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { PartitionGlyph } from '../../components/stage/partition-glyph.tsx'
 import type { IconName } from '../../components/icon.tsx'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { ClusterRoster } from './cluster-roster.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
@@ -110,14 +110,14 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
           {texts.classCode} <b class="mono">{formatClassCode(lobby.code)}</b>
         </span>
         <span class="class-title">{lobby.title}</span>
-        <b>{texts.here(lobby.here)}</b>
+        <b>{texts.here({ count: lobby.here })}</b>
       </PlayTopBar>
       <main class="lobby">
         <section class="meet">
           <FogPanel clearings={ownNodeClearings}>
             <h1>
-              <span>{texts.meet(game.name.value)}</span>
-              {place === null ? texts.noSeat : texts.youAre(place.node)}
+              <span>{texts.meet({ name: game.name.value })}</span>
+              {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
             </h1>
             <div class="meet-node">
               <NodeGlyph
@@ -125,7 +125,7 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
                 isOwn
                 ring={{ fraction: 0.75 }}
                 sizePx={300}
-                label={place === null ? texts.noSeat : texts.youAre(place.node)}
+                label={place === null ? texts.noSeat : texts.youAre({ node: place.node })}
               />
             </div>
             <NodeCallout name="memory" icon="memory" corner="nw" />

@@ -10,7 +10,7 @@ import { readKey } from '../../model/read-key.ts'
 import { setTabItem, getTabItem } from '../../link/storage/tab-storage.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 
 /** Pauses shorter than this, in simulated ms, only freeze the screen and show no overlay. */
 export const PAUSE_OVERLAY_DELAY_MS = 2_000
@@ -47,7 +47,7 @@ export function PausedOverlay({
       if (resume === null || resume === previousResume || guessed === undefined) return
       const notice = student.notice.peek()
       student.notify(
-        `${t.woke(id, resume.pausedMs)} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
+        `${t.woke({ node: id, pausedMs: resume.pausedMs })} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
         'info',
       )
     }
@@ -73,15 +73,19 @@ export function PausedOverlay({
         </div>
         <p>
           <b>{formatSecondsWithUnit(pausedForMs, 'whole')}</b> {t.soFar}
-          {t.atMost(formatSecondsWithUnit(PAUSE_MS_MAX, 'whole'))}
+          {t.atMost({ time: formatSecondsWithUnit(PAUSE_MS_MAX, 'whole') })}
         </p>
       </div>
       <div role="alert">
-        <h2 id="asleep-title">{t.title(id)}</h2>
-        <p>{pendingLabels.size === 0 ? t.fine(id) : t.pressed(id, [...pendingLabels].join(', '))}</p>
+        <h2 id="asleep-title">{t.title({ node: id })}</h2>
+        <p>
+          {pendingLabels.size === 0
+            ? t.fine({ node: id })
+            : t.pressed({ keys: [...pendingLabels].join(', '), node: id })}
+        </p>
       </div>
       <fieldset class="asleep-question">
-        <legend>{t.question(id)}</legend>
+        <legend>{t.question({ node: id })}</legend>
         {GUESSES.map((option, index) => (
           <ShortcutButton
             key={option}

@@ -3,7 +3,7 @@ import { QrCode } from '../../components/class/qr-code.tsx'
 import { Dialog } from '../../components/dialog.tsx'
 import { seatUrl } from '../../link/storage/seats.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 
 /** Shows a student without a personal link the link that takes their seat to another device. */
 export function SeatLinkDialog({ game, onClose }: { game: StudentSession; onClose: () => void }) {

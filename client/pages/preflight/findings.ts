@@ -1,9 +1,9 @@
 // Turns the measurements of the preflight test into verdicts and advice. The functions are pure, so that every case can
 // be tested without a real network.
 
-import { texts } from '../../texts/preflight.ts'
+import { texts } from '#text/preflight'
 import { formatSeconds } from '#shared/i18n/format.ts'
-import { texts as boot } from '../../texts/boot.ts'
+import { texts as boot } from '#text/boot'
 import { BROWSER_VERSIONS_MIN } from '../../boot/browser-versions.ts'
 
 /**
@@ -97,11 +97,12 @@ export function assessConnection(
   const sorted = [...roundTripsMs].sort((a, b) => a - b)
   const median = sorted[sorted.length >> 1]
   const worstMs = Math.max(oldestPendingMs, sorted.at(-1) ?? 0)
-  const details = median === undefined ? null : t.metrics(String(Math.round(median)), String(Math.round(worstMs)))
+  const details =
+    median === undefined ? null : t.metrics({ median: String(Math.round(median)), worst: String(Math.round(worstMs)) })
   const droppedFinding = finding(
     'bad',
-    t.dropped(formatSeconds(droppedAfterMs ?? openMs, 'whole')),
-    t.droppedAdvice(serverAddress),
+    t.dropped({ seconds: formatSeconds(droppedAfterMs ?? openMs, 'whole') }),
+    t.droppedAdvice({ hostname: serverAddress }),
     details,
   )
   switch (state) {
@@ -110,12 +111,14 @@ export function assessConnection(
       if (droppedAfterMs !== null)
         return done
           ? droppedFinding
-          : finding('measuring', t.tryingAgain(formatSeconds(droppedAfterMs, 'whole')), null, details)
-      return done ? finding('bad', t.shut, t.blockedAdvice(serverAddress)) : finding('measuring', t.opening)
+          : finding('measuring', t.tryingAgain({ seconds: formatSeconds(droppedAfterMs, 'whole') }), null, details)
+      return done
+        ? finding('bad', t.shut, t.blockedAdvice({ hostname: serverAddress }))
+        : finding('measuring', t.opening)
     case 'silent':
-      return finding('bad', t.silent, t.silentAdvice(serverAddress))
+      return finding('bad', t.silent, t.silentAdvice({ hostname: serverAddress }))
     case 'shut':
-      return finding('bad', t.shut, t.blockedAdvice(serverAddress))
+      return finding('bad', t.shut, t.blockedAdvice({ hostname: serverAddress }))
     case 'busy':
       return finding('untested', t.busy, t.busyAdvice)
     case 'cut':
@@ -123,14 +126,14 @@ export function assessConnection(
     case 'open':
       if (median === undefined)
         return oldestPendingMs > STALL_MS_MAX || done
-          ? finding('bad', t.mute, t.muteAdvice(serverAddress))
+          ? finding('bad', t.mute, t.muteAdvice({ hostname: serverAddress }))
           : finding('measuring', t.opening)
       if (worstMs > STALL_MS_MAX)
-        return finding('fair', t.stalls(formatSeconds(worstMs, 'whole')), t.slowNetworkAdvice, details)
+        return finding('fair', t.stalls({ seconds: formatSeconds(worstMs, 'whole') }), t.slowNetworkAdvice, details)
       if (droppedAfterMs !== null)
         return finding(
           done ? 'fair' : 'measuring',
-          t.back(formatSeconds(droppedAfterMs, 'whole')),
+          t.back({ seconds: formatSeconds(droppedAfterMs, 'whole') }),
           done ? t.reconnectedAdvice : null,
           details,
         )
@@ -155,12 +158,13 @@ function assessJoin(
   done: boolean,
 ): Finding {
   const t = texts.join
-  const upgradeAdvice = boot.supportedBrowsers(
-    BROWSER_VERSIONS_MIN.chrome,
-    BROWSER_VERSIONS_MIN.firefox,
-    BROWSER_VERSIONS_MIN.safari,
-  )
-  if (missingFeatures.length > 0) return finding('bad', boot.missingFeatures(missingFeatures.join(', ')), upgradeAdvice)
+  const upgradeAdvice = boot.supportedBrowsers({
+    chrome: BROWSER_VERSIONS_MIN.chrome,
+    firefox: BROWSER_VERSIONS_MIN.firefox,
+    safari: BROWSER_VERSIONS_MIN.safari,
+  })
+  if (missingFeatures.length > 0)
+    return finding('bad', boot.missingFeatures({ names: missingFeatures.join(', ') }), upgradeAdvice)
   if (state === 'failed') return finding('bad', t.failed, upgradeAdvice, errorText)
   if (state === 'proxy') return finding('bad', t.proxy, errorText)
   if (state === 'joined')
@@ -176,7 +180,7 @@ export function assessRendering({ renderer, framesPerSecond, failed }: Rendering
   if (done && renderer === null) return finding('untested', t.late, t.lateAdvice)
   if (renderer === null || framesPerSecond === null)
     return finding(done ? 'fair' : 'measuring', done ? t.slow : t.loading, done ? t.slowAdvice : null)
-  const details = t.metrics(String(Math.round(framesPerSecond)), t.how[renderer])
+  const details = t.metrics({ frames: String(Math.round(framesPerSecond)), how: t.how[renderer] })
   const isSlow = framesPerSecond < FPS_MIN
   return done
     ? finding(isSlow ? 'fair' : 'good', isSlow ? t.slow : t.good, isSlow ? t.slowAdvice : null, details)
@@ -188,14 +192,15 @@ export function assessClock(
   done: boolean,
 ): Finding {
   const t = texts.clock
-  const details = clockOffsetMs === null ? t.unknown : t.metrics(formatSeconds(Math.abs(clockOffsetMs), 'whole'))
+  const details =
+    clockOffsetMs === null ? t.unknown : t.metrics({ seconds: formatSeconds(Math.abs(clockOffsetMs), 'whole') })
   if (!done) return finding('measuring', t.watching, null, clockOffsetMs === null ? null : details)
   if (wasHidden) return finding('fair', t.away, t.awayAdvice, details)
   // Check for a jump first: a laptop that slept also stalls its timers, and the jump is more informative.
   if (jumpedMs > CLOCK_JUMP_MS_MAX)
-    return finding('fair', t.jumped(formatSeconds(jumpedMs, 'whole')), t.jumpedAdvice, details)
+    return finding('fair', t.jumped({ seconds: formatSeconds(jumpedMs, 'whole') }), t.jumpedAdvice, details)
   if (longestStallMs > TIMER_STALL_MS_MAX)
-    return finding('fair', t.heldUp(formatSeconds(longestStallMs, 'whole')), t.heldUpAdvice, details)
+    return finding('fair', t.heldUp({ seconds: formatSeconds(longestStallMs, 'whole') }), t.heldUpAdvice, details)
   if (clockOffsetMs !== null && Math.abs(clockOffsetMs) > CLOCK_OFFSET_MS_MAX)
     return finding('fair', t.wrong, t.wrongAdvice, details)
   return finding('good', t.good, null, details)

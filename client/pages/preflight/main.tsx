@@ -2,7 +2,7 @@ import '../../style/index.css'
 import './preflight.css'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
-import { texts } from '../../texts/preflight.ts'
+import { texts } from '#text/preflight'
 import { PreflightPage } from './preflight-page.tsx'
 
 /** Test duration, 10 to 60 s. Override it with `?seconds=10` for a quick check. */

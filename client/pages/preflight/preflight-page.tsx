@@ -14,11 +14,11 @@ import {
   remainingWatchMs,
 } from './findings.ts'
 import type { Finding, JoinMeasurement, Measurements } from './findings.ts'
-import { texts } from '../../texts/preflight.ts'
+import { texts } from '#text/preflight'
 import { probeClock, probeRendering } from './device-probes.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common } from '#text/common'
 import { dial, DialError, ProxyError } from '../../link/room/join-room.ts'
 import type { RoomSocket } from '../../link/room/join-room.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
@@ -176,7 +176,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
             <p>{texts.lead}</p>
             <div class="preflight-time">
               <progress max={durationMs} value={durationMs - remainingMs} aria-label={texts.title} />
-              <span class="mono">{texts.left(formatSeconds(remainingMs, 'left'))}</span>
+              <span class="mono">{texts.left({ seconds: formatSeconds(remainingMs, 'left') })}</span>
             </div>
           </>
         )}

@@ -8,8 +8,8 @@ import { fetchRetentionPolicy } from '../../link/api/retention.ts'
 import { removeSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
-import { texts as common } from '../../texts/common.ts'
-import { texts } from '../../texts/privacy.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/privacy'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 import type { RetentionPolicy } from '#shared/wire/retention.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -65,10 +65,14 @@ export function PrivacyPage() {
           <section>
             <h2>{until.title}</h2>
             <p>
-              <b>{until.description(retention === null ? texts.unknownDays : texts.days(retention.retentionDays))}</b>
+              <b>
+                {until.description({
+                  days: retention === null ? texts.unknownDays : texts.days({ days: retention.retentionDays }),
+                })}
+              </b>
             </p>
             {retention !== null && retention.workRetentionDays > retention.retentionDays && (
-              <p>{until.withWork(texts.days(retention.workRetentionDays))}</p>
+              <p>{until.withWork({ days: texts.days({ days: retention.workRetentionDays }) })}</p>
             )}
             <p>{until.back}</p>
             <p>{until.instructor}</p>
@@ -135,7 +139,7 @@ function SavedClasses() {
               onDeleted={() => {
                 removeSavedClass(code)
                 setClasses(loadSavedClasses())
-                setStatusText(texts.classes.gone(title))
+                setStatusText(texts.classes.gone({ title }))
               }}
             >
               <p role="status">{common.rounds.deleted}</p>

@@ -7,7 +7,7 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import { Icon } from '../../components/icon.tsx'
 import { BoardPicture } from '../../components/stage/board-picture.tsx'
 import { describeChosenCause } from '../../localized/chosen-cause-text.ts'
-import { texts } from '../../texts/projector.ts'
+import { texts } from '#text/projector'
 import { Screen } from './screen.tsx'
 import './cause.css'
 
@@ -46,7 +46,7 @@ function VoteStatus({ open, firstVote, tally, answerCount, participantCount }: Q
   return (
     <p role="status">
       {tally === null && <span>{open ? request : texts.voteOver}</span>}{' '}
-      <b>{texts.answeredOf(answerCount, participantCount)}</b>
+      <b>{texts.answeredOf({ answered: answerCount, total: participantCount })}</b>
     </p>
   )
 }
@@ -60,7 +60,7 @@ function BallotOption({ label, index, vote }: { label: string; index: number; vo
       <b>{index + 1}</b> <span>{label}</span>
       {count !== undefined && (
         <p>
-          {t.votes(count)} {firstCount !== undefined && <small>{t.firstVotes(firstCount)}</small>}
+          {t.votes({ count })} {firstCount !== undefined && <small>{t.firstVotes({ count: firstCount })}</small>}
         </p>
       )}
     </li>

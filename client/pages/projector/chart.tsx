@@ -5,7 +5,7 @@ import { texts as resultText } from '#text/results'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { STAR_PATH } from '../../components/stars.tsx'
 import { missionName } from '../../localized/course.ts'
-import { texts } from '../../texts/projector.ts'
+import { texts } from '#text/projector'
 import {
   CHART,
   chooseChartQuestion,
@@ -48,7 +48,7 @@ function Axes({ rows, ticks, marks }: ChartLayout) {
         <g key={percent} class="result-tick">
           <line x1={x} x2={x} y1={CHART.top} y2={CHART.bottom + 10} />
           <text x={x} y={CHART.bottom + 30}>
-            {texts.percent(percent)}
+            {texts.percent({ percent })}
           </text>
         </g>
       ))}
@@ -82,13 +82,13 @@ function Legend({ from, to }: { from: number; to: number }) {
   return (
     <g transform={`translate(${CHART.width - 290} ${CHART.top - 28})`} aria-hidden="true">
       <text x={-24} text-anchor="end">
-        {texts.roundTitle(from)}
+        {texts.roundTitle({ n: from })}
       </text>
       <circle class="result-previous" r={PREVIOUS_RADIUS} />
       <Arrow from={{ x: PREVIOUS_RADIUS, y: 0 }} to={{ x: 106, y: 0 }} />
       <circle cx={128} r={18} />
       <text class="result-title" x={158}>
-        {texts.roundTitle(to)}
+        {texts.roundTitle({ n: to })}
       </text>
     </g>
   )
@@ -105,7 +105,7 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
   const summary = [
     result.name,
     row === 0 && hasBrokenAssumption(result) ? t.blamelessRow : t.rows[row],
-    texts.percent(percent),
+    texts.percent({ percent }),
     resultText.stars(result),
   ].join(', ')
   return (
@@ -145,8 +145,8 @@ export function describeBrokenAssumption(
 export function describeSafety({ clusters, round }: RoundResults): string {
   const brokenCount = clusters.filter(hasBrokenAssumption).length
   return brokenCount > 0
-    ? t.assumptionHeadline(brokenCount, clusters.length, round)
-    : t.headline(clusters.filter(isSafe).length, clusters.length, round)
+    ? t.assumptionHeadline({ total: clusters.length, count: brokenCount, round })
+    : t.headline({ total: clusters.length, safe: clusters.filter(isSafe).length, round })
 }
 
 /** Returns the sentences below the headline. */
@@ -155,8 +155,13 @@ export function describeResults({ clusters }: RoundResults, previous: RoundResul
   const faultsDiffer = previous !== null && countSharedFaults(previous.clusters) !== countSharedFaults(clusters)
   const remark = faultsDiffer ? t.faultsDiffer : t.starRule
   return [
-    previous !== null && t.before(previous.clusters.filter(isSafe).length, previous.clusters.length, previous.round),
-    untestedCount > 0 ? t.notExercised(untestedCount) : remark,
+    previous !== null &&
+      t.before({
+        round: previous.round,
+        safe: previous.clusters.filter(isSafe).length,
+        total: previous.clusters.length,
+      }),
+    untestedCount > 0 ? t.notExercised({ count: untestedCount }) : remark,
   ]
     .filter(sentence => sentence !== false)
     .join(' ')
@@ -168,7 +173,7 @@ export function describeSharedFaults(current: RoundResults, previous: RoundResul
     results => results !== null && countSharedFaults(results.clusters) > 0,
   )
   if (second) return t.sharedFaultsInBoth
-  return first ? t.sharedFaults(first.round) : null
+  return first ? t.sharedFaults({ round: first.round }) : null
 }
 
 interface ResultChartProps {

@@ -5,7 +5,7 @@ import { useTick } from '../../components/hooks/use-tick.ts'
 import { Stars } from '../../components/stars.tsx'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import { texts } from '../../texts/projector.ts'
+import { texts } from '#text/projector'
 import { percentServed } from './chart-layout.ts'
 import { JoinAddress, Screen } from './screen.tsx'
 
@@ -25,7 +25,7 @@ export function ServedShare({ name, availability, result }: ProjectorCluster) {
   return (
     <li>
       <h2>{name}</h2>
-      <b>{percent === null ? '–' : texts.percent(percent)}</b>
+      <b>{percent === null ? '–' : texts.percent({ percent })}</b>
       <i style={{ '--share': `${percent ?? 0}%` }} />
       {result !== null && (
         <p>
@@ -44,7 +44,7 @@ export function InPlay({ view, link }: { view: ProjectorView; link: ProjectorCon
   return (
     <Screen
       class="projector-play"
-      title={view.isPractice ? texts.practice : texts.roundTitle(view.round)}
+      title={view.isPractice ? texts.practice : texts.roundTitle({ n: view.round })}
       aside={<time class="projector-timer">{formatDuration(remainingMs(view, link))}</time>}
       footer={
         <>

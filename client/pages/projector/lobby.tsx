@@ -2,7 +2,8 @@ import { useMemo, useRef } from 'preact/hooks'
 import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
 import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
-import { texts } from '../../texts/projector.ts'
+import { Emphasis } from '../../components/emphasis.tsx'
+import { texts } from '#text/projector'
 import { layOutGrid, layOutRing } from './layout.ts'
 import type { GridCell } from './layout.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
@@ -14,9 +15,8 @@ import { AddressNotice } from '../../components/class/address-notice.tsx'
  * names.
  */
 export function ProjectorLobby({ view }: { view: ProjectorView }) {
-  const [prefix, address, suffix] = texts.open(stripProtocol(getPublicUrl()))
   const seats = view.clusters.reduce((sum, { seats: clusterSeats }) => sum + clusterSeats.length, 0)
-  const [here, totalText] = texts.here(view.connectedCount, seats)
+  const here = view.connectedCount
   return (
     <main class="projector projector-lobby">
       <header class="projector-head">
@@ -26,7 +26,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
       <section class="projector-join">
         <div>
           <p>
-            {prefix} <b>{address}</b> {suffix}
+            <Emphasis text={texts.open({ hostname: stripProtocol(getPublicUrl()) })} />
           </p>
           <h1 class="projector-code-letters" aria-label={[...view.code].join(' ')}>
             {formatClassCode(view.code)}
@@ -38,7 +38,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
       <SeatRings clusters={view.clusters} />
       <footer class="projector-count-line">
         <p role="status">
-          <b>{here}</b> {totalText}
+          <Emphasis text={here <= seats ? texts.here({ here, seats }) : texts.hereBeyondSeats({ here })} />
         </p>
         <p>{texts.noAccount}</p>
       </footer>

@@ -1,7 +1,7 @@
 import '../../style/index.css'
 import './projector.css'
 import { connectProjector } from '../../link/room/projector-connection.ts'
-import { texts } from '../../texts/projector.ts'
+import { texts } from '#text/projector'
 import { ProjectorPage, ProjectorNotice } from './projector.tsx'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'

@@ -1,6 +1,6 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { texts } from '../../texts/projector.ts'
+import { texts } from '#text/projector'
 
 /** Lists the values that a mission's rules refer to, such as R, W and N. Empty if it has no cluster-wide parameters. */
 export function listParameters(mission: Mission, nodeCount: number, chosen: ProjectorView['chosen'] = {}): string[] {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
-import { texts } from '../../texts/projector.ts'
+import { texts } from '#text/projector'
 import './poll.css'
 
 interface ProjectorPollProps {
@@ -35,7 +35,7 @@ export function ProjectorPoll({ question, header, card = null }: ProjectorPollPr
         </section>
       </div>
       <p class="projector-count" role="status">
-        <span>{texts.answeredOf(question.answerCount, question.participantCount)}</span>
+        <span>{texts.answeredOf({ answered: question.answerCount, total: question.participantCount })}</span>
         {tally === null && <b>{open ? firstVote !== null && texts.talk : texts.voteOver}</b>}
       </p>
     </main>

@@ -5,7 +5,7 @@ import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../components/slides/slide.tsx'
 import { stripProtocol, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
-import { texts } from '../../texts/slides.ts'
+import { texts } from '#text/slides'
 import { AddressNotice } from '../../components/class/address-notice.tsx'
 
 interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
@@ -29,7 +29,7 @@ export function ProjectorSlide({ slide, view: { title, code, activeSlide }, link
         />
       </SlideBox>
       <p>
-        {texts.join(stripProtocol(getPublicUrl()))} <b class="mono">{formatClassCode(code)}</b>
+        {texts.join({ hostname: stripProtocol(getPublicUrl()) })} <b class="mono">{formatClassCode(code)}</b>
       </p>
       {(slide.kind === 'code' || slide.kind === 'home') && (
         <AddressNotice use={slide.kind === 'home' ? 'later' : 'class'} />

@@ -5,8 +5,9 @@ import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { getMissionIfLoaded, isMissionLoading } from '../../localized/missions.ts'
-import { describeLoadState, texts as common } from '../../texts/common.ts'
-import { texts } from '../../texts/projector.ts'
+import { describeLoadState } from '../../model/load-state.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/projector'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
@@ -114,9 +115,9 @@ function PhaseView({ view, link, hasKeys }: Required<ProjectorPageProps> & { vie
 }
 
 function describeRound({ phase, round, isPractice }: ProjectorView): string {
-  if (phase === 'debrief') return texts.round(round)
+  if (phase === 'debrief') return texts.round({ n: round })
   if (isPractice) return texts.practice
-  return phase === 'round' ? texts.round(round) : texts.nextRound(round + 1)
+  return phase === 'round' ? texts.round({ n: round }) : texts.nextRound({ n: round + 1 })
 }
 
 interface HeaderProps {

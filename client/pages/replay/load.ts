@@ -10,9 +10,9 @@ import { resolveKeyHeadersFor } from '../../link/api/recording-info.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import { buildReplayRound } from '../../model/replay/replay.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
-import { texts } from '../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { pathTo } from '../../link/page/paths.ts'
-import { texts as common } from '../../texts/common.ts'
+import { texts as common } from '#text/common'
 import { download } from '../../link/loader/download.ts'
 import { loadMissions, missionIds } from '../../localized/missions.ts'
 
@@ -65,10 +65,16 @@ export async function loadRecordingById(
   signal: AbortSignal,
 ): Promise<void> {
   await reportingErrors(onState, signal, async () => {
-    onState({ state: 'fetching', statusText: texts.fetching(0, 0) })
+    onState({ state: 'fetching', statusText: texts.fetching({ percent: 0 }) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
     const response = await downloadText(path, signal, await resolveKeyHeadersFor(id), (share, bytes) =>
-      onState({ state: 'fetching', statusText: texts.fetching(share, bytes) }),
+      onState({
+        state: 'fetching',
+        statusText:
+          share === null
+            ? texts.fetchingUnknownSize({ kilobytes: Math.round(bytes / 1_000) })
+            : texts.fetching({ percent: share * 100 }),
+      }),
     )
     if (response.status === 404 || response.status === 400) throw new LoadError(texts.failed.unknown)
     if (response.status === 410) throw new LoadError(texts.links.expired)
@@ -85,7 +91,7 @@ export async function loadRecordingFile(
   signal: AbortSignal,
 ): Promise<void> {
   await reportingErrors(onState, signal, async () => {
-    onState({ state: 'fetching', statusText: texts.fetching(0, 0) })
+    onState({ state: 'fetching', statusText: texts.fetching({ percent: 0 }) })
     if (file.size > BYTES_MAX) throw new LoadError(texts.failed.unreadable)
     const isCompressed = await isGzip(file).catch(() => {
       throw new LoadError(texts.failed.unreadable)
@@ -102,7 +108,9 @@ export async function loadRecordingFile(
 async function decompressOrThrow(file: Blob, signal: AbortSignal): Promise<string> {
   const result = await gunzip(file, BYTES_MAX, signal)
   if (result.ok) return result.text
-  throw new LoadError(result.reason === 'tooLarge' ? texts.links.tooLarge(BYTES_MAX / 1_000_000) : texts.links.damaged)
+  throw new LoadError(
+    result.reason === 'tooLarge' ? texts.links.tooLarge({ megabytes: BYTES_MAX / 1_000_000 }) : texts.links.damaged,
+  )
 }
 
 /** Replays a recording that another page in this tab passed on. Never rejects. */
@@ -192,7 +200,7 @@ async function replayOrUseStoredFacts(
 ): Promise<ReplayResult> {
   const isSameVersion = compareVersion(mission, recording.header) === 'same'
   const simulated = await runInSlices(replayIncrementally(mission, recording, damage), signal, share =>
-    onState({ state: 'replaying', statusText: texts.replaying(share) }),
+    onState({ state: 'replaying', statusText: texts.replaying({ percent: share * 100 }) }),
   ).catch((error: unknown) => {
     // If another version's inputs fail to replay, its stored facts may still be available.
     if (isSameVersion || signal.aborted) throw error

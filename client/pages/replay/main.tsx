@@ -4,7 +4,7 @@ import '../play/style/index.css'
 import '../../style/fault-fields.css'
 import './index.css'
 import { App } from './app.tsx'
-import { texts } from '../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 

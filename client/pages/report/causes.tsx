@@ -4,7 +4,7 @@ import { texts as reportText } from '#text/report-metrics'
 import { CauseChain, Consequences } from '../../components/cause.tsx'
 import { ViolationItem } from '../../components/index.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 
 /** Most violations in one list. The CSV export has all of them. */
 const VIOLATIONS_MAX = 60
@@ -58,7 +58,9 @@ export function ViolationList({ violations, id }: { violations: readonly Reporte
           </p>
         </div>
       ))}
-      {violations.length > VIOLATIONS_MAX && <p class="quiet">{texts.more(violations.length - VIOLATIONS_MAX)}</p>}
+      {violations.length > VIOLATIONS_MAX && (
+        <p class="quiet">{texts.more({ count: violations.length - VIOLATIONS_MAX })}</p>
+      )}
     </div>
   )
 }
@@ -76,7 +78,7 @@ function ReplayLink({
       href={pathTo(`/replay/${id}#violation=${fact}`)}
       target="_blank"
       rel="noreferrer"
-      aria-label={texts.watchViolation(invariantName, formatClock(atMs))}
+      aria-label={texts.watchViolation({ invariant: invariantName, clock: formatClock(atMs) })}
     >
       {texts.watchIt}
     </a>

@@ -4,7 +4,7 @@ import { visibleSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { Notice } from '../../components/index.ts'
-import { texts as all } from '../../texts/report.ts'
+import { texts as all } from '#text/report'
 import { KeyMetrics, ReportHeading } from './cluster.tsx'
 import { MetricCards } from './metrics.tsx'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
@@ -91,8 +91,8 @@ export function ClassReportView({
     <>
       <ReportHeading
         title={reportOrigin(first)}
-        heading={texts.heading(first.report.round)}
-        details={texts.facts(loaded.length)}
+        heading={texts.heading({ round: first.report.round })}
+        details={texts.facts({ clusters: loaded.length })}
       />
       {progress !== null && <Notice>{progress}</Notice>}
       {failed.map(errorText => (

@@ -11,7 +11,7 @@ import { InvariantStatus, StatePanel } from '../../components/index.ts'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 import { CauseList, ViolationList } from './causes.tsx'
 import { MetricCards, MissionMetrics } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
@@ -29,8 +29,8 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
     <>
       <ReportHeading
         title={reportOrigin(loaded)}
-        heading={texts.heading(report.cluster, report.round)}
-        details={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
+        heading={texts.heading({ cluster: report.cluster, round: report.round })}
+        details={texts.facts({ nodes: nodes.length, minutes: String(Math.round(endMs / 6_000) / 10), level, seed })}
       >
         {id !== null && (
           <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">
@@ -105,8 +105,8 @@ export function ReportHeading({
 /** Warns about a damaged, unverified or unfinished recording. */
 export function RecordingWarnings({ report }: { report: Report }) {
   const warnings = [
-    report.damage !== null ? texts.damaged(report.damage) : !report.isVerified ? texts.untrusted : null,
-    report.factsOnly ? texts.factsOnly(...describeVersions(report.versions)) : null,
+    report.damage !== null ? texts.damaged({ damage: report.damage }) : !report.isVerified ? texts.untrusted : null,
+    report.factsOnly ? texts.factsOnly(describeVersions(report.versions)) : null,
     report.closed ? null : texts.unfinished,
   ].filter(entry => entry !== null)
   return warnings.length === 0 ? null : (

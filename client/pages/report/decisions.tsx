@@ -3,7 +3,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
-import { texts } from '../../texts/play.ts'
+import { texts } from '#text/play'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** Maximum number of questionable decisions listed, earliest first. */
@@ -48,7 +48,7 @@ export function DecisionReview({
                 .find(sentence => sentence !== undefined)
               return (
                 <li key={fact}>
-                  <b>{texts.decidedAt(formatClock(atMs, 'm:ss'))}</b>{' '}
+                  <b>{texts.decidedAt({ time: formatClock(atMs, 'm:ss') })}</b>{' '}
                   <span class="mono">{describeTrigger(mission, about)}</span>:{' '}
                   {choice === 'nothing'
                     ? texts.didNothing

@@ -7,7 +7,7 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, SegmentedControl, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 import { ClusterReportView } from './cluster.tsx'
 import { loadReport } from './load-report.ts'
 import type { LoadedReport } from './load-report.ts'
@@ -41,14 +41,16 @@ function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports 
     const loadAll = async (): Promise<void> => {
       for (const [index, { id, name }] of clusters.entries()) {
         if (reports.has(id)) continue
-        setProgress(texts.wholeClass.loading(index + 1, clusters.length, name))
+        setProgress(texts.wholeClass.loading({ n: index + 1, of: clusters.length, name }))
         await loadReport(
           id,
           state => {
             if (controller.signal.aborted) return
             if (state.state === 'ready') setReports(before => new Map([...before, [id, state.loaded]]))
             if (state.state === 'failed')
-              setFailed(before => new Map([...before, [id, texts.wholeClass.failed(name, state.statusText)]]))
+              setFailed(
+                before => new Map([...before, [id, texts.wholeClass.failed({ name, errorText: state.statusText })]]),
+              )
           },
           controller.signal,
         )

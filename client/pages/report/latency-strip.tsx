@@ -1,7 +1,7 @@
 import { formatMetricValue } from '#shared/report/metric-rows.ts'
 import type { RequestMetrics } from '#shared/report/report.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 
 /** Markers closer than this share of the strip are merged, because their labels would overlap. */
 const LABEL_GAP_SHARE = 0.07

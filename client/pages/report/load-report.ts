@@ -5,8 +5,8 @@ import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { runInSlices } from '../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
-import { texts as replayTexts } from '../../texts/replay.ts'
-import { texts } from '../../texts/report.ts'
+import { texts as replayTexts } from '#text/replay'
+import { texts } from '#text/report'
 import { LISTED_MISTAKES_MAX } from './decisions.tsx'
 import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
 import type { LoadState } from '../replay/load.ts'
@@ -112,6 +112,7 @@ function snapshotNodeStates(
 /** Returns the line above a report's heading: the mission, and the class and date of the round if they are known. */
 export function reportOrigin({ mission, recordingInfo }: LoadedReport): string {
   const { classTitle, startedAtMs } = recordingInfo ?? {}
-  const date = startedAtMs === undefined ? texts.printedOn(formatLocalDate(Date.now())) : formatLocalDate(startedAtMs)
+  const date =
+    startedAtMs === undefined ? texts.printedOn({ date: formatLocalDate(Date.now()) }) : formatLocalDate(startedAtMs)
   return [mission.title, classTitle, date].filter(Boolean).join(' · ')
 }

@@ -2,7 +2,7 @@ import '../../style/index.css'
 import './report.css'
 import './print.css'
 import { App } from './app.tsx'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 import { mount } from '../../components/mount.ts'
 
 // Reports use the light theme, as on paper.

@@ -4,7 +4,7 @@ import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { ObjectiveVerdict } from '../../components/verdict.tsx'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
 export function MetricList({ rows }: { rows: readonly MetricRow[] }) {

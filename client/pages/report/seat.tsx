@@ -3,7 +3,7 @@ import type { VisibleSeat } from '#shared/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 import { DecisionReview } from './decisions.tsx'
 import { CauseList } from './causes.tsx'
 import { ClusterStars, RecordingWarnings } from './cluster.tsx'
@@ -23,16 +23,20 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
       <header class="report-head">
         <p>{reportOrigin(loaded)}</p>
         <h1>
-          <NodeGlyph glyph={node} state="ok" sizePx={56} /> {name ?? texts.seatHead(node, report.cluster)}
+          <NodeGlyph glyph={node} state="ok" sizePx={56} /> {name ?? texts.seatHead({ node, cluster: report.cluster })}
         </h1>
         <p class="quiet">
           {name !== null && `${node}, `}
-          {texts.heading(report.cluster, report.round)}. {texts.played}{' '}
+          {texts.heading({ cluster: report.cluster, round: report.round })}. {texts.played}{' '}
           {spans.length === 1 && spans[0] !== undefined
-            ? texts.whole(playerLabel(spans[0].playedBy))
+            ? texts.whole({ who: playerLabel(spans[0].playedBy) })
             : spans
                 .map(({ playedBy, fromMs, toMs }) =>
-                  texts.from(playerLabel(playedBy), formatClock(fromMs, 'm:ss'), formatClock(toMs, 'm:ss')),
+                  texts.from({
+                    who: playerLabel(playedBy),
+                    from: formatClock(fromMs, 'm:ss'),
+                    to: formatClock(toMs, 'm:ss'),
+                  }),
                 )
                 .join(', ')}
           .

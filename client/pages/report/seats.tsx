@@ -6,7 +6,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
-import { texts } from '../../texts/report.ts'
+import { texts } from '#text/report'
 
 const columns = texts.seatColumns
 
@@ -67,14 +67,14 @@ export function SeatTable({
               <td>
                 {seat.quality === null ? <span class="quiet">{texts.nothing}</span> : formatMoves(seat.quality.moves)}
               </td>
-              <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
-              {hasClients && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
+              <td>{texts.of({ part: seat.messages.handled, all: seat.messages.received })}</td>
+              {hasClients && <td>{texts.of({ part: seat.requests.answered, all: seat.requests.received })}</td>}
               <td>{formatMetricValue({ value: seat.upShare * 100, unit: 'percent' })}</td>
               <td>{countCausedViolations(report, seat) ?? '–'}</td>
               {onSeat !== undefined && (
                 <td class="no-print">
                   <button type="button" class="link" onClick={() => onSeat(seat.node)}>
-                    {isOwn ? texts.mine : texts.reportOf(seat.node)}
+                    {isOwn ? texts.mine : texts.reportOf({ node: seat.node })}
                   </button>
                 </td>
               )}

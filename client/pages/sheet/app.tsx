@@ -6,7 +6,7 @@ import { Notice } from '../../components/inbox-cards.tsx'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import type { ParsedSheetAddress } from './address.ts'
 import { SheetPageFrame } from './frame.tsx'
 import { SheetList } from './list.tsx'
@@ -39,7 +39,7 @@ function NotInClassNotice({ user, code = '' }: { user: SheetUser; code: string |
     <Notice kind="error">{texts.alone.unknown}</Notice>
   ) : (
     <Notice kind="error" action={<a href={pathTo(`/?code=${code}`)}>{texts.alone.join}</a>}>
-      {texts.alone.noSeat(code)}
+      {texts.alone.noSeat({ code })}
     </Notice>
   )
 }
@@ -72,7 +72,9 @@ export function App({ address }: { address: ParsedSheetAddress }) {
   const notice = <NotInClassNotice user={user} code={address.code} />
   return sheet === null ? (
     <SheetList user={user} address={address}>
-      {address.unknownSheet !== undefined && <Notice kind="error">{texts.unknown(address.unknownSheet)}</Notice>}
+      {address.unknownSheet !== undefined && (
+        <Notice kind="error">{texts.unknown({ name: address.unknownSheet })}</Notice>
+      )}
       {notice}
     </SheetList>
   ) : (

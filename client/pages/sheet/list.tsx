@@ -17,7 +17,7 @@ import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot } from '../../link/storage/drafts.ts'
 import { parseDraft } from '../../model/sheets/draft.ts'
 import { piecesForSheet } from '../../model/sheets/occasion.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open-sheet.ts'
 import { StudentHome } from './student-home.tsx'
@@ -50,7 +50,7 @@ function SheetProgress({ sheet, user }: { sheet: SheetId; user: SheetUser }) {
           occasion !== null && (
             <div key={submission.item.occasion}>
               <a href={submissionPath(user.access.code, sheet, occasion) + seatFragment(user.access.code)}>
-                {'round' in occasion ? t.afterRound(occasion.round) : t.homework}
+                {'round' in occasion ? t.afterRound({ round: occasion.round }) : t.homework}
               </a>{' '}
               {submission.handed === null ? t.begun : describeSubmission(submission)}
               <OwnGrade head={submission} />
@@ -64,7 +64,7 @@ function SheetProgress({ sheet, user }: { sheet: SheetId; user: SheetUser }) {
 
 function describeSourceMissions(sheet: SheetId): string {
   const missions = missionsOfSheet(sheet)
-  return missions === 'any' ? t.anyRound : t.filledBy(missions.map(missionName).join(` ${t.or} `))
+  return missions === 'any' ? t.anyRound : t.filledBy({ missions: missions.map(missionName).join(` ${t.or} `) })
 }
 
 /** Lists all worksheets with the user's progress. Printing it produces the blank sheets. */
@@ -107,7 +107,10 @@ export function SheetList({
                 <div>
                   <SheetProgress sheet={sheet} user={user} />
                 </div>
-                <Button label={t.printBlankOf(sheetTitle(sheet))} onClick={() => setPrinting({ sheets: [sheet] })}>
+                <Button
+                  label={t.printBlankOf({ title: sheetTitle(sheet) })}
+                  onClick={() => setPrinting({ sheets: [sheet] })}
+                >
                   {t.printBlank}
                 </Button>
               </li>

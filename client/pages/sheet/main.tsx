@@ -5,7 +5,7 @@ import { signInFromUrl } from '../../components/identity/sign-in.tsx'
 import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { parseSheetAddress } from './address.ts'
 import { App } from './app.tsx'
 

@@ -8,7 +8,7 @@ import { SheetEditor } from '../../components/sheets/editor/sheet-editor.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
-import { texts } from '../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { useEffect, useState } from 'preact/hooks'
 import { subscribeToClass } from '../../link/page/class-tab.ts'
 import type { ClassStatus } from '../../link/page/class-tab.ts'
@@ -133,7 +133,9 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, classTit
         left={
           <>
             <b>{texts.sheet}</b>
-            {from !== null && <span class="sheet-aside">{texts.fromRound(missionName(from.mission))}</span>}
+            {from !== null && (
+              <span class="sheet-aside">{texts.fromRound({ mission: missionName(from.mission) })}</span>
+            )}
             {classState.untilMs !== null && <TimeLeft untilMs={classState.untilMs} />}
           </>
         }
@@ -141,7 +143,7 @@ export function SheetPage({ sheet: { store, blankWork }, address, name, classTit
           <>
             <span class="sheet-aside">
               <bdi>{name}</bdi>
-              {from !== null && `${name === '' ? '' : ', '}${texts.youWere(from.node)}`}
+              {from !== null && `${name === '' ? '' : ', '}${texts.youWere({ node: from.node })}`}
             </span>
             <a href={sheetPath({ code, isHandedOver }) + seatFragment(code)}>{texts.all}</a>
             <Button onClick={() => print()}>{texts.print}</Button>

@@ -6,7 +6,7 @@ import type { ClassAccess } from '../../link/api/access.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { personalUrl } from '../../link/page/personal-link.ts'
 import { listPreviousStudents } from '../../link/storage/identities.ts'
-import { texts } from '../../texts/identity.ts'
+import { texts } from '#text/identity'
 import { seatFragment } from '../../link/storage/seats.ts'
 import { SignInNotice } from '../../components/identity/sign-in.tsx'
 
@@ -27,7 +27,7 @@ export function StudentHome({ access: { code, key }, own }: { access: ClassAcces
           .filter(({ token }) => token !== key)
           .map(previous => (
             <a key={previous.student.id} href={personalUrl(code, previous)}>
-              {t.switchTo(previous.student.name)}
+              {t.switchTo({ name: previous.student.name })}
             </a>
           ))}
         {own.open && (

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { texts } from '../../texts/solo.ts'
+import { texts } from '#text/solo'
 import { Button, SegmentedControl } from '../../components/controls.tsx'
 import { CLUES_MIN, listHideableMisconceptions } from '../../solo/hidden-misconception.ts'
 import type { BotLogEntry } from '#shared/debrief/bot-logs.ts'
@@ -62,7 +62,7 @@ function GuessForm({ solo, hidden, onDone }: MisconceptionHuntProps) {
     const verdict = node !== hidden.node ? texts.wrong : belief === hidden.misconception ? texts.right : texts.rightPeer
     return (
       <section class="solo-hunt" role="status">
-        <h2>{verdict(hidden.node)}</h2>
+        <h2>{verdict({ node: hidden.node })}</h2>
         <blockquote>{idea(hidden.misconception)}</blockquote>
         {clues.length > 0 && <h3>{texts.botLogs.clues}</h3>}
         <BotLogList entries={clues} />

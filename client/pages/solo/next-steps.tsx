@@ -4,7 +4,7 @@ import { Icon } from '../../components/icon.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { courseEntries } from '../../localized/course.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
-import { texts } from '../../texts/solo.ts'
+import { texts } from '#text/solo'
 
 /** Links to the mission that follows `missionId` in the course. The first one follows the last. */
 function NextMissionLink({ missionId, isPrimary }: { missionId: string; isPrimary: boolean }) {
@@ -12,7 +12,7 @@ function NextMissionLink({ missionId, isPrimary }: { missionId: string; isPrimar
   if (next === undefined) return null
   return (
     <a class={isPrimary ? 'button button-primary' : 'button'} href={pathTo(`/solo?mission=${next.id}`)}>
-      <span>{texts.nextMission(missionHeading(next.id).name)}</span>
+      <span>{texts.nextMission({ name: missionHeading(next.id).name })}</span>
       <Icon name="right" />
     </a>
   )
@@ -28,7 +28,7 @@ export function NextSteps({ choice, onPlay }: { choice: SoloChoice; onPlay: (cho
   return (
     <>
       <Button kind="primary" icon="play" onClick={() => onPlay({ ...choice, position, nodes, minutes, hidden: false })}>
-        {texts.nextPosition(title)}
+        {texts.nextPosition({ title })}
       </Button>
       {missionLink}
     </>

@@ -7,10 +7,10 @@ import { PositionField } from '../../components/position/position-field.tsx'
 import { COURSES } from '../../model/course/built-in-courses.ts'
 import { isSeed, ROUND_LENGTHS_MINUTES } from '../../solo/choice-url.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
-import { texts as common } from '../../texts/common.ts'
-import { texts as courseTexts } from '../../texts/course.ts'
-import { texts as playTexts } from '../../texts/play.ts'
-import { texts } from '../../texts/solo.ts'
+import { texts as common } from '#text/common'
+import { texts as courseTexts } from '#text/course'
+import { texts as playTexts } from '#text/play'
+import { texts } from '#text/solo'
 import { seatCountOf } from '#shared/sim/create-world.ts'
 
 type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>
@@ -79,7 +79,7 @@ export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundO
           options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
         />
         <small>
-          {mission.setup.defaultLevel === choice.level && <b>{texts.recommendedLevel(choice.level)} </b>}
+          {mission.setup.defaultLevel === choice.level && <b>{texts.recommendedLevel({ level: choice.level })} </b>}
           {playTexts.levels[choice.level]}
         </small>
       </div>
@@ -93,7 +93,7 @@ export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundO
             options={sizes.map(value => ({ value, label: String(seatCountOf(mission, value)) }))}
           />
         ) : (
-          <p>{texts.seatAt(position.seats[0] ?? '', seatCountOf(mission, position.nodes))}</p>
+          <p>{texts.seatAt({ node: position.seats[0] ?? '', nodes: seatCountOf(mission, position.nodes) })}</p>
         )}
       </div>
       <div class="solo-short">
@@ -102,7 +102,7 @@ export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundO
           label={texts.minutes}
           value={choice.minutes}
           onChange={minutes => onChange({ minutes })}
-          options={ROUND_LENGTHS_MINUTES.map(value => ({ value, label: texts.minutesOf(value) }))}
+          options={ROUND_LENGTHS_MINUTES.map(value => ({ value, label: texts.minutesOf({ minutes: value }) }))}
         />
       </div>
       {position === undefined && (

@@ -14,9 +14,9 @@ import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { createPracticeRound } from '../../solo/solo-game.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { soundOn, toggleSound } from '../../sound/index.ts'
-import { texts as coachTexts } from '../../texts/coach.ts'
-import { texts as playTexts } from '../../texts/play.ts'
-import { texts } from '../../texts/solo.ts'
+import { texts as coachTexts } from '#text/coach'
+import { texts as playTexts } from '#text/play'
+import { texts } from '#text/solo'
 import { useCoach } from '../play/coach/use-coach.tsx'
 import './solo-briefing.css'
 
@@ -88,7 +88,8 @@ export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
           <div class="solo-briefing-role">
             <NodeGlyph glyph={node} isOwn sizePx={72} />
             <p>
-              <b>{playTexts.youAre(node)}</b> {mission.lesson.roles?.[role ?? '']?.description ?? texts.briefing.bots}{' '}
+              <b>{playTexts.youAre({ node })}</b>{' '}
+              {mission.lesson.roles?.[role ?? '']?.description ?? texts.briefing.bots}{' '}
               {level !== 'L2' && playTexts.levels[level]} {hidden && `${texts.hidden}. ${texts.hiddenNote}`}
             </p>
           </div>

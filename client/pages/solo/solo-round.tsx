@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
-import { texts } from '../../texts/solo.ts'
+import { texts } from '#text/solo'
 import { RoundScreen } from '../play/round/round.tsx'
 import { SoloDebrief } from './solo-debrief.tsx'
 import type { SoloDebriefProps } from './solo-debrief.tsx'

@@ -1,6 +1,6 @@
 // Every cue has a script: what the students do, and one sentence for the instructor to say. It follows from the cue and
 // its place in the plan, so an instructor's own plan has scripts too. The texts are in
-// `client/texts/session-scripts.ts`.
+// the catalogue `session-scripts.json`.
 
 import type { Cue, CuePosition, SessionPlan } from '../../classroom/session/plan.ts'
 import type { ResultPart } from '../../classroom/session/slides.ts'

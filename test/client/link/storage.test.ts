@@ -12,7 +12,7 @@ import { listShares, createShare, revokeShare } from '#client/link/api/shares.ts
 import { loadRecordingFile, loadRecordingById } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
 import { ShareRoundDialog } from '#client/pages/replay/panels/share.tsx'
-import { texts } from '#client/texts/replay.ts'
+import { texts } from '#text/replay'
 import { readBearerKeys } from '#server/http/bearer-keys.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'

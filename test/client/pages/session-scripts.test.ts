@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { currentGuidance } from '#client/pages/instructor/session/names.ts'
-import { texts as spanish } from '#client/texts/es/session-scripts.ts'
-import { english } from '#client/texts/session-scripts.ts'
+import { texts as english, textsIn } from '#text/session-scripts'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { scriptIdAt } from '#shared/lesson/sessions/scripts.ts'
+
+const spanish = textsIn('es')
 
 const SENTENCE_WORDS_MAX = 16
 

@@ -1,4 +1,4 @@
-// Pins the sentences of the demo's tour (client/texts/demo.ts) to what its class really does.
+// Pins the sentences of the demo's tour (the catalogue demo.json) to what its class really does.
 
 import { beforeAll, describe, expect, test } from 'vitest'
 import { nextTurn } from '#platform'

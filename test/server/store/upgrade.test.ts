@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'v
 import { parseDraft } from '#client/model/sheets/draft.ts'
 import { loadRecordingFile } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
-import { texts as spanish } from '#client/texts/es/common.ts'
+import { textsIn } from '#text/common'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
@@ -101,7 +101,7 @@ describe('a recording of simulation version 6', () => {
     const states: LoadState[] = []
     await loadRecordingFile(new File([text], 'old.jsonl'), state => states.push(state), new AbortController().signal)
     expect(states.at(-1)).toEqual({ state: 'failed', statusText: expect.stringMatching(sentence), canRetry: false })
-    expect(spanish.otherSimVersion(simVersions)).toMatch(new RegExp(`versión 6 .* versión ${SIM_VERSION} `))
+    expect(textsIn('es').otherSimVersion(simVersions)).toMatch(new RegExp(`versión 6 .* versión ${SIM_VERSION} `))
   })
 
   test('is refused on the command line', async () => {

@@ -3,7 +3,7 @@ import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { texts } from '../../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { Wordmark } from '../../stage/brand.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 import { RuledLines } from '../parts/fields.tsx'
@@ -23,7 +23,11 @@ export function PrintedSheet({ work, name = '', classTitle }: { work: SheetWork;
       <header>
         <Wordmark sizePx={22} />
         {classTitle !== '' && <small>{classAndDate(classTitle)}</small>}
-        {from !== null && <small>{texts.paper.round(`${missionName(from.mission)}.`, from.round, from.node)}</small>}
+        {from !== null && (
+          <small>
+            {texts.paper.round({ mission: `${missionName(from.mission)}.`, round: from.round, node: from.node })}
+          </small>
+        )}
       </header>
       <h2>{sheetTitle(sheet)}</h2>
       <p>{sheetOf(sheet).text.task}</p>

@@ -1,6 +1,6 @@
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { OwnPieceSummary } from '#shared/wire/work.ts'
-import { texts } from '../../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { Button } from '../../controls.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 

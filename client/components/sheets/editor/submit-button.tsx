@@ -4,7 +4,7 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { OwnPieceSummary } from '#shared/wire/work.ts'
 import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
 import { language } from '../../../texts/language.ts'
-import { texts } from '../../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { ShortcutButton } from '../../controls.tsx'
 import { readKey } from '../../../model/read-key.ts'
 
@@ -19,7 +19,7 @@ export function describeSubmission({ handed, hasDraft }: OwnPieceSummary, hasUns
     hour: 'numeric',
     minute: '2-digit',
   })
-  return hasDraft || hasUnsavedChanges ? `${t.at(time)} ${t.changed}` : t.at(time)
+  return hasDraft || hasUnsavedChanges ? `${t.at({ time })} ${t.changed}` : t.at({ time })
 }
 
 /** Returns why the worksheet cannot be submitted now, or null if it can. */

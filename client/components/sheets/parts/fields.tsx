@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
-import { texts } from '../../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 import { Icon } from '../../icon.tsx'
 
 /** Puts the problem on the left and the student's work on the right. Stacks them on narrow screens. */
@@ -50,7 +50,7 @@ export function TextField({ label, isLabelHidden = false, hint, value, charsMax,
       </label>
       {rows === 1 ? <input type="text" autocomplete="off" {...field} /> : <textarea rows={rows} {...field} />}
       <small class="ws-left" aria-live="polite">
-        {charsLeft <= Math.min(NEARLY_FULL_CHARS, charsMax / 5) && texts.charsLeft(charsLeft)}
+        {charsLeft <= Math.min(NEARLY_FULL_CHARS, charsMax / 5) && texts.charsLeft({ left: charsLeft })}
       </small>
     </div>
   )

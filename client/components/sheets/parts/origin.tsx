@@ -3,7 +3,7 @@ import { useContext } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { texts } from '../../../texts/sheet.ts'
+import { texts } from '#text/sheet'
 
 /** The round that the enclosing worksheet is about. Null for example data. */
 export const SheetOriginContext = createContext<SheetOrigin | null>(null)
@@ -24,7 +24,7 @@ export function ReplayLink({ atMs }: { atMs: number }) {
       href={pathTo(`/replay/${recording}#t=${atMs}`)}
       target="_blank"
       rel="noreferrer"
-      aria-label={texts.seeItAt(formatClock(atMs, 'm:ss'))}
+      aria-label={texts.seeItAt({ time: formatClock(atMs, 'm:ss') })}
     >
       {texts.seeIt}
     </a>

@@ -12,10 +12,10 @@ import { createExercise } from '../../../link/api/homework.ts'
 import { courseEntries } from '../../../localized/course.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed, isSeed } from '../../../solo/choice-url.ts'
-import { texts as common } from '../../../texts/common.ts'
-import { texts as tabTexts } from '../../../texts/homework-tab.ts'
-import { texts as playTexts } from '../../../texts/play.ts'
-import { texts as soloTexts } from '../../../texts/solo.ts'
+import { texts as common } from '#text/common'
+import { texts as tabTexts } from '#text/homework-tab'
+import { texts as playTexts } from '#text/play'
+import { texts as soloTexts } from '#text/solo'
 import { RolePicker, selectedRole } from '../../solo/round-options.tsx'
 import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
@@ -114,7 +114,7 @@ export function AssignForm({
             label={soloTexts.minutes}
             value={minutes}
             onChange={setMinutes}
-            options={EXERCISE_MINUTES.map(value => ({ value, label: soloTexts.minutesOf(value) }))}
+            options={EXERCISE_MINUTES.map(value => ({ value, label: soloTexts.minutesOf({ minutes: value }) }))}
           />
         </div>
         <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
@@ -133,7 +133,7 @@ export function AssignForm({
         <RolePicker choice={choice} onChange={role => setChoice({ ...choice, role })} />
       </div>
       <fieldset>
-        <legend>{texts.sheets(EXERCISE_SHEETS_MAX)}</legend>
+        <legend>{texts.sheets({ max: EXERCISE_SHEETS_MAX })}</legend>
         {offered.map(id => (
           <label key={id}>
             <input

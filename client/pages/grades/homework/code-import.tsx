@@ -7,7 +7,7 @@ import { exerciseTitle } from '../../../components/homework/exercise-text.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
-import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { texts as tabTexts } from '#text/homework-tab'
 import { nameWithKey } from '../students/student-name.tsx'
 import { importVerifiedCode, savePieces } from './import-code.ts'
 import type { ImportResult, VerifiedCode } from './import-code.ts'
@@ -69,14 +69,21 @@ export function CodeImport({ queue }: { queue: ImportQueue }) {
       ))}
       <p role="status">
         {queue.entries.length > 0 && (
-          <b>{texts.sum(count('filed', 'known'), count('refused'), count('asks', 'failed'), count(undefined))}</b>
+          <b>
+            {texts.sum({
+              filed: count('filed', 'known'),
+              refused: count('refused'),
+              undecided: count('asks', 'failed'),
+              waiting: count(undefined),
+            })}
+          </b>
         )}
       </p>
       <ol>
         {queue.entries.map(entry => (
           <li key={entry.n} class={entry.result?.is === 'refused' ? 'is-refused' : undefined}>
             <Icon name={entry.result === null ? 'dots' : icons[entry.result.is]} />
-            <small class="mono">{entry.fileName || texts.nth(entry.n)}</small>
+            <small class="mono">{entry.fileName || texts.nth({ n: entry.n })}</small>
             {entry.result === null ? (
               <p>{texts.waits}</p>
             ) : (
@@ -102,7 +109,11 @@ const SubmissionSummary = ({
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(exerciseTitle(submission.task.exercise), resultText.stars(submission), submission.pieces.length - 1)}{' '}
+    {texts.holds({
+      mission: exerciseTitle(submission.task.exercise),
+      stars: resultText.stars(submission),
+      sheets: submission.pieces.length - 1,
+    })}{' '}
     {statusText}
   </p>
 )
@@ -115,7 +126,7 @@ function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: I
     case 'refused':
       return (
         <p>
-          <b>{result.name === null ? texts.refused : texts.refusedOf(result.name)}</b>{' '}
+          <b>{result.name === null ? texts.refused : texts.refusedOf({ name: result.name })}</b>{' '}
           {formatCodeRefusal(result.refusal)}
         </p>
       )
@@ -144,14 +155,14 @@ function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: I
       const { verified, choices, isByName } = result
       const nameOf = ({ student }: (typeof choices)[number]): string => nameWithKey(student.name, student.listKey)
       const reasons = [
-        ...(isByName ? [texts.namesake(choices.map(nameOf).join(', '))] : []),
-        ...choices.filter(({ replaces }) => replaces).map(choice => texts.hasOther(nameOf(choice))),
+        ...(isByName ? [texts.namesake({ names: choices.map(nameOf).join(', ') })] : []),
+        ...choices.filter(({ replaces }) => replaces).map(choice => texts.hasOther({ name: nameOf(choice) })),
       ]
       return (
         <>
           <SubmissionSummary name={verified.name} submission={verified} statusText={reasons.join(' ')} />
           {choices.map(choice =>
-            renderChoice((choice.replaces ? texts.replace : texts.fileFor)(nameOf(choice)), access =>
+            renderChoice((choice.replaces ? texts.replace : texts.fileFor)({ name: nameOf(choice) }), access =>
               savePieces(access, verified, choice.student, choice.pieces),
             ),
           )}

@@ -1,4 +1,4 @@
-import { texts } from '../../../texts/homework-tab.ts'
+import { texts } from '#text/homework-tab'
 
 /** Returns the last millisecond of a local date, or NaN if the date is invalid. */
 export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`).getTime()

@@ -13,9 +13,9 @@ import { Notice } from '../../../components/inbox-cards.tsx'
 import { updateExercise, withdrawExercise } from '../../../link/api/homework.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
 import { getPublicUrl } from '../../../link/api/origins.ts'
-import { texts as common } from '../../../texts/common.ts'
-import { texts } from '../../../texts/homework-tab.ts'
-import { texts as soloTexts } from '../../../texts/solo.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/homework-tab'
+import { texts as soloTexts } from '#text/solo'
 import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
@@ -39,7 +39,7 @@ export function ExerciseView({ task, ...props }: GradesTabProps & { task: Homewo
   }
   const details = [
     common.levels[exercise.level],
-    soloTexts.minutesOf(exercise.minutes),
+    soloTexts.minutesOf({ minutes: exercise.minutes }),
     mission.lesson.roles?.[exercise.role ?? '']?.name,
     `${soloTexts.seed} ${exercise.seed}`,
     ...sheetTitles(exercise),

@@ -7,7 +7,7 @@ import { exerciseTitle, formatDateTime } from '../../../components/homework/exer
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded, isMissionLoading } from '../../../localized/missions.ts'
-import { texts } from '../../../texts/homework-tab.ts'
+import { texts } from '#text/homework-tab'
 import { findPieceInUrl } from '../piece-url.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { CodeImport } from './code-import.tsx'
@@ -66,10 +66,10 @@ function Exercises(props: GradesTabProps) {
             <b>{exerciseTitle(exercise)}</b>
             <small>{formatDateTime(exercise.dueAtMs)}</small>
             <small>
-              {texts.submittedOf(
-                work.pieces.filter(({ item }) => itemKey(item) === itemKey(roundItemOf(exercise))).length,
-                work.students.length,
-              )}
+              {texts.submittedOf({
+                submitted: work.pieces.filter(({ item }) => itemKey(item) === itemKey(roundItemOf(exercise))).length,
+                all: work.students.length,
+              })}
             </small>
           </button>
         ))}

@@ -1,7 +1,7 @@
 import { formatClock } from '#shared/i18n/format.ts'
 import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
-import { texts } from '../../../texts/homework-tab.ts'
+import { texts } from '#text/homework-tab'
 
 const t = texts.refusals
 
@@ -14,10 +14,10 @@ export function formatCodeRefusal(refusal: CodeRejection): string {
       const why = refusal.reason?.code ?? 'over'
       const reason =
         why === 'over' || why === 'crashed' || why === 'message-gone' || why === 'request-gone' ? why : 'value'
-      return `${t.impossible(refusal.move, formatClock(refusal.atMs, 'm:ss'))} ${t.why[reason]}`
+      return `${t.impossible({ move: refusal.move, time: formatClock(refusal.atMs, 'm:ss') })} ${t.why[reason]}`
     }
     case 'too-fast':
-      return t.tooFast(formatClock(refusal.atMs, 'm:ss'))
+      return t.tooFast({ time: formatClock(refusal.atMs, 'm:ss') })
     case 'does-not-follow':
       return t.otherRound
     case 'changed':

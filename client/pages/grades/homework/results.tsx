@@ -16,7 +16,7 @@ import { EarlierVersionsButton } from '../../../components/sheets/earlier-versio
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
-import { texts as tabTexts } from '../../../texts/homework-tab.ts'
+import { texts as tabTexts } from '#text/homework-tab'
 import { language } from '../../../texts/language.ts'
 import { StudentName } from '../students/student-name.tsx'
 import type { GradesTabProps } from '../tab.ts'
@@ -25,7 +25,7 @@ import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
-import { texts as common } from '../../../texts/common.ts'
+import { texts as common } from '#text/common'
 
 const RETRY_DELAY_MS = 3_000
 
@@ -120,7 +120,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                 <tr key={student.id}>
                   <th scope="row">
                     <StudentName student={student} among={students} />
-                    {duplicateNames.length > 0 && <Flag text={texts.sameAs(duplicateNames.join(', '))} />}
+                    {duplicateNames.length > 0 && <Flag text={texts.sameAs({ names: duplicateNames.join(', ') })} />}
                   </th>
                   <ResultCells result={result} />
                   <SubmittedAtCell result={result} submission={submission}>
@@ -142,8 +142,10 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
                     )}
                   </SubmittedAtCell>
                   <td>
-                    {exercise.sheets.length === 0 ? '–' : texts.countOf(sheets.length, exercise.sheets.length)}
-                    {lateSheets.length > 0 && <Flag text={texts.lateSheets(lateSheets.length)} />}
+                    {exercise.sheets.length === 0
+                      ? '–'
+                      : texts.countOf({ count: sheets.length, all: exercise.sheets.length })}
+                    {lateSheets.length > 0 && <Flag text={texts.lateSheets({ count: lateSheets.length })} />}
                   </td>
                   <ReplayCell name={student.name} checked={checked} onWatch={accepted => void watch(accepted)} />
                 </tr>
@@ -155,7 +157,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
       <p class="quiet">
         {rows.length === 0
           ? texts.nobody
-          : missing.length > 0 && texts.missing(missing.map(({ name }) => name).join(', '))}
+          : missing.length > 0 && texts.missing({ names: missing.map(({ name }) => name).join(', ') })}
       </p>
     </>
   )
@@ -173,7 +175,7 @@ function ResultCells({ result: { quality, result } }: { result: HomeworkResult }
       <td>
         {quality === null ? texts.noDecision : <b>{quality} %</b>}
         {quality !== null && result !== null && <small>{formatMoves(result.moves)}</small>}
-        {result !== null && result.moves.missed > 0 && <small>{texts.missed(result.moves.missed)}</small>}
+        {result !== null && result.moves.missed > 0 && <small>{texts.missed({ count: result.moves.missed })}</small>}
       </td>
       {result === null ? (
         <td>
@@ -204,19 +206,21 @@ function SubmittedAtCell({
 }) {
   return (
     <td>
-      {(submission.by === 'student' ? texts.online : texts.putIn)(formatDateTime(submission.atMs))}
+      {(submission.by === 'student' ? texts.online : texts.putIn)({ when: formatDateTime(submission.atMs) })}
       {lateness.is === 'in-time' ? (
         <small>{texts.inTime}</small>
       ) : (
         <Flag
           text={
             lateness.is === 'said-in-time'
-              ? texts.reportedTime(formatDateTime(madeAtMs))
-              : texts.late(Math.ceil(lateness.byMs / HOUR_MS))
+              ? texts.reportedTime({ when: formatDateTime(madeAtMs) })
+              : formatLateness(lateness.byMs)
           }
         />
       )}
-      {lateness.is === 'changed-late' && <small>{texts.firstInTime(formatDateTime(submission.firstAtMs))}</small>}
+      {lateness.is === 'changed-late' && (
+        <small>{texts.firstInTime({ time: formatDateTime(submission.firstAtMs) })}</small>
+      )}
       {children}
     </td>
   )
@@ -276,4 +280,10 @@ function ReplayCell({ name, checked, onWatch }: ReplayCellProps) {
       </button>
     </td>
   )
+}
+
+/** Says how late a submission was: in hours up to two days, and then in days. */
+function formatLateness(lateByMs: number): string {
+  const hours = Math.ceil(lateByMs / HOUR_MS)
+  return hours > 48 ? texts.daysLate({ days: Math.ceil(hours / 24) }) : texts.hoursLate({ hours })
 }

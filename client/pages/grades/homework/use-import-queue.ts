@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
-import { texts } from '../../../texts/homework-tab.ts'
+import { texts } from '#text/homework-tab'
 import type { GradesTabProps } from '../tab.ts'
 import { importVerifiedCode, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult } from './import-code.ts'
@@ -70,7 +70,7 @@ export function useImportQueue({ access, refresh }: GradesTabProps, tasks: reado
   /** Queues the codes in a text. Returns an error message, or null on success. */
   async function enqueue(text: string | null, fileName: string): Promise<string | null> {
     const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : await readCodes(text)
-    if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch(CODES_MAX)
+    if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch({ max: CODES_MAX })
     if (codes.length === 0) return texts.codes.none
     setEntries(previous => [
       ...previous,

@@ -3,7 +3,7 @@ import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
 import { ShortcutButton } from '../../../components/index.ts'
-import { texts as all } from '../../../texts/grades.ts'
+import { texts as all } from '#text/grades'
 import { readKey } from '../../../model/read-key.ts'
 
 const texts = all.sheets
@@ -40,7 +40,7 @@ export function GradeButtons({
         <ShortcutButton
           key={level}
           shortcut={index + 1}
-          label={level === currentLevel ? texts.currentGrade(texts.levels[level]) : texts.levels[level]}
+          label={level === currentLevel ? texts.currentGrade({ level: texts.levels[level] }) : texts.levels[level]}
           consequence={rubric[level]}
           state={!canGrade ? 'refused' : level === currentLevel ? 'hot' : 'rest'}
           onPress={isDoubleClick => {

@@ -13,7 +13,7 @@ import type { ClassAccess } from '../../../link/api/access.ts'
 import { nextUngraded } from '../../../model/grading/grading-queues.ts'
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/grades.ts'
+import { texts as all } from '#text/grades'
 import { findPieceInUrl } from '../piece-url.ts'
 import { StudentName } from '../students/student-name.tsx'
 import { FEEDBACK_INPUT_ID, GradeButtons } from './grade-buttons.tsx'
@@ -124,7 +124,7 @@ export function GradingView({
   const save = (level: GradeLevel | null): void => {
     if (piece === undefined || !isCurrent) return
     saveGrade(piece, { of: sheet.n, level, line: feedback.trim() })
-    setStatusText(texts.justNow(nameOf(piece), level === null ? texts.ungraded : texts.levels[level]))
+    setStatusText(texts.justNow({ name: nameOf(piece), level: level === null ? texts.ungraded : texts.levels[level] }))
   }
   const gradeAndAdvance = (level: GradeLevel): void => {
     if (!isCurrent) return
@@ -158,7 +158,7 @@ export function GradingView({
             <StudentName student={students.find(({ id }) => id === piece.student) ?? { name: '' }} among={students} />
           </h2>
           <span class="quiet">
-            {formatGradingStatus(piece)} · {texts.submittedAt(dateTimeFormat.format(piece.submission.atMs))}
+            {formatGradingStatus(piece)} · {texts.submittedAt({ time: dateTimeFormat.format(piece.submission.atMs) })}
           </span>
           <span class="marking-turn">
             <Button
@@ -183,10 +183,10 @@ export function GradingView({
           <Notice action={<Button onClick={() => setOpened(piece)}>{texts.readNew}</Button>}>{texts.again}</Notice>
         )}
         {isCurrent && piece.grade !== null && !isGraded && (
-          <Notice>{texts.changedSince(texts.levels[piece.grade.level])}</Notice>
+          <Notice>{texts.changedSince({ level: texts.levels[piece.grade.level] })}</Notice>
         )}
         {dueAtMs !== undefined && latenessAt(dueAtMs, piece.submission).is === 'changed-late' && (
-          <Notice>{texts.changedLate(dateTimeFormat.format(piece.submission.firstAtMs))}</Notice>
+          <Notice>{texts.changedLate({ time: dateTimeFormat.format(piece.submission.firstAtMs) })}</Notice>
         )}
         {piece.submission.n > 1 && <EarlierVersionsButton access={access} piece={piece} dueAtMs={dueAtMs} />}
         {errorText !== null && (

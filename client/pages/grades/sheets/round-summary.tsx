@@ -5,7 +5,7 @@ import type { Report } from '#shared/report/report.ts'
 import { texts as resultText } from '#text/results'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { texts as all } from '../../../texts/grades.ts'
+import { texts as all } from '#text/grades'
 
 const texts = all.sheets.round
 
@@ -42,7 +42,9 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
       <h3>{missionHeading(from.mission).question}</h3>
       <p>
         {texts.accordingToSheet}{' '}
-        {recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}
+        {recording === null
+          ? texts.alone({ node: from.node })
+          : texts.where({ round: from.round, cluster: from.cluster, node: from.node })}
       </p>
       {report !== null && <Summary report={report} node={from.node} />}
       {recording !== null && (

@@ -8,7 +8,7 @@ import type { GradeApi } from '../../../model/grading/outbox.ts'
 import { buildGradingQueues, needsGrading } from '../../../model/grading/grading-queues.ts'
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/grades.ts'
+import { texts as all } from '#text/grades'
 import { findPieceInUrl } from '../piece-url.ts'
 import type { GradesTabProps } from '../tab.ts'
 import { GradingView } from './grading.tsx'
@@ -25,11 +25,15 @@ warnOfUnsavedWork(() => outbox.hasUnsavedInput())
 function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
   const occasion = parseOccasion(item.occasion)
   const when =
-    occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
+    occasion === null
+      ? item.occasion
+      : 'round' in occasion
+        ? texts.afterRound({ round: occasion.round })
+        : texts.homework
   return [
     sheetTitle(sheet),
     `${when}, ${dayFormat.format(submissions[0]?.submission.firstAtMs)}`,
-    texts.toGrade(submissions.filter(needsGrading).length),
+    texts.toGrade({ count: submissions.filter(needsGrading).length }),
   ].join(' · ')
 }
 
@@ -65,11 +69,11 @@ export function SheetsTab({ access, work, refresh }: GradesTabProps) {
             </option>
           ))}
         </select>
-        <span class="quiet">{pendingCount === 0 ? texts.allSaved : texts.saving(pendingCount)}</span>
+        <span class="quiet">{pendingCount === 0 ? texts.allSaved : texts.saving({ count: pendingCount })}</span>
         {outbox.failed.value.map(({ submission, reason }) => (
           <div key={submissionKey(submission)} role="alert" class="marking-unkept">
             <Notice kind="error">
-              {texts.notSaved(nameOf(submission.student))} {reason ?? texts.again}
+              {texts.notSaved({ name: nameOf(submission.student) })} {reason ?? texts.again}
             </Notice>
           </div>
         ))}

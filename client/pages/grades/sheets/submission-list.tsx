@@ -3,7 +3,7 @@ import { gradingStatusOf } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
 import { needsGrading } from '../../../model/grading/grading-queues.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/grades.ts'
+import { texts as all } from '#text/grades'
 
 const texts = all.sheets
 
@@ -33,7 +33,7 @@ export function SubmissionList({ pieces, students, openStudent, onOpen }: Submis
   }, [openStudent])
   return (
     <nav class="marking-list" ref={list} aria-label={all.tabs.students}>
-      <h2>{texts.submittedOf(pieces.length, students.length)}</h2>
+      <h2>{texts.submittedOf({ count: pieces.length, of: students.length })}</h2>
       <ul>
         {pieces.map(piece => (
           <li key={piece.student}>
@@ -49,7 +49,7 @@ export function SubmissionList({ pieces, students, openStudent, onOpen }: Submis
           </li>
         ))}
       </ul>
-      {missing.length > 0 && <h2>{texts.missing(missing.length)}</h2>}
+      {missing.length > 0 && <h2>{texts.missing({ count: missing.length })}</h2>}
       <ul class="quiet">
         {missing
           .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))

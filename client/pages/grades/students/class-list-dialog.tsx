@@ -5,7 +5,7 @@ import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
 import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import { Notice } from '../../../components/index.ts'
 import { addToClassList } from '../../../link/api/work.ts'
-import { texts as all } from '../../../texts/students.ts'
+import { texts as all } from '#text/students'
 import type { GradesTabProps } from '../tab.ts'
 import { ColumnPicker, ListFilePicker } from './column-picker.tsx'
 import type { ListImport } from './column-picker.tsx'
@@ -44,7 +44,7 @@ export function ClassListDialog({
   return (
     <ConfirmDialog
       title={texts.add}
-      confirmLabel={newCount === 0 && roster !== null ? texts.update : texts.confirm(newCount)}
+      confirmLabel={newCount === 0 && roster !== null ? texts.update : texts.confirm({ count: newCount })}
       disabledReason={roster === null ? texts.paste : null}
       request={() =>
         addToClassList(
@@ -70,9 +70,11 @@ export function ClassListDialog({
         <small>{texts.stored}</small>
       </div>
       <ColumnPicker list={list} />
-      {newCount < entries.length && <p>{texts.known(entries.length - newCount)}</p>}
-      {renames.length > 0 && <Notice kind="info">{texts.renames(renames.join('; '))}</Notice>}
-      {repeats.length > 0 && <Notice kind="info">{texts.repeats(repeats.map(({ name }) => name).join('; '))}</Notice>}
+      {newCount < entries.length && <p>{texts.known({ count: entries.length - newCount })}</p>}
+      {renames.length > 0 && <Notice kind="info">{texts.renames({ pairs: renames.join('; ') })}</Notice>}
+      {repeats.length > 0 && (
+        <Notice kind="info">{texts.repeats({ names: repeats.map(({ name }) => name).join('; ') })}</Notice>
+      )}
     </ConfirmDialog>
   )
 }

@@ -7,7 +7,7 @@ import type { ListError, ListRows, ParsedList } from '#shared/lesson/term/gradeb
 import { columnIndices, guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { ColumnsError, ListColumns, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { FilePicker, Notice } from '../../../components/index.ts'
-import { texts as all } from '../../../texts/students.ts'
+import { texts as all } from '#text/students'
 import './lists.css'
 
 const texts = all.columns
@@ -75,15 +75,16 @@ export function ListFilePicker({ list, label, isPrimary }: { list: ListImport; l
 
 function describeError(error: ColumnsError): string {
   if (error.code === 'no-names') return texts.noNames
-  return error.code === 'key-missing' ? texts.keyMissing(error.name) : texts.keyShared(error.name)
+  return error.code === 'key-missing' ? texts.keyMissing({ name: error.name }) : texts.keyShared({ name: error.name })
 }
 
 function Preview({ roster: { people, skipped }, hasKey }: { roster: Roster; hasKey: boolean }) {
   return (
     <>
       <p role="status">
-        <b>{texts.people(people.length)}</b> {skipped.nameless > 0 && texts.nameless(skipped.nameless)}{' '}
-        {skipped.repeated > 0 && texts.repeated(skipped.repeated)} {!hasKey && texts.noKey}
+        <b>{texts.people({ count: people.length })}</b>{' '}
+        {skipped.nameless > 0 && texts.nameless({ count: skipped.nameless })}{' '}
+        {skipped.repeated > 0 && texts.repeated({ count: skipped.repeated })} {!hasKey && texts.noKey}
       </p>
       <ul class="list-preview" aria-label={texts.preview} tabIndex={0}>
         {people.map(({ key, name }) => (
@@ -103,7 +104,8 @@ export function ColumnPicker({ list }: { list: ListImport }) {
   if (table === null) return refusal || null
   const { rows, columns } = table
   const labelOf = (column: number): string =>
-    rows[columns.headingRows - 1]?.[column] || texts.column(column + 1, rows[columns.headingRows]?.[column] ?? '')
+    rows[columns.headingRows - 1]?.[column] ||
+    texts.column({ number: column + 1, example: rows[columns.headingRows]?.[column] ?? '' })
   const renderSelect = (part: Exclude<keyof ListColumns, 'headingRows'>) => (
     <label>
       <span>{texts[part]}</span>

@@ -5,7 +5,7 @@ import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { Button, Dialog, Notice } from '../../../components/index.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
-import { texts } from '../../../texts/students.ts'
+import { texts } from '#text/students'
 import { describeOrigin, nameWithKey } from './student-name.tsx'
 import '../../../components/identity/identity.css'
 import './lists.css'
@@ -69,20 +69,20 @@ export function MergeDialog({ work, merges, children, ...props }: MergeDialogPro
   const hasLink = (into: MergePreview['into']): boolean => hasPersonalLink({ id: '', ...into })
   return (
     <ConfirmDialog title={merges.length === 1 ? t.title : t.titleMany} confirmLabel={t.yes} {...props}>
-      <ul class="merge-pairs" tabIndex={0} aria-label={texts.suggestions.title(merges.length)}>
+      <ul class="merge-pairs" tabIndex={0} aria-label={texts.suggestions.title({ count: merges.length })}>
         {merges.map(({ from, into }) => (
           <li key={from.id}>
-            <b>{t.pair(nameWithKey(from.name, from.listKey), nameWithKey(into.name, into.listKey))}</b>
+            <b>{t.pair({ from: nameWithKey(from.name, from.listKey), into: nameWithKey(into.name, into.listKey) })}</b>
             <small>
-              {describeOrigin(from)} · {texts.pieces(itemsOf(from.id).length)}
+              {describeOrigin(from)} · {texts.pieces({ count: itemsOf(from.id).length })}
             </small>
             {into.isLinkUsed === true && (
               <p class="identity-warning">
-                {texts.linkUsed(into.name)} {t.askFirst}
+                {texts.linkUsed({ name: into.name })} {t.askFirst}
               </p>
             )}
             {itemsOf(from.id).some(item => itemsOf(into.id).includes(item)) && (
-              <span>{hasLink(into) ? t.overlapKept(into.name) : t.overlap}</span>
+              <span>{hasLink(into) ? t.overlapKept({ name: into.name }) : t.overlap}</span>
             )}
           </li>
         ))}

@@ -11,7 +11,7 @@ import { fetchPersonalLinks, renewSeatToken, renewPersonalLinks } from '../../..
 import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
-import { texts as all } from '../../../texts/students.ts'
+import { texts as all } from '#text/students'
 import type { GradesTabProps } from '../tab.ts'
 import { nameWithKey } from './student-name.tsx'
 import { ConfirmDialog } from './confirm-dialog.tsx'
@@ -55,7 +55,7 @@ export function PersonalLinkDialog({
   }
   const link = credentials && linkOf(access.code, credentials)
   return (
-    <Dialog name="personal-links" title={texts.of(student.name)} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="personal-links" title={texts.of({ name: student.name })} closeLabel={all.close} onClose={onClose}>
       {link !== null && (
         <>
           <p>{texts.private}</p>
@@ -145,7 +145,7 @@ export function PrintedLinks({ title, rows }: { title: string; rows: readonly Li
     <ul class="link-slips" data-theme="light">
       {rows.map(({ name, key, link }) => (
         <li key={link}>
-          <QrCode text={link} sizePx={120} label={texts.of(name)} />
+          <QrCode text={link} sizePx={120} label={texts.of({ name })} />
           <div>
             <b>{nameWithKey(name, key)}</b>
             <p>

@@ -1,6 +1,6 @@
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
-import { texts } from '../../../texts/students.ts'
+import { texts } from '#text/students'
 
 /** Returns a name with its list key, if any, which tells namesakes apart. */
 export const nameWithKey = (name: string, key: string | undefined): string =>

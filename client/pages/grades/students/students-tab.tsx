@@ -9,7 +9,7 @@ import { Button, Notice } from '../../../components/index.ts'
 import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { mergeStudents, removeStudents, setListClosed } from '../../../link/api/work.ts'
 import { language } from '../../../texts/language.ts'
-import { texts } from '../../../texts/students.ts'
+import { texts } from '#text/students'
 import type { GradesTabProps } from '../tab.ts'
 import { ClassListDialog } from './class-list-dialog.tsx'
 import { useListImport } from './column-picker.tsx'
@@ -103,7 +103,7 @@ export function StudentsTab(props: GradesTabProps) {
     <>
       {printedRows !== null && <PrintedLinks title={work.title} rows={printedRows} />}
       <div class="grades-plain students-tab">
-        <h2>{texts.title(students.length)}</h2>
+        <h2>{texts.title({ count: students.length })}</h2>
         <p>{verified.length === 0 ? texts.noList : texts.hasList}</p>
         <div class="list-line">
           {students.some(hasPersonalLink) && <LinkButtons {...props} onPrint={setPrintedRows} onError={setErrorText} />}
@@ -145,10 +145,10 @@ export function StudentsTab(props: GradesTabProps) {
                   {isListed(student) && student.listKey !== student.name && <small> {student.listKey}</small>}
                 </label>
                 <small>
-                  {describeOrigin(student)} · {texts.pieces(countPieces([student]))}
+                  {describeOrigin(student)} · {texts.pieces({ count: countPieces([student]) })}
                 </small>
                 <Button
-                  label={texts.links.of(student.name)}
+                  label={texts.links.of({ name: student.name })}
                   opensDialog
                   onClick={() => setDialog({ is: 'link', student })}
                 >
@@ -171,7 +171,7 @@ export function StudentsTab(props: GradesTabProps) {
               </Button>
             )}
             <Button opensDialog onClick={() => setDialog({ is: 'remove', students: ticked })}>
-              {texts.remove.button(ticked.length)}
+              {texts.remove.button({ count: ticked.length })}
             </Button>
             <Button onClick={tickLater}>{texts.remove.tickLater}</Button>
           </p>
@@ -181,7 +181,7 @@ export function StudentsTab(props: GradesTabProps) {
         {dialog?.is === 'merge' && <MergeStudentsDialog {...props} proposed={dialog.merges} onClose={close} />}
         {dialog?.is === 'remove' && (
           <ConfirmDialog
-            title={texts.remove.button(dialog.students.length)}
+            title={texts.remove.button({ count: dialog.students.length })}
             confirmLabel={texts.remove.yes}
             kind="halt"
             request={() =>
@@ -194,7 +194,7 @@ export function StudentsTab(props: GradesTabProps) {
             onClose={close}
           >
             <p>{dialog.students.map(({ name }) => name).join(', ')}</p>
-            <p>{texts.remove.effect(countPieces(dialog.students))}</p>
+            <p>{texts.remove.effect({ pieces: countPieces(dialog.students) })}</p>
           </ConfirmDialog>
         )}
       </div>

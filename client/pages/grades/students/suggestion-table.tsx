@@ -4,7 +4,7 @@ import type { Suggestion } from '#shared/lesson/term/gradebook/match.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { Button } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/students.ts'
+import { texts as all } from '#text/students'
 import { describeOrigin } from './student-name.tsx'
 import './lists.css'
 
@@ -78,7 +78,7 @@ export function SuggestionTable<Person>({
         <td>
           <select
             class="compact-field"
-            aria-label={texts.personFor(student.name)}
+            aria-label={texts.personFor({ name: student.name })}
             value={person === undefined ? '' : idOf(person)}
             onChange={event => setChoices({ ...choices, [student.id]: event.currentTarget.value })}
           >
@@ -91,11 +91,15 @@ export function SuggestionTable<Person>({
           </select>
         </td>
         <td>
-          {candidates.length > 1 ? texts.several(candidates.length) : fit === null ? texts.noFit : texts.fits[fit]}
+          {candidates.length > 1
+            ? texts.several({ count: candidates.length })
+            : fit === null
+              ? texts.noFit
+              : texts.fits[fit]}
           {holders.map(({ id, name, isLinkUsed }) => (
-            <b key={id}>{isLinkUsed === true ? all.linkUsed(name) : all.hasWork(name)}</b>
+            <b key={id}>{isLinkUsed === true ? all.linkUsed({ name }) : all.hasWork({ name })}</b>
           ))}
-          {others.length > 0 && <b>{texts.competitors(others.map(({ name }) => name).join(', '))}</b>}
+          {others.length > 0 && <b>{texts.competitors({ names: others.map(({ name }) => name).join(', ') })}</b>}
         </td>
         <td>
           <Button
@@ -113,10 +117,10 @@ export function SuggestionTable<Person>({
   return (
     <section class="suggestions">
       <header>
-        <h3>{texts.title(suggestions.length)}</h3>
+        <h3>{texts.title({ count: suggestions.length })}</h3>
         {clear.length > 0 && (
           <Button kind="primary" onClick={() => onConfirm(clear)}>
-            {texts.confirmAll(clear.length)}
+            {texts.confirmAll({ count: clear.length })}
           </Button>
         )}
       </header>

@@ -6,7 +6,7 @@ import { Notice } from '../../../components/index.ts'
 import { fetchSurveySummaries } from '../../../link/api/survey.ts'
 import { describeSurveyStatus } from '../../../localized/survey-status.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/survey.ts'
+import { texts as all } from '#text/survey'
 import type { GradesTabProps } from '../tab.ts'
 import { MisconceptionsTable, percentOf, CorrectAnswersTable } from './tables.tsx'
 import './survey.css'
@@ -28,7 +28,7 @@ export function SurveyTab({ access }: GradesTabProps) {
           return (
             <section key={time}>
               <h2>{all.times[time]}</h2>
-              {correctShare !== null && <b>{texts.right(percentOf(correctShare))}</b>}
+              {correctShare !== null && <b>{texts.right({ percent: percentOf(correctShare) })}</b>}
               <p>{describeSurveyStatus(surveys[time])}</p>
             </section>
           )
@@ -36,7 +36,7 @@ export function SurveyTab({ access }: GradesTabProps) {
         <LearningGain results={results} />
       </div>
       {before?.counts && after?.counts && before.responseCount !== after.responseCount && (
-        <p>{texts.others(before.responseCount, after.responseCount)}</p>
+        <p>{texts.others({ before: before.responseCount, after: after.responseCount })}</p>
       )}
       {after?.open !== false && <p>{texts.start}</p>}
       {results === null ? (

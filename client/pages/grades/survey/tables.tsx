@@ -7,7 +7,7 @@ import { texts as cardIndex } from '#text/lesson/card-index'
 import { texts as surveyText } from '#text/lesson/survey'
 import { texts as misconceptionNames } from '#text/lesson/survey-misconceptions'
 import { pathTo } from '../../../link/page/paths.ts'
-import { texts as all } from '../../../texts/survey.ts'
+import { texts as all } from '#text/survey'
 
 const texts = all.results
 
@@ -19,7 +19,7 @@ export function MisconceptionsTable({ results: { misconceptions } }: { results: 
   return (
     <section>
       <h2>{texts.misconceptions}</h2>
-      {hasTrends && <p class="quiet">{texts.fateDescription(HELD_ONE_IN)}</p>}
+      {hasTrends && <p class="quiet">{texts.fateDescription({ oneIn: HELD_ONE_IN })}</p>}
       <table>
         <thead>
           <tr>
@@ -77,7 +77,7 @@ export function CorrectAnswersTable({ results: { questions } }: { results: Surve
               </th>
               {SURVEY_TIMES.map(time => (
                 <ShareCell key={time} share={correct[time]}>
-                  <small>{texts.unknown(unknown[time]?.count ?? 0)}</small>
+                  <small>{texts.unknown({ count: unknown[time]?.count ?? 0 })}</small>
                 </ShareCell>
               ))}
             </tr>
@@ -92,7 +92,8 @@ function ShareCell({ share, children }: { share: Share | null; children?: Compon
   if (share === null) return <td class="survey-share quiet">{texts.hidden}</td>
   return (
     <td class="survey-share">
-      <b>{texts.percent(percentOf(share))}</b> <span class="quiet">{texts.share(share.count, share.total)}</span>
+      <b>{texts.percent({ percent: percentOf(share) })}</b>{' '}
+      <span class="quiet">{texts.share({ count: share.count, of: share.total })}</span>
       <span class="survey-bar" aria-hidden="true">
         <i style={{ width: `${percentOf(share)}%` }} />
       </span>

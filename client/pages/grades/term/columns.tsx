@@ -13,7 +13,7 @@ import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
-import { texts } from '../../../texts/term.ts'
+import { texts } from '#text/term'
 import { pieceUrl } from '../piece-url.ts'
 
 /**
@@ -68,13 +68,13 @@ export function summaryColumns({ rounds, items }: TermTableData, points: PointSc
     column(
       'rounds',
       (count, { participations }) =>
-        texts.of(count, participations.filter(({ status }) => status !== 'unknown').length),
+        texts.of({ count, all: participations.filter(({ status }) => status !== 'unknown').length }),
       true,
     ),
     column('quality', share => `${share}%`, true),
   ]
   const workSummaries = [
-    column('handedIn', count => texts.of(count, items.length), false),
+    column('handedIn', count => texts.of({ count, all: items.length }), false),
     column('pointsMean', mean => mean.toLocaleString(language), false),
   ]
   return [...(rounds.length > 0 ? roundSummaries : []), ...(items.length > 0 ? workSummaries : [])]
@@ -131,11 +131,11 @@ const MEASURE_GETTERS: { readonly [M in RoundMeasure]: (part: PlayedParticipatio
 function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): ComponentChildren {
   const value = MEASURE_GETTERS[measure](part)
   if (value === null) return quiet(part.moves === null ? texts.notEvaluated : texts.noDecisions)
-  if (measure === 'stars') return texts.of(value, 3)
+  if (measure === 'stars') return texts.of({ count: value, all: 3 })
   const late = measure === 'quality' ? (part.moves?.late ?? 0) : 0
   return (
     <>
-      {value}%{late > 0 && <small> {texts.lateCount(late)}</small>}
+      {value}%{late > 0 && <small> {texts.lateCount({ count: late })}</small>}
     </>
   )
 }
@@ -143,7 +143,7 @@ function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): Compon
 /** Returns the tooltip with all details of a student's participation in a round. */
 const formatTooltip = ({ cluster, node, level, played, moves, result }: PlayedParticipation): string =>
   [
-    `${texts.seat(cluster, node)}, ${level}`,
+    `${texts.seat({ cluster, node })}, ${level}`,
     `${t.head.played}: ${played}%`,
     ...(moves === null ? [] : [formatMoves(moves)]),
     ...(result === null

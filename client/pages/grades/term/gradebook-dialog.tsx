@@ -11,7 +11,7 @@ import { texts as termText } from '#text/lesson/term'
 import { Button, Dialog, Notice } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/term.ts'
+import { texts as all } from '#text/term'
 import { ColumnPicker, ListFilePicker } from '../students/column-picker.tsx'
 import type { ListImport } from '../students/column-picker.tsx'
 import { MergeDialog } from '../students/confirm-dialog.tsx'
@@ -44,7 +44,7 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
     return (
       <Dialog name="gradebook" title={texts.title} closeLabel={all.close} onClose={onClose}>
         <div class="term-line">
-          <b>{texts.listSummary(texts.platforms[roster.platform], roster.people.length)}</b>
+          <b>{texts.listSummary({ platform: texts.platforms[roster.platform], people: roster.people.length })}</b>
           <Button onClick={() => setAcceptedRoster(null)}>{texts.changeList}</Button>
         </div>
         <MatchAndExport roster={roster} {...data} />
@@ -104,7 +104,9 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
     // Adding such a person would rename another student, and give them this student's work.
     const [conflict] = proposed.flatMap(({ student, person }) => {
       const holder = matches.has(person) ? undefined : findKeyHolder(work.students, person)
-      return holder === undefined || holder.id === student.id ? [] : [texts.keyTaken(person.key, holder.name)]
+      return holder === undefined || holder.id === student.id
+        ? []
+        : [texts.keyTaken({ key: person.key, name: holder.name })]
     })
     setErrorText(conflict ?? null)
     if (conflict === undefined) setPairings(proposed)
@@ -133,15 +135,16 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
       />
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <p role="status">
-        <b>{texts.matched(matches.size)}</b>{' '}
-        {suggestions.length > 0 && texts.leftOut(suggestions.map(({ student }) => student.name).join('; '))}
+        <b>{texts.matched({ count: matches.size })}</b>{' '}
+        {suggestions.length > 0 && texts.leftOut({ names: suggestions.map(({ student }) => student.name).join('; ') })}
       </p>
       {unmatchedNames.length > 0 && (
         <small>
-          {texts.without(
-            unmatchedNames.slice(0, UNMATCHED_NAMES_MAX).join('; ') +
+          {texts.without({
+            names:
+              unmatchedNames.slice(0, UNMATCHED_NAMES_MAX).join('; ') +
               (unmatchedNames.length > UNMATCHED_NAMES_MAX ? ' …' : ''),
-          )}
+          })}
         </small>
       )}
       {term.rounds.length > 0 && (
@@ -157,8 +160,8 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
           disabledReason={matches.size === 0 ? texts.nobodyMatched : blockerText}
           onClick={save}
         >
-          {texts.save(texts.platforms[roster.platform])}
-          {suggestions.length > 0 && texts.saveWithout(suggestions.length)}
+          {texts.save({ platform: texts.platforms[roster.platform] })}
+          {suggestions.length > 0 && texts.saveWithout({ count: suggestions.length })}
         </Button>
         <small>
           {blockerText ??

@@ -7,7 +7,7 @@ import type { GradeLevel } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
 import { Button, Dialog } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/term.ts'
+import { texts as all } from '#text/term'
 
 const texts = all.points
 
@@ -45,7 +45,7 @@ function LevelInputs<L extends GradeLevel>({ values, max, labelOf, onChange }: L
           />
         </label>
       ))}
-      {levels.some(isInvalid) && <p role="alert">{texts.wrong(max)}</p>}
+      {levels.some(isInvalid) && <p role="alert">{texts.wrong({ max })}</p>}
     </div>
   )
 }
@@ -91,7 +91,7 @@ export function PointsDialog({ scale: { points, thresholds }, errorText, onChang
             key={`thresholds ${resetCount}`}
             values={thresholds}
             max={100}
-            labelOf={texts.from}
+            labelOf={level => texts.from({ level })}
             onChange={next => onChange({ points, thresholds: next })}
           />
           <small>{texts.early}</small>

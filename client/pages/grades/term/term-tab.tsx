@@ -8,7 +8,7 @@ import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
 import { SaveTablesDialog } from '../../../components/tables/save-tables.tsx'
 import { language } from '../../../texts/language.ts'
-import { texts } from '../../../texts/term.ts'
+import { texts } from '#text/term'
 import type { GradesTabProps } from '../tab.ts'
 import { ROUND_MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
 import type { RoundMeasure, TermColumn } from './columns.tsx'
@@ -230,7 +230,7 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
   const sorted = { ...term, rows }
   const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
   const doneCount = ids.filter(id => results.has(id)).length
-  const roundsPendingText = doneCount < ids.length ? texts.progress(doneCount, ids.length) : null
+  const roundsPendingText = doneCount < ids.length ? texts.progress({ done: doneCount, all: ids.length }) : null
   const unreadableCount = ids.filter(id => results.get(id) === null).length
   const simVersions = rounds.findLast(round => round.simVersions !== undefined)?.simVersions
   return (
@@ -267,7 +267,7 @@ function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly Sea
           </div>
         </div>
         {simVersions !== undefined && <Notice kind="info">{texts.otherSimVersion(simVersions)}</Notice>}
-        {unreadableCount > 0 && <Notice kind="info">{texts.unreadable(unreadableCount)}</Notice>}
+        {unreadableCount > 0 && <Notice kind="info">{texts.unreadable({ count: unreadableCount })}</Notice>}
         <div class="term-scroll">
           <TermGrid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />
         </div>

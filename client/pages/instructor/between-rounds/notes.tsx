@@ -12,12 +12,12 @@ import { Button } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { describeChosenCause } from '../../../localized/chosen-cause-text.ts'
-import { texts } from '../../../texts/between-rounds.ts'
-import { texts as common } from '../../../texts/common.ts'
-import { texts as frameTexts } from '../../../texts/instructor-frame.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
-import { texts as sessionTexts } from '../../../texts/session.ts'
-import { texts as voteTexts } from '../../../texts/vote.ts'
+import { texts } from '#text/between-rounds'
+import { texts as common } from '#text/common'
+import { texts as frameTexts } from '#text/instructor-frame'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts as sessionTexts } from '#text/session'
+import { texts as voteTexts } from '#text/vote'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
 import { startConceptCardPoll, useConceptCardQuestion } from '../session/card-question.ts'
@@ -138,8 +138,8 @@ function Votes({ question }: { question: QuestionView }) {
       <h2 class="frame-label">{disclosure === 'nothing' ? texts.votesSoFar : voteTexts.sees[disclosure]}</h2>
       <p class="votes-count" role="status">
         {correctAnswer === null || answerCount === 0
-          ? directTexts.poll.answered(answerCount, participantCount)
-          : texts.areRight(tally?.[correctAnswer.option]?.count ?? 0, answerCount)}
+          ? directTexts.poll.answered({ answered: answerCount, total: participantCount })
+          : texts.areRight({ right: tally?.[correctAnswer.option]?.count ?? 0, total: answerCount })}
       </p>
       <VoteResult question={question} withConfidence withoutExplanation />
       {advice !== null && <p class="votes-advice">{texts.advice[advice.next]}</p>}
@@ -155,7 +155,8 @@ interface Reply {
 /** Returns replies to the two wrong options on the ballot: the other node, and no node at all. */
 function repliesTo({ ballot: { nodes, rightIndex } }: CauseStory): Reply[] {
   const otherNodes = nodes.filter((_, index) => index !== rightIndex)
-  return [...otherNodes.map(texts.replies.otherNode), texts.replies.noNode]
+  const { response, reply } = texts.replies.otherNode
+  return [...otherNodes.map(node => ({ response: response({ node }), reply: reply({ node }) })), texts.replies.noNode]
 }
 
 function IfYouHear({ replies }: { replies: readonly Reply[] }) {
@@ -172,7 +173,7 @@ function Replies({ replies }: { replies: readonly Reply[] }) {
     <dl class="replies">
       {replies.map(({ response, reply }) => (
         <div key={response}>
-          <dt>{frameTexts.quote(response)}</dt>
+          <dt>{frameTexts.quote({ sentence: response })}</dt>
           <dd>{reply}</dd>
         </div>
       ))}

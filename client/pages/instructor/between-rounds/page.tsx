@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { texts } from '../../../texts/between-rounds.ts'
+import { texts } from '#text/between-rounds'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import type { Prompt } from '../frame/bottom-bar.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
@@ -37,7 +37,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
       back={back}
     >
       <main class="frame-columns between-rounds">
-        <h1 class="sr-only">{isDebrief ? texts.debriefTitle(lobby.roundNumber) : texts.briefingTitle}</h1>
+        <h1 class="sr-only">{isDebrief ? texts.debriefTitle({ round: lobby.roundNumber }) : texts.briefingTitle}</h1>
         {isDebrief ? (
           <ResultList {...props} selected={selected} onSelect={select} />
         ) : (
@@ -73,7 +73,7 @@ function LessonClock({ session }: { session: InstructorSession }) {
   const running = session.runningPlan.value
   if (running === null) return null
   const minute = Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000))
-  return <span class="quiet">{texts.minuteOf(minute, plannedMinutes(running.plan))}</span>
+  return <span class="quiet">{texts.minuteOf({ minute, total: plannedMinutes(running.plan) })}</span>
 }
 
 /** Returns the sentence for the running vote, else the plan's sentence, else the usual one for what is projected. */

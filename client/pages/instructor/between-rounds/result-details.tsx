@@ -12,9 +12,9 @@ import { pathTo } from '../../../link/page/paths.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { isSafetyExercisedInAnyCluster } from '../../../model/cluster/format-status.ts'
 import { describeEvidence } from '../../../model/replay/evidence.ts'
-import { texts } from '../../../texts/instructor-view.ts'
-import { texts as instructorTexts } from '../../../texts/instructor.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts } from '#text/instructor-view'
+import { texts as instructorTexts } from '#text/instructor'
+import { texts as directTexts } from '#text/lesson-controls'
 import { initialQuestion } from '../lesson/poll/initial-question.ts'
 import { CauseItem } from '../round/cause-item.tsx'
 import { subscribeToFacts } from '../state/session.ts'
@@ -185,7 +185,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
                     href={pathTo(`/replay/${id}`)}
                     target="_blank"
                     rel="noreferrer"
-                    aria-label={t.watchOf(cluster.name)}
+                    aria-label={t.watchOf({ cluster: cluster.name })}
                   >
                     {t.watch}
                   </a>
@@ -197,7 +197,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
                     href={pathTo(`/report/${id}`)}
                     target="_blank"
                     rel="noreferrer"
-                    aria-label={t.reportOf(cluster.name)}
+                    aria-label={t.reportOf({ cluster: cluster.name })}
                   >
                     {t.report}
                   </a>

@@ -10,9 +10,9 @@ import { InvariantStatusIcon } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { texts } from '../../../texts/between-rounds.ts'
-import { describeLoadState } from '../../../texts/common.ts'
-import { texts as viewTexts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/between-rounds'
+import { describeLoadState } from '../../../model/load-state.ts'
+import { texts as viewTexts } from '#text/instructor-view'
 import { ProjectorLink } from '../class/class-actions.tsx'
 import { ClusterList, ClusterRow } from '../frame/cluster-list.tsx'
 import { servedPercent } from '../round/safety-panel.tsx'
@@ -38,7 +38,7 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
   // While the server is reloading the round, this page's copy of the round's facts (its event log) may be incomplete.
   const isLoaded = lobby.loadState === '' && session.classView.value !== null
   return (
-    <ClusterList title={texts.resultsOf(lobby.roundNumber)}>
+    <ClusterList title={texts.resultsOf({ round: lobby.roundNumber })}>
       {isLoaded ? (
         clustersByStars(session).map(({ cluster, name, result }) => {
           const { causes, brokenAssumption } = result.safety
@@ -55,9 +55,9 @@ export function ResultList({ session, lobby, selected, onSelect }: ResultListPro
             >
               <span class={causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
                 <InvariantStatusIcon state={causes === 0 && verdict === 'safe' ? 'kept' : 'broken'} sizePx={16} />
-                {causes > 0 ? viewTexts.safety.violations(causes) : viewTexts.safety[verdict]}
+                {causes > 0 ? viewTexts.safety.violations({ count: causes }) : viewTexts.safety[verdict]}
               </span>
-              <span>{percent !== null && viewTexts.clusters.served(percent)}</span>
+              <span>{percent !== null && viewTexts.clusters.served({ percent })}</span>
             </ClusterRow>
           )
         })
@@ -76,7 +76,9 @@ export function ClusterSummary({ session, cluster: index }: { session: Instructo
   const [cause] = cluster.causes
   return (
     <div class="cluster-summary">
-      <h2 class="frame-label">{cause === undefined ? cluster.name : texts.firstViolationIn(cluster.name)}</h2>
+      <h2 class="frame-label">
+        {cause === undefined ? cluster.name : texts.firstViolationIn({ cluster: cluster.name })}
+      </h2>
       {cause === undefined ? (
         <p>{describeShortfall(cluster.result)}</p>
       ) : (

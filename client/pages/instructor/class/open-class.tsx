@@ -8,9 +8,9 @@ import { replaceUrl } from '../../../link/page/history-entry.ts'
 import { ForgetClassButton } from '../../../components/class/instructor-link.tsx'
 import { saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
-import { texts } from '../../../texts/instructor.ts'
-import { texts as privacy } from '../../../texts/privacy.ts'
-import { texts as sessionTexts } from '../../../texts/session.ts'
+import { texts } from '#text/instructor'
+import { texts as privacy } from '#text/privacy'
+import { texts as sessionTexts } from '#text/session'
 import { linkedSessionFragment } from '../session/session-link.ts'
 import { lastDeletedTitle } from './close-class.tsx'
 import { loadedPlan } from '../faults/plans.ts'
@@ -96,7 +96,7 @@ export function OpenClassPage() {
           {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
           {errorText !== null && <Notice kind="error">{errorText}</Notice>}
           {lastDeletedTitle.value !== null && (
-            <Notice kind="info">{privacy.classes.gone(lastDeletedTitle.value)}</Notice>
+            <Notice kind="info">{privacy.classes.gone({ title: lastDeletedTitle.value })}</Notice>
           )}
           <ClassList />
           <p>
@@ -127,7 +127,7 @@ function PendingPlanNotice() {
   const pending = loadedPlan.value
   return pending === null ? null : (
     <Notice kind={pending.plan === null ? 'error' : 'info'}>
-      {pending.plan === null ? pending.error : texts.plans.comesAlong(pending.plan.title)}
+      {pending.plan === null ? pending.error : texts.plans.comesAlong({ title: pending.plan.title })}
     </Notice>
   )
 }
@@ -136,7 +136,6 @@ function PendingPlanNotice() {
 export function MissingSecretPage({ code }: { code: string }) {
   const [input, setInput] = useState('')
   const [isInvalid, setIsInvalid] = useState(false)
-  const [classLabel, formattedCode] = texts.noSecret.classOf(code)
   const submit = (): void => {
     const parsed = parseInstructorHash(input.slice(input.lastIndexOf('#') + 1).trim())
     if (parsed === null || parsed.secret === null) {
@@ -152,7 +151,7 @@ export function MissingSecretPage({ code }: { code: string }) {
         <main class="instructor-card">
           <h1>{texts.noSecret.title}</h1>
           <p>
-            {classLabel} <b class="mono">{formattedCode}</b>. {texts.noSecret.description}
+            {texts.noSecret.classOf} <b class="mono">{code}</b>. {texts.noSecret.description}
           </p>
           <form
             onSubmit={event => {

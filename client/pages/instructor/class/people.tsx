@@ -5,7 +5,7 @@ import { STAND_IN_OPTIONS_S } from '#shared/classroom/limits.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import { Button, NodeGlyph, SegmentedControl, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { texts } from '../../../texts/lesson-controls.ts'
+import { texts } from '#text/lesson-controls'
 import { RemoveSameAddressButton } from './seat-editor.tsx'
 import type { InstructorSession } from '../state/session.ts'
 
@@ -69,7 +69,10 @@ export function PeopleSheet({ session, lobby }: { session: InstructorSession; lo
               onChange={seconds => {
                 void session.command({ kind: 'stand-in', afterS: Number(seconds) })
               }}
-              options={STAND_IN_OPTIONS_S.map(seconds => ({ value: String(seconds), label: t.standIn.after(seconds) }))}
+              options={STAND_IN_OPTIONS_S.map(seconds => ({
+                value: String(seconds),
+                label: t.standIn.after({ seconds }),
+              }))}
             />
           </div>
           <div class="people-choice">
@@ -153,7 +156,11 @@ function StudentDetails({
   const seatOptions = lobby.clusters.flatMap(({ name: title, seats }, index) =>
     seats.map((other, targetSeat) => ({
       value: `${index}.${targetSeat}`,
-      label: t.moveTo(title, other.node, other.name === '' || other.student === seat.student ? null : other.name),
+      label: t.moveTo({
+        cluster: title,
+        node: other.node,
+        who: other.name === '' || other.student === seat.student ? null : other.name,
+      }),
     })),
   )
   const remove = async (): Promise<void> => {
@@ -168,7 +175,7 @@ function StudentDetails({
       <p class="quiet">
         {lobby.clusters[cluster]?.name} {seat.node}, {formatPresence(seat)}
       </p>
-      <NoticeForm session={session} student={seat.student} label={t.messageTo(seat.name)} />
+      <NoticeForm session={session} student={seat.student} label={t.messageTo({ name: seat.name })} />
       <form
         class="person-line"
         onSubmit={event => {
@@ -177,7 +184,7 @@ function StudentDetails({
         }}
       >
         <label>
-          <span>{t.name(seat.name)}</span>
+          <span>{t.name({ name: seat.name })}</span>
           <input
             class="field"
             value={name}
@@ -224,7 +231,7 @@ function StudentDetails({
             void remove()
           }}
         >
-          {isConfirming ? t.reallyRemove(seat.name) : t.remove}
+          {isConfirming ? t.reallyRemove({ name: seat.name }) : t.remove}
         </Button>
         {isConfirming && <RemoveSameAddressButton session={session} student={seat.student} onDone={onBack} />}
       </div>

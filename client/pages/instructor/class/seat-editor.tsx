@@ -3,7 +3,7 @@ import { Button } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import type { InstructorSession } from '../state/session.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts as directTexts } from '#text/lesson-controls'
 
 const t = directTexts.people
 
@@ -32,7 +32,7 @@ export function SeatEditor({ session, seat, onDone }: { session: InstructorSessi
       }}
     >
       <label class="sr-only" for="roster-name">
-        {t.name(seat.name)}
+        {t.name({ name: seat.name })}
       </label>
       <input
         id="roster-name"
@@ -50,7 +50,7 @@ export function SeatEditor({ session, seat, onDone }: { session: InstructorSessi
           void remove()
         }}
       >
-        {isConfirming ? t.reallyRemove(seat.name) : t.remove}
+        {isConfirming ? t.reallyRemove({ name: seat.name }) : t.remove}
       </Button>
       {isConfirming && <RemoveSameAddressButton session={session} student={seat.student} onDone={onDone} />}
       <Button kind="quiet" icon="cross" label={directTexts.close} onClick={onDone}>
@@ -91,7 +91,7 @@ export function RemoveSameAddressButton({
         void handleClick()
       }}
     >
-      {counts === null ? t.removeAlike : t.reallyRemoveAlike(counts.names, counts.connectedCount)}
+      {counts === null ? t.removeAlike : t.reallyRemoveAlike({ names: counts.names, here: counts.connectedCount })}
     </Button>
   )
 }

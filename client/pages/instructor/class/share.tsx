@@ -4,7 +4,7 @@ import type { CopyableLinkProps } from '../../../components/class/copy-link.tsx'
 import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
-import { texts } from '../../../texts/lesson-controls.ts'
+import { texts } from '#text/lesson-controls'
 import type { InstructorSession } from '../state/session.ts'
 import { ClassLinkReminder } from './link-reminder.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
@@ -66,7 +66,7 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
         />
       </div>
       <p class="quiet" role="status">
-        {t.pages(session.instructorCount.value)}
+        {t.pages({ pages: session.instructorCount.value })}
       </p>
     </Dialog>
   )

@@ -4,7 +4,7 @@ import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { summarizeParams } from '../../../model/faults/form.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { faultName, faults, targetClusters, targetsAllClusters } from './fault-commands.ts'
 import { TargetSelect } from './more-faults.tsx'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
@@ -34,13 +34,13 @@ export function ActiveFaults({ session }: { session: InstructorSession }) {
   const heal = (cluster: number, id: string): void => {
     void session.command({ kind: 'heal', cluster, id })
   }
-  const othersText = texts.faults.elsewhere(
-    otherEntries.map(entry => `${entry.cluster.name} ${entry.faults.length}`).join(', '),
-  )
+  const othersText = texts.faults.elsewhere({
+    where: otherEntries.map(entry => `${entry.cluster.name} ${entry.faults.length}`).join(', '),
+  })
   return (
     <div class="active-faults">
       <div class="active-faults-head">
-        <h2 class="frame-label">{total === 0 ? texts.faults.none : texts.faults.active(total)}</h2>
+        <h2 class="frame-label">{total === 0 ? texts.faults.none : texts.faults.active({ count: total })}</h2>
         {entries.length > 1 && <TargetSelect session={session} />}
       </div>
       <div class="fault-list">
@@ -109,9 +109,9 @@ export function SkewedClocksNotice({
   return (
     <div class="skewed-clocks">
       <p>
-        {texts.faults.bent(
-          skewedNodes.map(node => `${node} ${formatOffset(cluster.observer.skewMs(node, atMs))}`).join(', '),
-        )}
+        {texts.faults.bent({
+          clocks: skewedNodes.map(node => `${node} ${formatOffset(cluster.observer.skewMs(node, atMs))}`).join(', '),
+        })}
       </p>
       <Button
         icon="clock"

@@ -6,7 +6,7 @@ import { Icon } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
 import { faultRefusalText } from '../../../model/faults/preview.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { faultName, faults, resolveParams, startFaultWithSelectors } from './fault-commands.ts'
@@ -26,13 +26,13 @@ const QUICK_FAULTS: readonly { type: string; values: FormValues; durationMs: Sim
     type: 'partition',
     values: { side: ['leaders-minority'] },
     durationMs: PARTITION_MS,
-    description: texts.quick.partition(PARTITION_MS / 1_000),
+    description: texts.quick.partition({ seconds: PARTITION_MS / 1_000 }),
   },
   {
     type: 'crash',
     values: { nodes: ['leader'] },
     durationMs: CRASH_MS,
-    description: texts.quick.crash(CRASH_MS / 1_000),
+    description: texts.quick.crash({ seconds: CRASH_MS / 1_000 }),
   },
   {
     type: 'latency',
@@ -46,7 +46,7 @@ const QUICK_FAULTS: readonly { type: string; values: FormValues; durationMs: Sim
       correlation: 0,
     },
     durationMs: DELAY_DURATION_MS,
-    description: texts.quick.delay(DELAY_MS / 1_000),
+    description: texts.quick.delay({ seconds: DELAY_MS / 1_000 }),
   },
 ]
 
@@ -112,6 +112,6 @@ function NextPresetFault({ session, lobby, cluster }: SessionProps & { cluster: 
   const timing =
     when !== undefined && remainingMs <= 0
       ? describeCondition(when)
-      : texts.inTime(formatDuration(remainingMs / lobby.speed))
-  return <p class="next-fault">{texts.nextPreset(faultName(type), timing)}</p>
+      : texts.inTime({ clock: formatDuration(remainingMs / lobby.speed) })
+  return <p class="next-fault">{texts.nextPreset({ fault: faultName(type).toLowerCase(), timing })}</p>
 }

@@ -16,7 +16,7 @@ import type { FormValues } from '../../../model/faults/form.ts'
 import { previewFault, faultRefusalText, affectedNodes } from '../../../model/faults/preview.ts'
 import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import {
   stageHighlight,
   selectedDurationMs,
@@ -182,7 +182,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
         >
           {START_DELAYS_MS.map(ms => (
             <option key={ms} value={String(ms)}>
-              {ms === 0 ? texts.faults.now : texts.faults.inTime(formatDuration(ms))}
+              {ms === 0 ? texts.faults.now : texts.faults.inTime({ clock: formatDuration(ms) })}
             </option>
           ))}
         </select>
@@ -194,7 +194,9 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
         preview={preview}
         presetTitle={preset?.title ?? null}
         students={describeAffectedStudents(session, fault, preset?.params ?? values, clusters)}
-        otherClustersText={clusters.length > 1 ? texts.faults.everywhere(clusters.length, cluster.name) : null}
+        otherClustersText={
+          clusters.length > 1 ? texts.faults.everywhere({ cluster: cluster.name, clusters: clusters.length }) : null
+        }
         fallbackLeader={
           cluster.hasLeaderRole &&
           cluster.leaders().length === 0 &&
@@ -236,7 +238,7 @@ function FaultPreview({
           <span>
             {[
               preview.sentence,
-              fallbackLeader === null ? '' : texts.faults.leaderless(fallbackLeader),
+              fallbackLeader === null ? '' : texts.faults.leaderless({ node: fallbackLeader }),
               otherClustersText ?? '',
             ]
               .filter(part => part !== '')
@@ -269,5 +271,5 @@ function describeAffectedStudents(
       if (ids.has(seat.node)) affected++
     }
   }
-  return students === 0 ? '' : texts.faults.students(affected, students)
+  return students === 0 ? '' : texts.faults.students({ count: affected, of: students })
 }

@@ -6,7 +6,7 @@ import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
 import { Announcer } from '../../../components/announcer.tsx'
 import { Button } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 
@@ -95,7 +95,12 @@ export function InterceptBar({
   const name = (
     session.mission()?.protocol.messages as { readonly [kind: string]: { name: string } | undefined } | undefined
   )?.[body.kind]?.name
-  const statusText = texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, remainingMs) / 1_000))
+  const statusText = texts.inHand({
+    message: name ?? body.kind,
+    from: node,
+    to,
+    seconds: Math.ceil(Math.max(0, remainingMs) / 1_000),
+  })
   return (
     <div class="cut-bar caught-bar" ref={barRef} tabIndex={-1} role="group" aria-label={texts.label}>
       <p>{statusText}</p>

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { previewPartition } from '../../../model/faults/preview.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { stageHighlight, targetsAllClusters } from './fault-commands.ts'
 
 const texts = all.cut
@@ -47,7 +47,10 @@ export function PartitionBar({
     <div class="cut-bar" ref={barRef}>
       <p role="status">
         {draggedSide !== null
-          ? texts.parts(draggedSide.join(' '), cluster.nodes.filter(node => !draggedSide.includes(node)).join(' '))
+          ? texts.parts({
+              side: draggedSide.join(' '),
+              rest: cluster.nodes.filter(node => !draggedSide.includes(node)).join(' '),
+            })
           : targetsAllClusters.value && clusterCount > 1
             ? texts.descriptionAll
             : texts.description}
@@ -68,7 +71,7 @@ export function PartitionBar({
           ))}
         </div>
         <Button icon="cut" disabledReason={isValid ? null : texts.needs} onClick={() => onPartition(side)}>
-          {texts.do(side.join(' '))}
+          {texts.do({ side: side.join(' ') })}
         </Button>
         <Button kind="quiet" icon="cross" label={all.close} onClick={onCancel}>
           {''}

@@ -2,8 +2,8 @@ import { Button } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { MOVE_FAR_MS } from '../../../model/faults/plan-edit.ts'
-import { texts as common } from '../../../texts/common.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/instructor'
 import { canUndo, selectedStep, upcomingSteps, clearUndo, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -39,10 +39,10 @@ export function PlanBar({
         ) : (
           <>
             <b>
-              {t.at(
-                upcoming.step.do === 'halt' ? texts.plans.halt : nameOf(upcoming.step.type),
-                formatClock(upcoming.atMs, 'm:ss'),
-              )}
+              {t.at({
+                what: upcoming.step.do === 'halt' ? texts.plans.halt : nameOf(upcoming.step.type),
+                clock: formatClock(upcoming.atMs, 'm:ss'),
+              })}
             </b>{' '}
             <span class="quiet">{t.description}</span>
           </>

@@ -15,7 +15,7 @@ import {
 import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 import { targetsAllClusters } from './fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
 
@@ -79,7 +79,7 @@ function applyDraft(
   clearTimeout(sendTimer)
   sendTimer = setTimeout(() => {
     const plan = pendingStepsToPlan(
-      texts.plans.savedTitle(lobby.title, lobby.roundNumber, cluster.name),
+      texts.plans.savedTitle({ title: lobby.title, round: lobby.roundNumber, cluster: cluster.name }),
       dropStartedSteps(next, cluster.observer.faults, ownDraft.atMs),
       cluster.observer.faults,
       nowOf(cluster),

@@ -8,7 +8,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { planFileName } from '../../../model/faults/upcoming-steps.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 import { decodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
@@ -51,7 +51,7 @@ export async function takePlanFromUrl(): Promise<void> {
     : { plan: null, error: result.error === null ? texts.plans.brokenLink : formatPlanError(result.error) }
 }
 
-const randomPlanTitle = (seed: number | null): string => texts.plans.randomTitle(seed ?? 0)
+const randomPlanTitle = (seed: number | null): string => texts.plans.randomTitle({ seed: seed ?? 0 })
 export const isRandomPlan = (plan: FaultPlan): boolean => plan.title === randomPlanTitle(plan.seed)
 
 /**
@@ -71,7 +71,7 @@ export function createRandomPlan(mission: Mission, clusterSize: number): FaultPl
 /** Reads and validates a plan from a local file. A validation error includes the path of the field. */
 export async function readPlanFile(file: File, use: PlanTarget): Promise<LoadedPlan> {
   const text = await file.text().catch(() => null)
-  if (text === null) return { plan: null, error: texts.plans.unreadable(file.name) }
+  if (text === null) return { plan: null, error: texts.plans.unreadable({ name: file.name }) }
   const result = await readPlan(text, use)
   return result.ok
     ? { plan: result.plan, error: null }

@@ -10,12 +10,12 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { summarizeParams } from '../../../model/faults/form.ts'
 import { planDurationMs, buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 import { faultName, targetsAllClusters, faults } from './fault-commands.ts'
 import { downloadPlan, loadedPlan, readPlanFile } from './plans.ts'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
-import { texts as common } from '../../../texts/common.ts'
+import { texts as common } from '#text/common'
 import { getPublicUrl } from '../../../link/api/origins.ts'
 import { encodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { PlanBar } from './plan-bar.tsx'
@@ -54,7 +54,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
   const [link, setLink] = useState<string | null>(null)
   const currentPlan = (): FaultPlan =>
     buildPlanFromRound(
-      texts.plans.savedTitle(lobby.title, lobby.roundNumber, cluster.name),
+      texts.plans.savedTitle({ title: lobby.title, round: lobby.roundNumber, cluster: cluster.name }),
       lobby.missionId,
       cluster.observer.faults,
       plans,
@@ -170,7 +170,10 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
             ) : (
               <>
                 <b>{pending.plan.title}</b>{' '}
-                {texts.plans.length(pending.plan.steps.length, formatDuration(planDurationMs(pending.plan)))}
+                {texts.plans.length({
+                  steps: pending.plan.steps.length,
+                  long: formatDuration(planDurationMs(pending.plan)),
+                })}
               </>
             )}
           </p>
@@ -201,7 +204,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
         )
       )}
       <Timeline
-        label={texts.plans.faultsOf(cluster.name)}
+        label={texts.plans.faultsOf({ cluster: cluster.name })}
         durationMs={lobby.durationMs}
         rowsMax={ROWS_MAX - (pending === null && !editing ? 0 : 1)}
         cursorMs={nowMs}
@@ -217,12 +220,15 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
         violations={cluster.observer.violations.slice(-VIOLATIONS_MAX).map(violation => ({
           key: `${violation.n}`,
           atMs: violation.atMs,
-          label: texts.plans.broke(invariantName(mission, violation.invariant), formatClock(violation.atMs)),
+          label: texts.plans.broke({
+            invariant: invariantName(mission, violation.invariant),
+            clock: formatClock(violation.atMs),
+          }),
         }))}
         bookmarks={cluster.bookmarks.map((atMs, index) => ({
           key: `mark ${index}`,
           atMs,
-          label: texts.plans.marked(formatClock(atMs)),
+          label: texts.plans.marked({ clock: formatClock(atMs) }),
           icon: 'flag',
         }))}
         ticks={Array.from({ length: Math.floor(lobby.durationMs / intervalMs) + 1 }, (_, n) => ({
@@ -269,17 +275,17 @@ export function describeCondition(when: PlanCondition): string {
   const { waits } = texts.plans
   switch (when.kind) {
     case 'leader':
-      return waits.leader(formatSeconds(when.forMs))
+      return waits.leader({ seconds: formatSeconds(when.forMs) })
     case 'no-leader':
-      return waits.noLeader(formatSeconds(when.forMs))
+      return waits.noLeader({ seconds: formatSeconds(when.forMs) })
     case 'holder-at-work':
       return waits.holderAtWork
     case 'after':
-      return waits.after(formatSeconds(when.ms), when.fault)
+      return waits.after({ seconds: formatSeconds(when.ms), fault: when.fault })
     case 'reached':
-      return waits.reached(when.milestone)
+      return waits.reached({ milestone: when.milestone })
     case 'violation':
-      return waits.violation(when.invariant)
+      return waits.violation({ invariant: when.invariant })
   }
 }
 

@@ -4,7 +4,7 @@ import { behindMs, LATE_THRESHOLD_MS } from '#shared/lesson/sessions/clock.ts'
 import { cuePositionsFrom } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { readKey } from '../../../model/read-key.ts'
-import { texts } from '../../../texts/instructor-frame.ts'
+import { texts } from '#text/instructor-frame'
 import { isHandledElsewhere } from '../round/shortcuts.ts'
 import { stepName } from '../session/names.ts'
 import type { NavAction } from '../session/navigation.ts'
@@ -36,7 +36,7 @@ export function BottomBar({ session, lobby, prompt, action, back = null, preview
         {prompt !== null && prompt.text !== '' && (
           <>
             <span class="frame-label">{texts.prompt[prompt.kind]}</span>{' '}
-            {prompt.kind === 'note' ? prompt.text : texts.quote(prompt.text)}
+            {prompt.kind === 'note' ? prompt.text : texts.quote({ sentence: prompt.text })}
           </>
         )}
       </p>
@@ -82,7 +82,7 @@ function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { preview
   return (
     <p class="frame-step">
       <span class="frame-label">{position}</span> <b>{name}</b>{' '}
-      {nextName !== undefined && <small>{texts.nextStep(nextName)}</small>}
+      {nextName !== undefined && <small>{texts.nextStep({ step: nextName })}</small>}
     </p>
   )
 }
@@ -90,10 +90,10 @@ function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { preview
 function describePlanStep(running: RunningSession, nowMs: number): StepDescription {
   const { plan, at } = running
   const lateMs = behindMs(running, nowMs)
-  const timing = lateMs >= LATE_THRESHOLD_MS ? texts.late(Math.floor(lateMs / 60_000)) : texts.onTime
+  const timing = lateMs >= LATE_THRESHOLD_MS ? texts.late({ minutes: Math.floor(lateMs / 60_000) }) : texts.onTime
   const next = cuePositionsFrom(running, at, 1).find(({ step }) => step > at.step)
   return {
-    position: `${texts.stepOf(at.step + 1, plan.steps.length)}, ${timing}`,
+    position: `${texts.stepOf({ n: at.step + 1, count: plan.steps.length })}, ${timing}`,
     name: stepName(plan, at.step),
     nextName: next && stepName(plan, next.step),
   }
@@ -105,10 +105,15 @@ function describePhase(
   previewedPlan: SessionPlan | null,
 ): StepDescription {
   const { lobby, briefing, debrief } = texts.phases
-  const names = [lobby, briefing, texts.phases.round(phase === 'briefing' ? roundNumber + 1 : roundNumber), debrief]
+  const names = [
+    lobby,
+    briefing,
+    texts.phases.round({ n: phase === 'briefing' ? roundNumber + 1 : roundNumber }),
+    debrief,
+  ]
   const index = Math.max(0, ['lobby', 'briefing', 'round', 'debrief'].indexOf(phase))
   return {
-    position: texts.stepOf(index + 1, (previewedPlan?.steps ?? names).length),
+    position: texts.stepOf({ n: index + 1, count: (previewedPlan?.steps ?? names).length }),
     name: names[index] ?? '',
     nextName: phase === 'lobby' ? undefined : names[index + 1],
   }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { Button, TopBar, formatClassCode } from '../../../components/index.ts'
-import { texts } from '../../../texts/instructor-frame.ts'
+import { texts } from '#text/instructor-frame'
 import { missionName } from '../session/names.ts'
 import { isAdvanced, toggleAdvanced } from '../state/advanced.ts'
 import type { SessionProps } from '../state/session.ts'
@@ -56,7 +56,7 @@ function ClassSummary({ session, lobby }: SessionProps) {
         {texts.code} <b class="mono">{formatClassCode(lobby.code)}</b>
       </span>
       <Button kind="quiet" icon="people" opensDialog onClick={() => (session.sheet.value = 'people')}>
-        {texts.students(lobby.here)}
+        {texts.students({ count: lobby.here })}
       </Button>
     </>
   )

@@ -1,5 +1,5 @@
 import { conceptCardsOfMission } from '#shared/lesson/cards/registry.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 import { conceptCardName } from '../session/names.ts'
 import type { InstructorSession } from '../state/session.ts'
 

@@ -12,7 +12,8 @@ import {
   scheduleRunbook,
 } from '../../../model/faults/runbook.ts'
 import type { RunbookEntry, RunbookEntryStatus } from '../../../model/faults/runbook.ts'
-import { texts } from '../../../texts/lesson-controls.ts'
+import { formatText } from '#shared/i18n/message.ts'
+import { texts } from '#text/lesson-controls'
 import type { SmallTable } from '#shared/sim/model/view/screen.ts'
 import { faultName } from '../faults/fault-commands.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
@@ -112,7 +113,7 @@ export function currentRunbookState(session: InstructorSession, lobby: LobbyView
 
 /** Says whether the fault plan takes care of an entry's fault. */
 export const describeEntryStatus = ({ state, atMs, when }: RunbookEntryStatus): string =>
-  texts.already[state](when === undefined ? formatClock(atMs, 'm:ss') : describeCondition(when))
+  formatText(texts.already[state], { when: when === undefined ? formatClock(atMs, 'm:ss') : describeCondition(when) })
 
 /**
  * Shows what to say and ask at this point in the round, with a button to poll the class. Notes faults that the plan
@@ -141,13 +142,13 @@ export function RunbookPanel({
   return (
     <div class="runbook">
       <h2 class="frame-label">
-        {texts.minute(Math.floor(nowMs / 60_000))},{' '}
+        {texts.minute({ minute: Math.floor(nowMs / 60_000) })},{' '}
         <span>
           {next === null
             ? texts.nothingMore
             : next.atMs === null
               ? texts.waiting
-              : texts.nextAt(formatClock(next.atMs, 'm:ss'))}
+              : texts.nextAt({ clock: formatClock(next.atMs, 'm:ss') })}
         </span>
       </h2>
       {entry !== null && (
@@ -167,7 +168,8 @@ export function RunbookPanel({
       </Button>
       {next !== null && (
         <p class="runbook-next quiet">
-          {texts.next(firstSentence(next.entry.cue))} {nextCause !== null && describeEntryStatus(nextCause)}
+          {texts.next({ instruction: firstSentence(next.entry.cue) })}{' '}
+          {nextCause !== null && describeEntryStatus(nextCause)}
         </p>
       )}
     </div>

@@ -2,8 +2,8 @@ import { useId } from 'preact/hooks'
 import type { RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { Button } from '../../../components/index.ts'
-import { texts as instructorTexts } from '../../../texts/instructor.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { texts as instructorTexts } from '#text/instructor'
+import { texts as directTexts } from '#text/lesson-controls'
 import { planNameAndLength } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
 import { MissionField } from '../setup/mission-field.tsx'
@@ -44,7 +44,8 @@ function ActivityOption({ activity, lobby }: Pick<SessionProps, 'lobby'> & { act
   return (
     <label class={isChosen ? 'activity is-chosen' : 'activity'}>
       <input type="radio" name="activity" checked={isChosen} onChange={() => chooseActivity(activity)} />
-      <b>{name}</b> <span>{directTexts.minutes.option(plan === null ? lobby.minutes : plannedMinutes(plan))}</span>{' '}
+      <b>{name}</b>{' '}
+      <span>{directTexts.minutes.option({ minutes: plan === null ? lobby.minutes : plannedMinutes(plan) })}</span>{' '}
       <span>{description}</span>
       {isChosen && plan !== null && <PlanOutline plan={plan} />}
     </label>

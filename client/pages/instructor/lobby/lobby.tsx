@@ -5,8 +5,9 @@ import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
 import { Button, Dialog, formatClassCode, QrCode } from '../../../components/index.ts'
 import { getPublicUrl, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { texts } from '../../../texts/instructor.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
+import { Emphasis } from '../../../components/emphasis.tsx'
+import { texts } from '#text/instructor'
+import { texts as directTexts } from '#text/lesson-controls'
 import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
 import { ClassActions, ProjectorLink } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
@@ -33,7 +34,7 @@ export function LobbyPage({ session, lobby }: SessionProps) {
       topLeft={<ClassMenu {...props} />}
       advanced={<BetweenRoundsDrawer {...props} played={played} isInLobby />}
       previewedPlan={chosenPlan(lobby)}
-      prompt={{ kind: 'say', text: texts.lobby.say(lobby.clusterSize) }}
+      prompt={{ kind: 'say', text: texts.lobby.say({ nodes: lobby.clusterSize }) }}
       action={next}
       back={back}
     >
@@ -72,7 +73,6 @@ function ClassMenu({ session, lobby }: SessionProps) {
 function JoinPanel({ session }: { session: InstructorSession }) {
   const { code } = session
   const [isHelpOpen, setIsHelpOpen] = useState(false)
-  const [prefix, address, suffix] = texts.join.open(stripProtocol(getPublicUrl()))
   const copyLink = async (): Promise<void> => {
     if (await copyText(joinUrl(code))) session.showNotice(texts.join.copied)
     else session.sheet.value = 'share'
@@ -82,9 +82,9 @@ function JoinPanel({ session }: { session: InstructorSession }) {
       <QrCode text={joinUrl(code)} sizePx={164} label={texts.join.camera} />
       <div>
         <p class="join-at">
-          {prefix} <b>{address}</b> {suffix}
+          <Emphasis text={texts.join.open({ hostname: stripProtocol(getPublicUrl()) })} />
         </p>
-        <p class="join-code mono" aria-label={texts.join.code([...code].join(' '))}>
+        <p class="join-code mono" aria-label={texts.join.code({ chars: [...code].join(' ') })}>
           {formatClassCode(code)}
         </p>
         <div class="instructor-row">
@@ -107,7 +107,7 @@ function JoinHelp({ onClose }: { onClose(): void }) {
   const otherOrigins = publicBaseUrls.value.slice(1, 1 + OTHER_ORIGINS_MAX)
   return (
     <Dialog name="join-help" title={texts.join.trouble} closeLabel={directTexts.close} onClose={onClose}>
-      {otherOrigins.length > 0 && <p>{texts.join.others(otherOrigins.map(stripProtocol).join(', '))}</p>}
+      {otherOrigins.length > 0 && <p>{texts.join.others({ hostnames: otherOrigins.map(stripProtocol).join(', ') })}</p>}
       <p>
         {texts.join.preflight}{' '}
         <a href={pathTo('/preflight')} target="_blank" rel="noopener">
@@ -122,7 +122,7 @@ function Roster({ session, lobby }: SessionProps) {
   return (
     <section class="roster" aria-label={texts.roster.label}>
       <header>
-        <h2>{texts.roster.joined(lobby.here)}</h2>
+        <h2>{texts.roster.joined({ students: lobby.here })}</h2>
         <p>{lobby.here === 0 ? texts.lobby.empty : texts.lobby.bots}</p>
         <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
           {texts.roster.manage}

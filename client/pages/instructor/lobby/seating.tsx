@@ -1,5 +1,5 @@
 import { NodeGlyph } from '../../../components/index.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 import { manageStudent } from '../class/people.tsx'
 import type { SessionProps } from '../state/session.ts'
 

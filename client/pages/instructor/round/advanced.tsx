@@ -3,8 +3,8 @@ import { firstViolationOf } from '#shared/analysis/root-cause.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button, Icon, SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { texts as frameTexts } from '../../../texts/instructor-frame.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts as frameTexts } from '#text/instructor-frame'
+import { texts } from '#text/instructor-view'
 import { ClassSection } from '../class/class-actions.tsx'
 import { ActiveFaults, UndoFaultButton } from '../faults/active-faults.tsx'
 import { FaultTimeline } from '../faults/timeline.tsx'
@@ -74,7 +74,7 @@ export function RoundAdvanced(props: RoundAdvancedProps) {
             <option value="">{viewedNode === null ? texts.eyes.button : texts.eyes.back}</option>
             {cluster.nodes.map(node => (
               <option key={node} value={node}>
-                {texts.eyes.as(node)}
+                {texts.eyes.as({ node })}
               </option>
             ))}
           </select>
@@ -147,7 +147,7 @@ function ViolationFeed({ session, mission, onReplay }: RoundAdvancedProps) {
             return (
               factCount > 0 && (
                 <button type="button" class="link" onClick={() => onReplay({ cluster: item.cluster, violation })}>
-                  {texts.checker.witness(factCount)}
+                  {texts.checker.witness({ count: factCount })}
                 </button>
               )
             )

@@ -8,7 +8,7 @@ import { invariantName } from '#shared/describe/invariant-name.ts'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { ViolationItem } from '../../../components/index.ts'
 import type { FeedItem } from '../../../model/cluster/instructor-model.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 
 /**
  * Shows a root cause: the node that erred, the chain, and the folded violations. `renderLink` returns the link to a
@@ -43,7 +43,9 @@ export function CauseItem({
             {violationCount > 1 && renderLink(violation)}
           </div>
         ))}
-        {violationCount > violations.length && <p>{texts.checker.more(violationCount - violations.length)}</p>}
+        {violationCount > violations.length && (
+          <p>{texts.checker.more({ count: violationCount - violations.length })}</p>
+        )}
       </Consequences>
     </article>
   )

@@ -11,7 +11,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
 import { playSound } from '../../../sound/index.ts'
 import type { NodePosition, StageScene } from '../../../stage/scene.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { formatReason } from '../../../link/format-reason.ts'
 import { faultName, stageHighlight, startFault } from '../faults/fault-commands.ts'
 import { InterceptBar } from '../faults/intercept-bar.tsx'
@@ -96,7 +96,7 @@ export function ClusterStage(props: ClusterStageProps) {
         <ReplicaTable missionId={lobby.missionId} nodes={cluster.nodes} badges={cluster.badges} />
         <Stage
           theme={theme.value}
-          label={texts.stage.truth(cluster.name)}
+          label={texts.stage.truth({ cluster: cluster.name })}
           isDrawingPartition={tool?.kind === 'partition'}
           scene={currentScene}
           onPick={(node, spot) => setTool({ kind: 'node-menu', anchor: computeMenuAnchor(node, spot, box.current) })}
@@ -160,7 +160,9 @@ function StageStatus({ session, lobby, cluster }: SessionProps & { cluster: Obse
       {faults.toReversed().map(({ id, type, endsAtMs }) => (
         <span key={id} class="stage-fault">
           <b>{faultName(type)}</b>{' '}
-          {endsAtMs === null ? texts.stage.untilHealed : texts.stage.endsIn(formatDuration(endsAtMs - nowMs))}
+          {endsAtMs === null
+            ? texts.stage.untilHealed
+            : texts.stage.endsIn({ clock: formatDuration(endsAtMs - nowMs) })}
         </span>
       ))}
     </p>
@@ -236,7 +238,7 @@ function describeSeats(
       const node = cluster.nodes[seat] ?? ''
       const isSkewed = cluster.observer.skewMs(node, nowMs) !== 0
       if (!isSkewed && !showsAllClocks) return null
-      return texts.stage.clock(formatOffset(cluster.observer.offsetMs(node, nowMs)), isSkewed)
+      return texts.stage.clock({ offset: formatOffset(cluster.observer.offsetMs(node, nowMs)), bent: isSkewed })
     },
   }
 }

@@ -4,7 +4,7 @@ import { MiniTopology, ObjectiveVerdict } from '../../../components/index.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import type { MetricReading, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { ClusterList, ClusterRow } from '../frame/cluster-list.tsx'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
@@ -22,7 +22,7 @@ export function LiveClusterList({ session, lobby, onSelect }: SessionProps & { o
   const clusters = session.classView.value?.clusters ?? []
   const alerts = currentAlerts({ session, lobby })
   return (
-    <ClusterList title={texts.count(clusters.length)}>
+    <ClusterList title={texts.count({ count: clusters.length })}>
       <MissingStudents lobby={lobby} />
       {clusters.map((cluster, index) => {
         const nowMs = cluster.clock.at(performance.now())
@@ -52,7 +52,7 @@ export function LiveClusterList({ session, lobby, onSelect }: SessionProps & { o
               nodes={nodes.toSorted((a, b) => Number(side.includes(b.id)) - Number(side.includes(a.id)))}
               partitionIndex={side.length}
             />
-            <span>{percent !== null && texts.served(percent)}</span>
+            <span>{percent !== null && texts.served({ percent })}</span>
           </ClusterRow>
         )
       })}
@@ -65,11 +65,11 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
   const away = clusters.flatMap(({ seats }) => seats.filter(isAway).map(({ name }) => name))
   const listNames = (names: readonly string[]): string =>
     names.slice(0, NAMES_MAX).join(', ') +
-    (names.length > NAMES_MAX ? ` ${all.attention.andMore(names.length - NAMES_MAX)}` : '')
+    (names.length > NAMES_MAX ? ` ${all.attention.andMore({ count: names.length - NAMES_MAX })}` : '')
   return (
     <div class="missing-students" aria-live="polite">
-      {away.length > 0 && <p>{all.attention.awayWho(listNames(away))}</p>}
-      {waiting.length > 0 && <p>{all.attention.waitingWho(listNames(waiting))}</p>}
+      {away.length > 0 && <p>{all.attention.awayWho({ students: listNames(away) })}</p>}
+      {waiting.length > 0 && <p>{all.attention.waitingWho({ students: listNames(waiting) })}</p>}
     </div>
   )
 }
@@ -77,7 +77,7 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
 /** Shows the number of violations or, in a safe cluster, what it needs. */
 function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: string | null }) {
   const { causes, brokenAssumption } = cluster.result.safety
-  if (causes > 0) return <b class="is-violated">{all.safety.violations(causes)}</b>
+  if (causes > 0) return <b class="is-violated">{all.safety.violations({ count: causes })}</b>
   if (need !== null) return <b class="needs-help">{need}</b>
   return <>{brokenAssumption === undefined ? all.safety.safe : all.safety.brokenAssumption}</>
 }
@@ -85,9 +85,9 @@ function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: stri
 /** Returns two words on why a cluster needs help, or null if it needs none. */
 function describeNeed(alert: AttentionItem | undefined, idleCount: number, awayCount: number): string | null {
   if (alert?.kind === 'stuck') return texts.noLeader
-  if (alert?.kind === 'leaders') return texts.leaders(alert.leaders.length)
-  if (awayCount > 0 && awayCount >= idleCount) return texts.away(awayCount)
-  return idleCount > 0 ? texts.idle(idleCount) : null
+  if (alert?.kind === 'leaders') return texts.leaders({ count: alert.leaders.length })
+  if (awayCount > 0 && awayCount >= idleCount) return texts.away({ count: awayCount })
+  return idleCount > 0 ? texts.idle({ count: idleCount }) : null
 }
 
 /** Shows a cross if the cluster misses an objective. The tooltip names the objective. */

@@ -1,6 +1,5 @@
 import { firstViolationOf } from '#shared/analysis/root-cause.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
-import { formatList } from '#shared/i18n/format.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
@@ -9,7 +8,7 @@ import { Announcer } from '../../../components/announcer.tsx'
 import { describeCause } from '../../../localized/cause-text.ts'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { selectedCluster, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 
@@ -41,7 +40,7 @@ export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[]
 
 /** Describes what is waiting at an idle student's node, and for how long. */
 export const describeIdleSeat = ({ idleMs, messages, requests }: IdleSeat): string =>
-  texts.idleFor(Math.round(idleMs / 1_000), messages, requests)
+  texts.idleFor({ idleMs, messages, requests })
 
 /**
  * Shows the most urgent alert in large type, and one more beside its advice: that of the selected cluster, or else the
@@ -88,16 +87,15 @@ function describeClassStatus({ session, lobby }: SessionProps) {
   const idle = session.idle.value
     .flatMap(({ cluster, seat, hasStandIn }) => (hasStandIn ? (lobby.clusters[cluster]?.seats[seat] ?? []) : []))
     .filter(({ here }) => here)
-  const namesOf = (seats: typeof away): string => formatList(seats.map(({ name }) => name))
   const missingCount = away.length + idle.length + (lobby.waiting?.length ?? 0)
   const isAssumptionBroken = clusters.some(({ result }) => result.safety.brokenAssumption !== undefined)
   const safetyNote = violatedCount > 0 || isAssumptionBroken ? texts.saved : texts.noViolation
-  const studentStatus = missingCount > 0 ? texts.notPlaying(missingCount) : texts.nobody
+  const studentStatus = missingCount > 0 ? texts.notPlaying({ count: missingCount }) : texts.nobody
   return {
-    title: violatedCount > 0 ? texts.violatedCount(violatedCount, clusters.length) : studentStatus,
+    title: violatedCount > 0 ? texts.violatedCount({ count: violatedCount, all: clusters.length }) : studentStatus,
     details: (
       <>
-        {safetyNote} {idle.length > 0 && texts.heldUp(namesOf(idle))}
+        {safetyNote} {idle.length > 0 && texts.heldUp({ students: idle.map(({ name }) => name) })}
       </>
     ),
   }
@@ -107,19 +105,22 @@ function describeClassStatus({ session, lobby }: SessionProps) {
 function formatHeadline(alert: AttentionItem, mission: Mission): string {
   switch (alert.kind) {
     case 'stuck':
-      return texts.stuck(alert.name, Math.round(alert.forMs / 1_000))
+      return texts.stuck({ cluster: alert.name, seconds: Math.round(alert.forMs / 1_000) })
     case 'awaits':
     case 'held-up':
-      return texts.awaits(alert.name)
+      return texts.awaits({ cluster: alert.name })
     case 'idle':
     case 'stood-in':
-      return texts.idle(alert.name, alert.idle.length)
+      return texts.idle({ cluster: alert.name, count: alert.idle.length })
     case 'away':
-      return texts.away(alert.name, alert.count)
+      return texts.away({ cluster: alert.name, count: alert.count })
     case 'leaders':
-      return texts.leaders(alert.name, alert.leaders.length)
+      return texts.leaders({ cluster: alert.name, count: alert.leaders.length })
     case 'violation':
-      return texts.violated(alert.name, invariantName(mission, firstViolationOf(alert.cause).invariant))
+      return texts.violated({
+        cluster: alert.name,
+        invariant: invariantName(mission, firstViolationOf(alert.cause).invariant),
+      })
   }
 }
 
@@ -128,27 +129,37 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   const { name, idle } = alert
   const sum = (field: 'messages' | 'requests'): number => idle.reduce((total, item) => total + item[field], 0)
   // Prefer student names, but use node ids when there are more than two, to save space.
-  const idleNames = formatList(
-    idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
+  const idleNames = idle.map(
+    ({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? '',
   )
   if (alert.kind === 'awaits' || alert.kind === 'held-up') {
-    const milestoneText = texts.milestones[alert.milestone] ?? texts.until(alert.milestone)
+    const milestones: { readonly [milestone: string]: string } = texts.milestones
+    const milestoneText = milestones[alert.milestone] ?? texts.until({ milestone: alert.milestone })
     const seats = idle.flatMap(({ cluster, seat }) => clusters[cluster]?.seats[seat] ?? [])
     const seatLabels = seats.map(item => (seats.length > 2 ? item.node : `${item.name} (${item.node})`))
-    return seatLabels.length === 0 ? milestoneText : `${texts.heldUp(formatList(seatLabels))} ${milestoneText}`
+    return seatLabels.length === 0 ? milestoneText : `${texts.heldUp({ students: seatLabels })} ${milestoneText}`
   }
   if (alert.kind === 'idle')
-    return texts.idleWho(idleNames, Math.round(Math.max(...idle.map(({ idleMs }) => idleMs)) / 1_000))
+    return texts.idleWho({
+      nodes: idleNames,
+      seconds: Math.round(Math.max(...idle.map(({ idleMs }) => idleMs)) / 1_000),
+    })
   if (alert.kind === 'away') return texts.awayAdvice
-  if (alert.kind === 'stood-in') return texts.stoodIn(idleNames)
-  if (alert.kind === 'leaders') return texts.leadersAdvice(formatList(alert.leaders))
-  if (alert.kind === 'violation') return `${texts.selectToSee(name)} ${describeCause(alert.cause, mission)}`
+  if (alert.kind === 'stood-in') return texts.stoodIn({ nodes: idleNames })
+  if (alert.kind === 'leaders') return texts.leadersAdvice({ nodes: alert.leaders })
+  if (alert.kind === 'violation')
+    return `${texts.selectToSee({ cluster: name })} ${describeCause(alert.cause, mission)}`
   const rule = mission.protocol.rules[idle.find(item => item.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : resolveText(rule.sentence, mission, level)
-  if (sum('messages') > 0) return texts.suggestion(texts.messagesWait(name, sum('messages')))
-  if (sum('requests') > 0) return texts.suggestion(texts.clientsWait(name, sum('requests')))
+  if (sum('messages') > 0)
+    return texts.suggestion({ text: texts.messagesWait({ cluster: name, count: sum('messages') }) })
+  if (sum('requests') > 0)
+    return texts.suggestion({ text: texts.clientsWait({ cluster: name, count: sum('requests') }) })
   // The rule's first sentence is enough to read aloud.
-  return texts.suggestion(
-    sentence === null ? texts.askForLeader(name) : `${name}: ${/^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence}`,
-  )
+  return texts.suggestion({
+    text:
+      sentence === null
+        ? texts.askForLeader({ cluster: name })
+        : `${name}: ${/^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence}`,
+  })
 }

@@ -4,7 +4,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { nodeFaultOptions } from '../../../model/faults/form.ts'
 import { faultRefusalText } from '../../../model/faults/preview.ts'
 import { computeFaultScope } from '#shared/sim/validate-fault.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import type { FaultGroup } from '../../../model/faults/groups.ts'
 import { stageHighlight, selectedDurationMs, faults } from '../faults/fault-commands.ts'
 import { FaultButton } from '../faults/fault-button.tsx'
@@ -89,8 +89,14 @@ export function NodeMenu({
     if (menu.current !== null) positionMenu(menu.current, anchor)
   })
   return (
-    <div class="node-menu" ref={menu} role="menu" aria-label={texts.nodeMenu.label(anchor.node)} onKeyDown={moveFocus}>
-      <b>{texts.nodeMenu.of(anchor.node, cluster.name)}</b>
+    <div
+      class="node-menu"
+      ref={menu}
+      role="menu"
+      aria-label={texts.nodeMenu.label({ node: anchor.node })}
+      onKeyDown={moveFocus}
+    >
+      <b>{texts.nodeMenu.of({ node: anchor.node, cluster: cluster.name })}</b>
       {editing && seat !== null ? (
         <SeatEditor session={session} seat={seat} onDone={onDone} />
       ) : (
@@ -98,8 +104,8 @@ export function NodeMenu({
           {groupByFaultGroup(nodeFaultOptions(faults, anchor.node, cluster.nodes), choice => faults[choice.type])
             .toSorted((a, b) => GROUP_ORDER.indexOf(a.group) - GROUP_ORDER.indexOf(b.group))
             .map(({ group, entries }) => (
-              <div key={group} role="group" aria-label={texts.nodeMenu[group](anchor.node)}>
-                <h3 role="none">{texts.nodeMenu[group](anchor.node)}</h3>
+              <div key={group} role="group" aria-label={texts.nodeMenu[group]({ node: anchor.node })}>
+                <h3 role="none">{texts.nodeMenu[group]({ node: anchor.node })}</h3>
                 <div class="fault-keys">
                   {entries.map(choice => {
                     const fault = faults[choice.type]
@@ -151,13 +157,13 @@ export function NodeMenu({
           )}
           <button type="button" role="menuitem" class="node-menu-seat" onClick={onViewNode}>
             <Icon name="eye" sizePx={16} />
-            <span>{texts.eyes.as(anchor.node)}</span>
+            <span>{texts.eyes.as({ node: anchor.node })}</span>
             <kbd>E</kbd>
           </button>
           {seat !== null && seat.student !== '' && (
             <button type="button" role="menuitem" class="node-menu-seat" onClick={() => setEditing(true)}>
               <Icon name="people" sizePx={16} />
-              <span>{texts.nodeMenu.seat(seat.name)}</span>
+              <span>{texts.nodeMenu.seat({ name: seat.name })}</span>
             </button>
           )}
         </div>

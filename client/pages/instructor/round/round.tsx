@@ -4,7 +4,7 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { playSound } from '../../../sound/index.ts'
-import { texts } from '../../../texts/instructor-view.ts'
+import { texts } from '#text/instructor-view'
 import { FaultBar } from '../faults/fault-bar.tsx'
 import { FaultForm } from '../faults/fault-form.tsx'
 import { findNextPacketKey, interceptPacket } from '../faults/intercept-bar.tsx'
@@ -97,7 +97,9 @@ export function RoundView({ session, lobby }: SessionProps) {
         class={viewedNode === null ? 'frame-columns instructor-view' : 'frame-columns instructor-view is-node-view'}
       >
         <h1 class="sr-only">
-          {lobby.isPractice ? texts.bar.practice : texts.bar.round(mission?.title ?? '', lobby.roundNumber)}
+          {lobby.isPractice
+            ? texts.bar.practice
+            : texts.bar.round({ mission: mission?.title ?? '', round: lobby.roundNumber })}
         </h1>
         <LiveClusterList session={session} lobby={lobby} onSelect={select} />
         {props && <CentreColumn {...props} />}
@@ -224,9 +226,9 @@ function SideColumn({ session, mission, cluster, tool, setTool, onReplay }: Tool
 function NodeView({ session, lobby, mission, cluster, node, setTool }: ToolProps & { node: string }) {
   const module = useLoaded(() => import('./node-view.tsx'), [])
   return (
-    <section class="node-view" aria-label={texts.eyes.title(cluster.name, node)}>
+    <section class="node-view" aria-label={texts.eyes.title({ node, cluster: cluster.name })}>
       <div class="stage-head">
-        <h2>{texts.eyes.title(cluster.name, node)}</h2>
+        <h2>{texts.eyes.title({ node, cluster: cluster.name })}</h2>
         <Button icon="left" onClick={() => setTool(null)}>
           {texts.eyes.back}
         </Button>

@@ -9,7 +9,7 @@ import { CauseChain } from '../../../components/cause.tsx'
 import { InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
 import { formatInvariantStatus, isViolatedAsResult } from '../../../model/cluster/format-status.ts'
 import type { InvariantStatusView, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import type { ClusterViolation } from './witness.tsx'
@@ -45,8 +45,13 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
   const rankOf = ({ invariant, status }: InvariantStatusView): number =>
     status.state === 'broken' ? Number(isViolatedAsResult(invariant, cluster.causes)) : 2
   return (
-    <section class="frame-panel safety-panel" aria-label={texts.title(cluster.name)} tabIndex={0} inert={isCovered}>
-      <h2 class="frame-label">{texts.title(cluster.name)}</h2>
+    <section
+      class="frame-panel safety-panel"
+      aria-label={texts.title({ cluster: cluster.name })}
+      tabIndex={0}
+      inert={isCovered}
+    >
+      <h2 class="frame-label">{texts.title({ cluster: cluster.name })}</h2>
       <Verdict safety={cluster.result.safety} />
       {cause !== undefined && (
         <FirstCause
@@ -68,7 +73,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered, onReplay }: 
           </div>
         ))}
       <div class="safety-footer">
-        <h3 class="frame-label">{texts.availability(cluster.name)}</h3>
+        <h3 class="frame-label">{texts.availability({ cluster: cluster.name })}</h3>
         <Availability result={cluster.result} />
       </div>
     </section>
@@ -79,7 +84,7 @@ function Verdict({ safety: { causes, isExercised, brokenAssumption } }: Pick<Rou
   if (causes > 0)
     return (
       <p class="safety-verdict is-violated">
-        <InvariantStatusIcon state="broken" sizePx={24} /> {texts.violations(causes)}
+        <InvariantStatusIcon state="broken" sizePx={24} /> {texts.violations({ count: causes })}
       </p>
     )
   if (brokenAssumption !== undefined)
@@ -102,7 +107,7 @@ function FirstCause({ cause, mission, onReplay }: { cause: CauseSummary; mission
       {!isUnsafe(cause.effect) && <p class="quiet">{texts.costsNoStar}</p>}
       <CauseChain chain={describeChain(cause, mission)} />
       <button type="button" class="link" onClick={onReplay}>
-        {texts.replay(formatClock(cause.atMs, 'm:ss'))}
+        {texts.replay({ clock: formatClock(cause.atMs, 'm:ss') })}
       </button>
     </div>
   )
@@ -130,7 +135,7 @@ function Availability({ result }: { result: RoundResult }) {
   if (percent === null) return <p class="quiet">{texts.noRequests}</p>
   return (
     <p class="safety-availability">
-      <b>{percent}%</b> {texts.served(result.availability.served, result.availability.ended)}
+      <b>{percent}%</b> {texts.served({ served: result.availability.served, all: result.availability.ended })}
       <i aria-hidden="true" style={{ backgroundSize: `${percent}% 100%` }} />
     </p>
   )

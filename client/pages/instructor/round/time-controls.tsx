@@ -4,8 +4,8 @@ import { allowedSpeeds } from '#shared/wire/messages.ts'
 import { Button } from '../../../components/index.ts'
 import { remainingMsAt } from '../../../link/room/connection.ts'
 import { formatNumber } from '../../../model/faults/form.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
-import { texts as voteTexts } from '../../../texts/vote.ts'
+import { texts as all } from '#text/instructor-view'
+import { texts as voteTexts } from '#text/vote'
 import { Menu } from '../frame/menu.tsx'
 import type { NavAction } from '../session/navigation.ts'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
@@ -49,7 +49,7 @@ export function TimeControls({ session, lobby, nextAction }: SessionProps & { ne
           {pause.label}
         </Button>
       )}
-      <Menu label={texts.speed(formatNumber(lobby.speed))}>
+      <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
         {allowedSpeeds(lobby.level).map(speed => (
           <Button
             key={speed}

@@ -4,7 +4,7 @@ import { Button, Icon } from '../../../components/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { locateFact } from '../../../model/replay/fact-location.ts'
-import { texts as all } from '../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { useKeyboardFocus } from './keyboard-focus.ts'
 import { stageHighlight } from '../faults/fault-commands.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -61,7 +61,7 @@ export function WitnessPanel({
   return (
     <section
       class="witness-panel"
-      aria-label={texts.witnessTitle(invariantName(mission, violation.invariant))}
+      aria-label={texts.witnessTitle({ invariant: invariantName(mission, violation.invariant) })}
       onKeyDown={event => {
         const direction = arrowDirectionOf(event)
         if (direction !== 0) moveBy(direction)
@@ -72,7 +72,7 @@ export function WitnessPanel({
       }}
     >
       <header>
-        <h2>{texts.witnessTitle(invariantName(mission, violation.invariant))}</h2>
+        <h2>{texts.witnessTitle({ invariant: invariantName(mission, violation.invariant) })}</h2>
         <button type="button" class="chip-stop" aria-label={all.close} onClick={onClose}>
           <Icon name="cross" sizePx={14} />
         </button>
@@ -109,17 +109,19 @@ export function WitnessPanel({
         <Button
           label={texts.previous}
           icon="left"
-          disabledReason={currentIndex === 0 ? texts.step(1, factNumbers.length) : null}
+          disabledReason={currentIndex === 0 ? texts.step({ at: 1, of: factNumbers.length }) : null}
           onClick={() => moveBy(-1)}
         >
           {''}
         </Button>
-        <span role="status">{texts.step(currentIndex + 1, factNumbers.length)}</span>
+        <span role="status">{texts.step({ at: currentIndex + 1, of: factNumbers.length })}</span>
         <Button
           label={texts.next}
           icon="right"
           disabledReason={
-            currentIndex === factNumbers.length - 1 ? texts.step(factNumbers.length, factNumbers.length) : null
+            currentIndex === factNumbers.length - 1
+              ? texts.step({ at: factNumbers.length, of: factNumbers.length })
+              : null
           }
           onClick={() => moveBy(1)}
         >

@@ -14,8 +14,8 @@ import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { texts as cardIndex } from '#text/lesson/card-index'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
-import { texts } from '../../../texts/session.ts'
-import { texts as scriptTexts } from '../../../texts/session-scripts.ts'
+import { texts } from '#text/session'
+import { texts as scriptTexts } from '#text/session-scripts'
 
 export const conceptCardName = (id: string): string => (isConceptCardId(id) ? cardIndex[id].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
@@ -37,10 +37,11 @@ export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title
   if (plan.ready === firstLesson.ready) return texts.titles.first
   if (plan.ready === conceptsLecture.ready) return texts.titles.lecture
-  return texts.titles.mission(missionName(plan.mission.missionId))
+  return texts.titles.mission({ name: missionName(plan.mission.missionId) })
 }
 
-export const planNameAndLength = (plan: SessionPlan): string => texts.titles.long(planName(plan), plannedMinutes(plan))
+export const planNameAndLength = (plan: SessionPlan): string =>
+  texts.titles.long({ title: planName(plan), minutes: plannedMinutes(plan) })
 
 /** Returns a step's name, numbered if the plan has several steps of that kind. */
 export function stepName({ steps }: SessionPlan, index: number): string {
@@ -54,10 +55,10 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
     case 'card':
       return conceptCardName(cue.card)
     case 'sheet':
-      return texts.sheet(sheetName(cue.sheet))
+      return texts.sheet({ title: sheetName(cue.sheet) })
     case 'round':
-      if (cue.isPractice === true) return texts.practice(cue.minutes)
-      return texts.round(roundName(plan.mission.missionId, cue.position), cue.minutes)
+      if (cue.isPractice === true) return texts.practice({ minutes: cue.minutes })
+      return texts.round({ minutes: cue.minutes, mission: roundName(plan.mission.missionId, cue.position) })
     case 'result':
       return texts.results[cue.part]
     default:
@@ -99,9 +100,11 @@ export function currentGuidance(running: PlanWithShortenedSteps & { at: CuePosit
 export function describeLateChanges(plan: SessionPlan, cues: readonly Cue[]): string {
   const changes = cues.flatMap(cue => {
     if (cue.late === 'skip')
-      return cue.kind === 'sheet' ? texts.late.atHome(sheetName(cue.sheet)) : texts.late.skip(cueName(plan, cue))
+      return cue.kind === 'sheet'
+        ? texts.late.atHome({ what: sheetName(cue.sheet) })
+        : texts.late.skip({ what: cueName(plan, cue) })
     if (cue.late === undefined) return []
-    if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind](shortenedCueMinutes(cue))
+    if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind]({ minutes: shortenedCueMinutes(cue) })
     return cue.kind === 'sentences' || cue.kind === 'replay' ? texts.late[cue.kind] : []
   })
   return changes.join('; ')

@@ -10,7 +10,7 @@ import {
 } from '#shared/lesson/sessions/clock.ts'
 import { firstUnskippedCueIndex } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
-import { texts } from '../../../texts/session.ts'
+import { texts } from '#text/session'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { goToCue } from './navigation.ts'
@@ -24,7 +24,9 @@ interface RunningSessionProps extends SessionProps {
 export function formatStepTimeLeft(session: InstructorSession, running: RunningSession): string {
   subscribeToTicks(session)
   const remainingMs = stepLeftMs(running, session.serverMs())
-  return remainingMs >= 0 ? texts.left(formatDuration(remainingMs)) : texts.over(formatDuration(-remainingMs))
+  return remainingMs >= 0
+    ? texts.left({ clock: formatDuration(remainingMs) })
+    : texts.over({ clock: formatDuration(-remainingMs) })
 }
 
 export function SessionPlansButton({ session }: { session: InstructorSession }) {
@@ -57,10 +59,10 @@ export function SessionStrip({ session, lobby }: SessionProps) {
           <span class="session-left">
             <span>{formatStepTimeLeft(session, running)}</span>{' '}
             <small>
-              {texts.soFar(
-                Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
-                plannedMinutes(running.plan),
-              )}
+              {texts.soFar({
+                minutes: Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
+                all: plannedMinutes(running.plan),
+              })}
             </small>
           </span>
         </>
@@ -86,7 +88,7 @@ function StepList({ session, lobby, running }: RunningSessionProps) {
             type="button"
             class={`${step < position.step ? 'is-past' : ''} ${shortened.includes(step) ? 'is-short' : ''}`}
             aria-current={step === position.step ? 'step' : undefined}
-            title={texts.step(stepName(plan, step), stepMinutes(running, step))}
+            title={texts.step({ name: stepName(plan, step), minutes: stepMinutes(running, step) })}
             onClick={() => goToStep(step)}
           >
             {stepName(plan, step)}
@@ -117,9 +119,11 @@ export function ShortenControls({ session, running }: RunningSessionProps) {
     <div class={isLate ? 'session-late is-late' : 'session-late'}>
       {(isLate || step !== null) && (
         <p>
-          <b>{isLate ? texts.late.behind(Math.floor(lateMs / 60_000)) : texts.late.when}</b>{' '}
+          <b>{isLate ? texts.late.behind({ minutes: Math.floor(lateMs / 60_000) }) : texts.late.when}</b>{' '}
           {step !== null &&
-            (step === position.step ? changesText : texts.late.inStep(stepName(plan, step), changesText))}
+            (step === position.step
+              ? changesText
+              : texts.late.inStep({ step: stepName(plan, step), what: changesText }))}
         </p>
       )}
       {step !== null && (

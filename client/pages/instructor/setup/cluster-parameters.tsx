@@ -1,5 +1,5 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 
 const t = texts.setup
 

@@ -8,9 +8,9 @@ import { Button, Dialog } from '../../../components/index.ts'
 import { fetchRounds } from '../../../link/api/rounds.ts'
 import { findCourseEntry, courseEntries } from '../../../localized/course.ts'
 import { classMinutes, nextMission } from '../../../model/course/built-in-courses.ts'
-import { texts } from '../../../texts/course.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
-import { texts as sessionTexts } from '../../../texts/session.ts'
+import { texts } from '#text/course'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts as sessionTexts } from '#text/session'
 import type { InstructorSession } from '../state/session.ts'
 import './course-sheet.css'
 
@@ -61,9 +61,9 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
         <div class="course-dock">
           <SelectedMissionSummary entry={selectedEntry} progress={progress} />
           <p class="quiet">
-            {texts.lesson(classMinutes(selectedEntry))} {texts.anyTime}{' '}
+            {texts.lesson({ minutes: classMinutes(selectedEntry) })} {texts.anyTime}{' '}
             <button type="button" class="link" onClick={run}>
-              {sessionTexts.choose.ofStop(courseEntries.indexOf(selectedEntry) + 1)}
+              {sessionTexts.choose.ofStop({ n: courseEntries.indexOf(selectedEntry) + 1 })}
             </button>
           </p>
           <MissionConceptCardLinks mission={selectedEntry.id} />
@@ -71,7 +71,10 @@ export function CourseSheet({ session, currentMissionId, onConfirm, onClose }: C
         <p class="course-count" role="status">
           {played === 'unknown'
             ? texts.unknown
-            : texts.playedOf(courseEntries.filter(({ id }) => progress.played.has(id)).length, courseEntries.length)}
+            : texts.playedOf({
+                played: courseEntries.filter(({ id }) => progress.played.has(id)).length,
+                all: courseEntries.length,
+              })}
         </p>
         <Button kind="primary" type="submit" iconAfter="right">
           {texts.take}

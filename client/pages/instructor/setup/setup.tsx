@@ -6,10 +6,10 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { Button, FilePicker, SegmentedControl } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { texts as common } from '../../../texts/common.ts'
-import { texts as directTexts } from '../../../texts/lesson-controls.ts'
-import { texts } from '../../../texts/instructor.ts'
-import { texts as sessionTexts } from '../../../texts/session.ts'
+import { texts as common } from '#text/common'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts } from '#text/instructor'
+import { texts as sessionTexts } from '#text/session'
 import { createRandomPlan, downloadPlan, loadedPlan, readPlanFile, setAutoRunPlan } from '../faults/plans.ts'
 import { ClusterParameters } from './cluster-parameters.tsx'
 import { chooseActivity } from '../lobby/activity.ts'
@@ -64,7 +64,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
         />
         <small>
           {texts.levels[lobby.level]}
-          {speed !== 1 && ` ${t.speed(speed, 60 / speed)}`}
+          {speed !== 1 && ` ${t.speed({ times: speed, seconds: 60 / speed })}`}
         </small>
       </div>
       <div class="setup-pair">
@@ -100,7 +100,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
               .filter(minutes => mission === null || minutes <= maxRoundMinutes(mission, lobby.level))
               .map(minutes => (
                 <option key={minutes} value={minutes}>
-                  {directTexts.minutes.option(minutes)}
+                  {directTexts.minutes.option({ minutes })}
                 </option>
               ))}
           </select>
@@ -199,7 +199,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
           ) : (
             <Button
               icon="open"
-              label={`${t.useLink(linkedPlan.plan.title)}. ${texts.plans.use}`}
+              label={`${t.useLink({ title: linkedPlan.plan.title })}. ${texts.plans.use}`}
               onClick={() => {
                 if (linkedPlan.plan !== null)
                   void applyPlan(linkedPlan.plan).then(() => {
@@ -207,7 +207,7 @@ function FaultSourceField({ session, lobby }: { session: InstructorSession; lobb
                   })
               }}
             >
-              {t.useLink(linkedPlan.plan.title)}
+              {t.useLink({ title: linkedPlan.plan.title })}
             </Button>
           )}
         </div>
@@ -235,17 +235,17 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
         : expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   if (count === 0) return t.ofNobody
-  const faultsText = t.faults(count)
+  const faultsText = t.faults({ count })
   // A fault plan that comes from a session plan has an id in place of a title, so look up the localised name.
   const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (faultSourceOf(session)) {
     case 'none':
       return t.ofNobody
     case 'mission':
-      return t.ofMission(faultsText)
+      return t.ofMission({ faults: faultsText })
     case 'random':
-      return t.ofRandom(faultsText, title)
+      return t.ofRandom({ faults: faultsText, plan: title })
     case 'file':
-      return t.ofFile(faultsText, title)
+      return t.ofFile({ faults: faultsText, plan: title })
   }
 }

@@ -15,7 +15,7 @@ import type { InstructorConnection } from '../../../link/room/instructor-connect
 import { createInstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { ObservedCluster, InstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import { texts } from '../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 import { formatReason } from '../../../link/format-reason.ts'
 import { storeSecret } from './class-secret.ts'
 
@@ -233,7 +233,7 @@ export function openInstructorSession(code: string, secret: string): InstructorS
 function formatRefusal(refusal: string | Rejection): string {
   if (typeof refusal === 'string') return refusal
   return refusal.code === 'unfit-plan'
-    ? texts.plans.unfit(formatPlanError(refusal.error))
+    ? texts.plans.unfit({ why: formatPlanError(refusal.error) })
     : describeFaultRefusal(refusal)
 }
 

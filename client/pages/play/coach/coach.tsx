@@ -16,7 +16,7 @@ import { drawLesson, NO_PROGRESS, optionOf, pickOption, prepareLesson } from '..
 import type { LessonProgress, PreparedLesson } from '../../../model/student/coach-lesson.ts'
 import { createPacketAnimations } from '../../../model/student/packet-animations.ts'
 import { missionName } from '../../../localized/course.ts'
-import { texts } from '../../../texts/coach.ts'
+import { texts } from '#text/coach'
 import { DecisionCard, EventGlyph } from '../round/decision-card.tsx'
 import type { DecisionButton } from '../round/decision-card.tsx'
 import { PlayLayout } from '../round/play-layout.tsx'
@@ -37,7 +37,7 @@ function remarkOf(prepared: PreparedLesson, { undoneIds, frameIndex }: LessonPro
   const undone = lesson.otherOptions[undoneIds.at(-1) ?? '']
   if (undone !== undefined) return { ...undone, icon: 'undo', prompt: texts.undone, isRisk: !undone.isDetour }
   const introduction = isFirst
-    ? { title: texts.youAre(node.self.id), text: texts.firstSituation }
+    ? { title: texts.youAre({ node: node.self.id }), text: texts.firstSituation }
     : { title: mission.play.goal, text: texts.newSituation }
   return { ...(lesson.introduction ?? introduction), icon: 'down', prompt: texts.choose }
 }
@@ -76,7 +76,7 @@ function Steps({ index, count }: { index: number; count: number }) {
           <i class={step <= index ? 'is-reached' : undefined} />
         ))}
       </span>
-      <span class="coach-step-count">{texts.progress(index + 1, count)}</span>
+      <span class="coach-step-count">{texts.progress({ n: index + 1, count })}</span>
     </p>
   )
 }
@@ -183,7 +183,7 @@ export function Coach({ mission, role, onDone }: CoachProps) {
         <DecisionCard
           cardKey={`lesson ${index + 1}`}
           glyph={<EventGlyph mission={mission} event={situation.event} />}
-          facts={progress.frameIndex === null ? situation.facts : texts.chosen(rightLabel)}
+          facts={progress.frameIndex === null ? situation.facts : texts.chosen({ option: rightLabel })}
           rule={hasPicked ? situation.rule : undefined}
           options={
             isSolved ? [{ id: 'next', label: isLast ? texts.finish : texts.next }] : optionsOf(prepared, progress)

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button } from '../../../components/controls.tsx'
 import { coachId, saveCoached, wasCoached } from '../../../link/storage/coached.ts'
-import { texts } from '../../../texts/coach.ts'
+import { texts } from '#text/coach'
 import type * as CoachModule from './coach.tsx'
 
 /**

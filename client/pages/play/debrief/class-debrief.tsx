@@ -9,10 +9,10 @@ import { pathTo } from '../../../link/page/paths.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { describeLoadState } from '../../../texts/common.ts'
+import { describeLoadState } from '../../../model/load-state.ts'
 import { missionName } from '../../../localized/course.ts'
-import { texts as playTexts } from '../../../texts/play.ts'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts as playTexts } from '#text/play'
+import { texts } from '#text/student-debrief'
 import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from '../own-rounds.tsx'
 import { StandaloneQuestion } from '../round/question.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../round/top-bar.tsx'
@@ -64,8 +64,10 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
   const topBar = (
     <PlayTopBar game={game} buttons={buttons}>
       <h1>{mission && missionName(mission)}</h1>
-      <span>{playTexts.round(lobby.roundNumber)}</span>
-      {place !== null && <span class="wide-only">{texts.inClass.youWere(place.node, place.cluster)}</span>}
+      <span>{playTexts.round({ n: lobby.roundNumber })}</span>
+      {place !== null && (
+        <span class="wide-only">{texts.inClass.youWere({ node: place.node, cluster: place.cluster })}</span>
+      )}
     </PlayTopBar>
   )
   const extras = (

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import type { ClosingCard as Closing } from '#shared/sim/model/view/play.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 
 /** Asks the exam question. It is not scored, and any answer shows the reason. */
 function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: Pick<Closing, 'exam'>) {
@@ -34,7 +34,11 @@ function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: Pick<
       <p class="debrief-reason" role="status">
         {isAnswered && (
           <>
-            <b>{chosenIndex === rightIndex ? texts.closing.right : texts.closing.wrong(answers[rightIndex] ?? '')}</b>{' '}
+            <b>
+              {chosenIndex === rightIndex
+                ? texts.closing.right
+                : texts.closing.wrong({ answer: answers[rightIndex] ?? '' })}
+            </b>{' '}
             <Emphasis text={reason} />
           </>
         )}

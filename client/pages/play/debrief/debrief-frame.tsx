@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 
 interface FrameProps {
   topBar: ComponentChildren

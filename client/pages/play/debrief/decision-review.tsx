@@ -15,7 +15,7 @@ import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { BoardPicture } from '../../../components/stage/board-picture.tsx'
 import { readableArea } from '../../../stage/board/fit.ts'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 import { MissionMetrics } from '../round/policy.tsx'
 
 type Names = BoardContext['names']
@@ -26,11 +26,12 @@ export const PANELS = ['saw', 'truth', 'advice'] as const
 export function CauseByOthers({ cause: { decision, atMs }, names }: { cause: RootCause; names: Names }) {
   const t = texts.causeByOthers
   const time = formatClock(atMs, 'm:ss')
-  if (!('node' in decision)) return <p class="debrief-note">{t.unknown(time)}</p>
+  if (!('node' in decision)) return <p class="debrief-note">{t.unknown({ time })}</p>
   const { node } = decision
   const isBot = decision.kind === 'wrong-move' && decision.move.rule !== null
-  const who = isBot ? t.bot(node) : t.student(node, names[node])
-  return <p class="debrief-note">{t[decision.kind](who, time)}</p>
+  const name = names[node]
+  const who = isBot ? t.bot({ node }) : name === undefined ? node : t.student({ node, name })
+  return <p class="debrief-note">{t[decision.kind]({ who, time })}</p>
 }
 
 interface BrokenAssumptionProps {
@@ -60,9 +61,11 @@ const isDelay = ({ rank }: Review): boolean => rank === 'delay' || rank === 'del
 /** Returns the label of the link from one review to the next. Neither a broken assumption nor a delay is a mistake. */
 export function describeReviewLink(shown: Review, next: Review): string {
   const time = formatClock(next.atMs, 'm:ss')
-  if (next.rank === 'broken-assumption') return texts.brokenAssumption(time)
-  if (isDelay(next)) return texts.delay(time)
-  return shown.rank === 'broken-assumption' || isDelay(shown) ? texts.ownMistake(time) : texts.otherMistake(time)
+  if (next.rank === 'broken-assumption') return texts.brokenAssumption({ time })
+  if (isDelay(next)) return texts.delay({ time })
+  return shown.rank === 'broken-assumption' || isDelay(shown)
+    ? texts.ownMistake({ time })
+    : texts.otherMistake({ time })
 }
 
 /** Says whether the choice in a retry was right. */
@@ -84,12 +87,13 @@ interface DecisionReviewProps {
 /** Explains one decision with a headline and three pictures: what the student saw, what was true and what to do. */
 export function DecisionReview({ play, review, names, panelIndex, onSelectPanel }: DecisionReviewProps) {
   const explanation = useMemo(() => play.explain(review.decision, names), [play, review, JSON.stringify(names)])
+  const decision = explanation.decision.charAt(0).toLowerCase() + explanation.decision.slice(1)
   const headingOf = (panel: (typeof PANELS)[number]): string =>
     explanation[panel].isHypothetical ? texts.hypothetical : texts.panels[panel]
   return (
     <>
       <h2 class="debrief-headline" data-rank={review.rank}>
-        <Emphasis text={texts.decisionAt(formatClock(review.atMs, 'm:ss'), explanation.decision)} />{' '}
+        <Emphasis text={texts.decisionAt({ time: formatClock(review.atMs, 'm:ss'), decision })} />{' '}
         <em>
           <Emphasis text={explanation.consequence} />
         </em>
@@ -149,7 +153,7 @@ export function MetricsReview({ mission, debrief, names }: { mission: Mission; d
   const missed = Object.entries(mission.scoring.metrics)
     .filter(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null) === false)
     .map(([, { title }]) => title)
-  const outcome = missed.length === 0 ? t.noneMissed : t.missed(missed)
+  const outcome = missed.length === 0 ? t.noneMissed : t.missed({ titles: missed })
   const settings = metrics.sinceMs === null ? t.unchanged : t.changed
   return (
     <>

@@ -12,7 +12,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 import { StudentDebrief } from './student-debrief.tsx'
 import type { StudentDebriefProps } from './student-debrief.tsx'
 

@@ -4,13 +4,15 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MoveCounts, RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
 import { describeShortfall, STAR_PATH } from '../../../components/stars.tsx'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 
 /** Returns the large figure and the words below it. */
 function describeMoves({ right, wrong }: MoveCounts): [figure: string, words: string] {
   const t = texts.result
-  return right + wrong === 0 ? ['0', t.noMoves] : [t.fraction(right, right + wrong), t.moves(right + wrong)]
+  return right + wrong === 0
+    ? ['0', t.noMoves]
+    : [t.fraction({ count: right, total: right + wrong }), t.moves({ total: right + wrong })]
 }
 
 /** At help level L3 a student makes no moves, so the result is the number of objectives met. */
@@ -20,14 +22,19 @@ function describeOwnResult(mission: Mission, { level, moves, metrics }: Debrief)
     .map(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null))
     .filter(isMet => isMet !== null)
   if (level !== 'L3' || moves.wrong > 0 || verdicts.length === 0) return describeMoves(moves)
-  return [texts.result.fraction(verdicts.filter(Boolean).length, verdicts.length), texts.result.objectivesMet]
+  return [
+    texts.result.fraction({ count: verdicts.filter(Boolean).length, total: verdicts.length }),
+    texts.result.objectivesMet,
+  ]
 }
 
 /** One mistake can mislead several clients, so the causes are counted too if there are fewer of them. */
 function describeSafety(safety: RoundResult['safety']): string {
   if (safety.violations === 0) return formatSafety(safety)
-  const violations = texts.result.violations(safety.violations)
-  return safety.causes < safety.violations ? `${violations} ${texts.result.fromCauses(safety.causes)}` : violations
+  const violations = texts.result.violations({ count: safety.violations })
+  return safety.causes < safety.violations
+    ? `${violations} ${texts.result.fromCauses({ count: safety.causes })}`
+    : violations
 }
 
 interface ResultBandProps {
@@ -54,7 +61,8 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
       <p class="debrief-own">
         <b>{figure}</b> {words}{' '}
         <small>
-          {level !== 'L3' && texts.result.unscored} {debrief.moves.late > 0 && texts.result.late(debrief.moves.late)}
+          {level !== 'L3' && texts.result.unscored}{' '}
+          {debrief.moves.late > 0 && texts.result.late({ count: debrief.moves.late })}
         </small>
       </p>
       <ul class="debrief-stars" aria-label={resultText.stars(result)} data-stars={result.stars}>
@@ -70,7 +78,11 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
       <div class="debrief-cluster">
         <p>
           {labels?.served ?? texts.result.served}{' '}
-          <b>{labels ? texts.result.fraction(served, ended) : resultText.availability(result.availability)}</b>
+          <b>
+            {labels
+              ? texts.result.fraction({ count: served, total: ended })
+              : resultText.availability(result.availability)}
+          </b>
         </p>
         <i class="debrief-meter" style={{ '--share': served / Math.max(1, ended) }} />
         <p>
@@ -79,7 +91,7 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
         <small>
           {(result.shortfall !== null || isExcused) &&
             (labels?.shortfall[result.shortfall ?? 'none'] ?? describeShortfall(result))}{' '}
-          {previousStars !== undefined && texts.result.before(resultText.stars({ stars: previousStars }))}
+          {previousStars !== undefined && texts.result.before({ stars: resultText.stars({ stars: previousStars }) })}
         </small>
       </div>
     </section>

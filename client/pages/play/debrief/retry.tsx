@@ -3,7 +3,7 @@ import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { startRetry } from '../../../solo/retry-game.ts'
 import type { RetryOptions } from '../../../solo/retry-game.ts'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 import { RoundScreen } from '../round/round.tsx'
 
 interface RetryProps extends RetryOptions {

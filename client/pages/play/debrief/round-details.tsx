@@ -10,7 +10,7 @@ import type { RootCause } from '#shared/sim/model/results.ts'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts } from '#text/student-debrief'
 import { FinalMetricsTable } from './decision-review.tsx'
 
 /** Lists root causes, each with its chain, the rule that would have prevented it, and its folded violations. */
@@ -29,7 +29,7 @@ function CauseList({ causes, mission }: { causes: readonly RootCause[]; mission:
               </p>
             ))}
             {cause.violationCount > cause.violations.length && (
-              <p>{texts.details.more(cause.violationCount - cause.violations.length)}</p>
+              <p>{texts.details.more({ count: cause.violationCount - cause.violations.length })}</p>
             )}
           </Consequences>
         </li>
@@ -40,7 +40,9 @@ function CauseList({ causes, mission }: { causes: readonly RootCause[]; mission:
 
 function describeOutcome({ answer, outcome }: SettledBet): string {
   if (outcome === null) return texts.bets.open
-  const verdict = outcome.isWon ? texts.bets.right(answer) : texts.bets.wrong(answer, outcome.correctAnswer)
+  const verdict = outcome.isWon
+    ? texts.bets.right({ answer })
+    : texts.bets.wrong({ answer, right: outcome.correctAnswer })
   return `${verdict} ${outcome.explanation}`
 }
 

@@ -18,8 +18,8 @@ import { Dialog } from '../../../components/dialog.tsx'
 import { useMediaQuery } from '../../../components/hooks/use-media-query.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../../components/position/closing.tsx'
-import { texts as common } from '../../../texts/common.ts'
-import { texts } from '../../../texts/student-debrief.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/student-debrief'
 import { ClosingCard } from './closing-card.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
 import {
@@ -68,7 +68,7 @@ type Step = 'review' | 'unmasking' | 'position' | 'illustration' | 'closing'
 function describeDetailsLink({ bets }: Debrief): string {
   const outcomes = bets.flatMap(({ outcome }) => outcome ?? [])
   if (outcomes.length === 0) return texts.details.link
-  return texts.details.linkWithBets(outcomes.filter(({ isWon }) => isWon).length, outcomes.length)
+  return texts.details.linkWithBets({ won: outcomes.filter(({ isWon }) => isWon).length, total: outcomes.length })
 }
 
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {

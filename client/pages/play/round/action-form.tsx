@@ -7,7 +7,7 @@ import { readKey } from '../../../model/read-key.ts'
 import type { ActionForm } from '../../../model/student/card-controller.ts'
 import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 
 type FormValues = { readonly [name: string]: number | number[] }
 

@@ -6,7 +6,7 @@ import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { createBetScheduler } from '../../../model/student/bets.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import type { DecisionButton } from './decision-card.tsx'
 
 /** A question that the student answers with a guess, and that is settled after the round. */
@@ -39,7 +39,7 @@ export function useBet(game: StudentSession, lobby: LobbyView, seat: SeatState, 
   return {
     key: `bet ${promptedAtMs}`,
     question: bet.question(values),
-    note: chosen === undefined ? texts.bet.note : texts.bet.placed(chosen),
+    note: chosen === undefined ? texts.bet.note : texts.bet.placed({ answer: chosen }),
     options: bet.answers.map((label, index) => ({
       id: String(index),
       label,

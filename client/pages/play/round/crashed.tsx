@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { CrashState, SeatState } from '../../../model/student/student-types.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { DecisionCard } from './decision-card.tsx'
 import { confidences } from './question.tsx'
@@ -59,7 +59,7 @@ export function RestartPredictionCard({
       if (question === null || guessed === '') return
       const storageText = question.target === 'kept' ? texts.onDisk : texts.inMemory
       const describe = guessed === question.answer ? texts.predictionRight : texts.predictionWrong
-      const feedback = describe(question.answer, storageText)
+      const feedback = describe({ label: question.answer, place: storageText })
       game.student.notify(
         lastConfidence === null ? feedback : `${feedback} ${texts.youWereSure[lastConfidence]}`,
         'info',
@@ -93,7 +93,7 @@ export function RestartPredictionCard({
       {...common}
       cardKey="confidence"
       facts={texts.howSure}
-      feedback={{ kind: 'done', text: `${texts.card.youChose(guess)} ${texts.predicted}` }}
+      feedback={{ kind: 'done', text: `${texts.card.youChose({ label: guess })} ${texts.predicted}` }}
       options={confidences.map(value => ({
         id: String(value),
         label: texts.confidence[value],

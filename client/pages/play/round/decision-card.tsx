@@ -11,7 +11,7 @@ import { PacketGlyph } from '../../../components/stage/glyphs.tsx'
 import { announcementKey } from '../../../model/announcement.ts'
 import { digitOf } from '../../../model/read-key.ts'
 import { createPressGuard, PRESS_GUARD_MS } from '../../../model/student/press-guard.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 
 /** A deadline has one pip per second, up to this many. */
 const PIPS_MAX = 40

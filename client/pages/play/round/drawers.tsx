@@ -13,7 +13,7 @@ import { InboxCard } from '../../../components/inbox-cards.tsx'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import { GlossaryText } from './glossary-text.tsx'
 import { RuleList } from './rule-card.tsx'
 
@@ -63,15 +63,15 @@ export function MessageList({ game: { student }, seat: { mission, self } }: { ga
               key={message.n}
               packet={{ family: spec.family, hollow: spec.isHollow?.(message.body) ?? false }}
               sentence={<GlossaryText text={text} glossary={mission.lesson.glossary} />}
-              explanation={answer && texts.youDid(answer)}
+              explanation={answer && texts.youDid({ label: answer })}
               kind={spec.name}
-              age={texts.ago(formatSecondsWithUnit(self.clockMs - message.atMs, 'whole'))}
+              age={texts.ago({ seconds: formatSecondsWithUnit(self.clockMs - message.atMs, 'whole') })}
             />
           )
         })}
       </section>
       <section>
-        <h3>{texts.yourClock(formatClock(self.clockMs, 'm:ss'))}</h3>
+        <h3>{texts.yourClock({ time: formatClock(self.clockMs, 'm:ss') })}</h3>
         {outcomes.length > 0 && <h3>{texts.lastAnswers}</h3>}
         <ul class="last-answers">
           {outcomes.map(({ key, kind, command, text, clockMs }) => (
@@ -134,7 +134,7 @@ export function RuleGuide({ mission, level }: { mission: Mission; level: Level }
         <h3>{texts.briefing}</h3>
         <p>{brief}</p>
         <h3>
-          {texts.levelName(level)} {texts.levels[level]}
+          {texts.levelName({ number: level.slice(1) })} {texts.levels[level]}
         </h3>
         <RuleAutomation mission={mission} level={level} />
       </section>

@@ -5,7 +5,7 @@ import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 
 /**
  * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.

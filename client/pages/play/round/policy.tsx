@@ -11,7 +11,7 @@ import { digitOf } from '../../../model/read-key.ts'
 import { buildSliders, tunableScope, formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { HistoryTable } from './history-table.tsx'
 
@@ -19,7 +19,8 @@ import { HistoryTable } from './history-table.tsx'
 function describeTask(mission: Mission, chartData: MetricsUpdate['chart']): { text: string; isMet: boolean } {
   const { chart } = mission.view
   if (chart !== undefined) return chart.task(chartData ?? chart.data(chart.init()))
-  const text = tunableScope(mission) === 'nothing' ? texts.nothingToSet : texts.setNow(RECENT_WINDOW_MS / 60_000)
+  const text =
+    tunableScope(mission) === 'nothing' ? texts.nothingToSet : texts.setNow({ minutes: RECENT_WINDOW_MS / 60_000 })
   return { text, isMet: false }
 }
 
@@ -77,7 +78,7 @@ export function PolicyCard({ game, seat, hasKeys, onFinish }: PolicyCardProps) {
                 ? null
                 : {
                     text: texts.handBack,
-                    label: texts.handBackLong(dial.label),
+                    label: texts.handBackLong({ label: dial.label }),
                     onPress: () => sliders.restoreRule(dial),
                   }
             return (
@@ -164,7 +165,7 @@ export function MissionMetrics({ mission, values, before = null, isFinal = false
                   </span>
                 )}
                 {previous !== null && (
-                  <span>{texts.was(formatMetric({ unit: metric.unit, value: previous }, emptyText))}</span>
+                  <span>{texts.was({ value: formatMetric({ unit: metric.unit, value: previous }, emptyText) })}</span>
                 )}
               </td>
             </tr>

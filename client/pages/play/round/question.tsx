@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { SegmentedControl } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { digitOf } from '../../../model/read-key.ts'

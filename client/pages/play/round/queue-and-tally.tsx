@@ -7,7 +7,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionPlay, Situation } from '#shared/sim/model/view/play.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import { ClientGlyph, EventGlyph } from './decision-card.tsx'
 
 const STACKED_CARDS_MAX = 3
@@ -86,7 +86,7 @@ function TallyLine({ name, count, labels, isAnimated, children }: TallyLineProps
       <span class="tally-flyer" ref={flyer}>
         <ClientGlyph hasGivenUp={name === 'gaveUp'} />
       </span>
-      <b>{count}</b> {{ ...texts.tally, ...labels }[name](count)}
+      <b>{count}</b> {{ ...texts.tally, ...labels }[name]({ count })}
       {children}
     </p>
   )

@@ -22,7 +22,7 @@ import { createPressGuard } from '../../../model/student/press-guard.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { playSound } from '../../../sound/index.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from '../paused-overlay.tsx'
 import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
 import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
@@ -253,7 +253,7 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
       }
       overlay={
         <>
-          <p class="sr-only">{texts.youAre(self.id)}</p>
+          <p class="sr-only">{texts.youAre({ node: self.id })}</p>
           {isFrozen && question === null && <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />}
           <div class="play-notices">
             <DisconnectedBanner game={game} />

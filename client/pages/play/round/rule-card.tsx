@@ -1,7 +1,7 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import { GlossaryText } from './glossary-text.tsx'
 
 /** Lists a mission's rules in order, as they apply at a help level. */

@@ -4,7 +4,7 @@ import type { LobbyView } from '../../../link/room/connection.ts'
 import type { DecisionCardView } from '../../../model/student/card-controller.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts } from '#text/play'
 import { useBet } from './bet.ts'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
 

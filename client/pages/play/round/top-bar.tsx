@@ -3,8 +3,8 @@ import { Icon } from '../../../components/icon.tsx'
 import { ConnectionBadge, TopBar } from '../../../components/panels.tsx'
 import { Notice } from '../../../components/inbox-cards.tsx'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
-import { texts as common } from '../../../texts/common.ts'
-import { texts } from '../../../texts/play.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/play'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 
 const SLOW_RTT_MS = 400
@@ -92,10 +92,10 @@ export function DisconnectedBanner({ game }: { game: StudentSession }) {
     <div class="play-banner">
       <Notice kind="error">
         {blocked.value
-          ? common.blocked.short(location.host)
+          ? common.blocked.short({ hostname: location.host })
           : busy.value
             ? texts.busy
-            : (proxyError.value ?? texts.gone(node))}
+            : (proxyError.value ?? texts.gone({ node }))}
       </Notice>
     </div>
   )

@@ -9,7 +9,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { texts } from '../../../texts/slides.ts'
+import { texts } from '#text/slides'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import { seatFragment } from '../../../link/storage/seats.ts'
 import './slide-overlay.css'
@@ -92,7 +92,7 @@ function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView):
         <section class="shown-words">
           <p class="quiet">{texts.sheet.kicker}</p>
           <h2>{titleOfSheet(slide.sheet)}</h2>
-          {slide.question !== undefined && <p>{texts.sheet.question(slide.question)}</p>}
+          {slide.question !== undefined && <p>{texts.sheet.question({ n: slide.question })}</p>}
           <NewTabLink
             href={sheetUrl(
               slide.sheet,

@@ -8,7 +8,7 @@ import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/s
 import { texts as surveyText } from '#text/lesson/survey'
 import { Button } from '../../../components/controls.tsx'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { texts as all } from '../../../texts/survey.ts'
+import { texts as all } from '#text/survey'
 import { OptionButtons } from '../round/question.tsx'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
 import { digitOf, readKey } from '../../../model/read-key.ts'
@@ -90,7 +90,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     <div class="survey" onKeyDown={handleKeyDown}>
       <p class="quiet">{texts.private}</p>
       <h3 ref={heading} tabIndex={-1}>
-        <small>{texts.place(index + 1, QUESTION_COUNT)}</small> {question}
+        <small>{texts.place({ n: index + 1, count: QUESTION_COUNT })}</small> {question}
       </h3>
       <OptionButtons
         options={order.map(option => options[option] ?? texts.unknown)}

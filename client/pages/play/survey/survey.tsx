@@ -7,7 +7,7 @@ import { Icon } from '../../../components/icon.tsx'
 import { Dialog } from '../../../components/dialog.tsx'
 import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { texts as all } from '../../../texts/survey.ts'
+import { texts as all } from '#text/survey'
 import { isSurveyOnScreen } from './on-screen.ts'
 import { SurveyForm } from './survey-form.tsx'
 import './survey.css'
@@ -42,7 +42,9 @@ function SurveyDialog({
     }
   }, [isOpen])
   const title =
-    survey.stage === 'open' ? `${all.times[survey.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
+    survey.stage === 'open'
+      ? `${all.times[survey.time]}: ${texts.title({ count: SURVEY_QUESTIONS.length })}`
+      : texts.solved
   const dismiss = (): void => {
     setTabItem('survey-put-away', occasion)
     setIsOpen(false)

@@ -1,5 +1,5 @@
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 
 const texts = all.spaceTime
 
@@ -51,20 +51,20 @@ export function DiagramLegend({
           <svg width="26" height="12" aria-hidden="true">
             <rect class="is-way" x="1" y="1" width="24" height="10" rx="5" />
           </svg>
-          {texts.causalPath(node)}
+          {texts.causalPath({ node })}
         </span>
       )}
       <span class="diagram-legend-right">
         {isDense ? (
           texts.dense
         ) : coneFact !== null ? (
-          texts.causalConeCaption(coneFact)
+          texts.causalConeCaption({ fact: coneFact })
         ) : node !== null ? (
           <>
             <svg width="26" height="10" aria-hidden="true">
               <path class="is-horizon" d="M0 5H26" stroke-dasharray="7 4" />
             </svg>
-            {texts.horizon(node)}
+            {texts.horizon({ node })}
           </>
         ) : isLogical ? (
           texts.logicalTimeCaption

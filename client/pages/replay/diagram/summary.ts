@@ -1,5 +1,5 @@
 import type { PlacedLine } from '../../../model/diagram/chart.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import type { DiagramScene } from './diagram-scene.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -12,25 +12,25 @@ export function describeDiagram({ chart, view, lines }: DiagramScene): string {
   const to = Math.min(axis.end, view.to)
   const rangeText =
     axis.kind === 'true'
-      ? texts.stretch(formatClock(from), formatClock(to))
-      : texts.stretchLogical(Math.round(from), Math.round(to))
+      ? texts.stretch({ from: formatClock(from), to: formatClock(to) })
+      : texts.stretchLogical({ from: Math.round(from), to: Math.round(to) })
   const overlapsView = (begin: number, end: number): boolean => begin <= view.to && end >= view.from
   const countMessages = (predicate: (item: PlacedLine) => boolean): number =>
     new Set((lines ?? []).filter(predicate).map(({ line }) => `${line.sent} ${line.again}`)).size
   const messages =
     lines === null
       ? texts.tooMany
-      : texts.counted(
-          countMessages(() => true),
-          countMessages(({ line }) => line.fate === 'late'),
-          countMessages(({ line }) => line.fate === 'lost'),
-          countMessages(({ line }) => line.again),
-        )
+      : texts.counted({
+          all: countMessages(() => true),
+          late: countMessages(({ line }) => line.fate === 'late'),
+          lost: countMessages(({ line }) => line.fate === 'lost'),
+          again: countMessages(({ line }) => line.again),
+        })
   const downtimeTexts = (['crashed', 'paused'] as const).flatMap(kind => {
     const nodes = new Set(
       chart.downtimes.filter(item => item.kind === kind && overlapsView(item.at, item.until)).map(item => item.node),
     )
-    return nodes.size === 0 ? [] : [texts.wasDown([...nodes].toSorted().join(', '), kind)]
+    return nodes.size === 0 ? [] : [texts.wasDown({ how: kind, nodes: [...nodes].toSorted().join(', ') })]
   })
   const partitionCount = new Set(
     chart.partitions
@@ -41,6 +41,6 @@ export function describeDiagram({ chart, view, lines }: DiagramScene): string {
     rangeText,
     messages,
     ...downtimeTexts,
-    ...(partitionCount > 0 ? [texts.partitions(partitionCount)] : []),
+    ...(partitionCount > 0 ? [texts.partitions({ count: partitionCount })] : []),
   ].join(' ')
 }

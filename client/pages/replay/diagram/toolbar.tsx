@@ -6,7 +6,7 @@ import type { MessageFilter } from '../../../model/diagram/chart.ts'
 import type { AxisKind } from '../../../model/diagram/axis.ts'
 import type { MessageSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import type { FactSearchState } from './use-search.ts'
 import { readKey } from '../../../model/read-key.ts'
 
@@ -97,7 +97,7 @@ function ToolbarControls({
             key={node}
             class="diagram-node"
             aria-pressed={filter.nodes.has(node)}
-            title={texts.only(node)}
+            title={texts.only({ what: node })}
             onClick={() => onFilter({ ...filter, nodes: toggled(filter.nodes, node) })}
           >
             {node}
@@ -112,7 +112,7 @@ function ToolbarControls({
               key={kind}
               class="diagram-kind"
               aria-pressed={filter.kinds.has(kind)}
-              title={texts.only(spec.name)}
+              title={texts.only({ what: spec.name })}
               onClick={() => onFilter({ ...filter, kinds: toggled(filter.kinds, kind) })}
             >
               <PacketGlyph family={spec.family} sizePx={11} />
@@ -144,7 +144,7 @@ function ToolbarControls({
           onKeyDown={handleKeyDown}
         />
         <output class="mono" data-matches={search.isIndexing ? undefined : search.matches.length}>
-          {search.query === '' ? '' : search.isIndexing ? '…' : texts.matches(search.matches.length)}
+          {search.query === '' ? '' : search.isIndexing ? '…' : texts.matches({ count: search.matches.length })}
         </output>
       </div>
       <button

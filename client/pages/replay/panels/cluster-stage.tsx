@@ -8,7 +8,7 @@ import { useSize } from '../../../components/hooks/use-size.ts'
 import type { PlaybackClock } from '../../../model/replay/playback-clock.ts'
 import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
 import type { StageScene } from '../../../stage/scene.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { WitnessOverlay } from './witness.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -62,7 +62,7 @@ export function ClusterStage({
       )}
       <Stage
         theme={theme}
-        label={texts.truth(round.replayed.recording.header.cluster)}
+        label={texts.truth({ cluster: round.replayed.recording.header.cluster })}
         scene={() => ({ ...scene(), isUnlabeled })}
         onPick={onPick}
       />
@@ -78,7 +78,7 @@ export function ClusterStage({
       )}
       <p class="replay-from">
         <b>{texts.above}</b> {texts.at} <time class="mono">{formatClock(nowMs)}</time>
-        {viewpointNode !== null && <span class="replay-grey">{texts.greyFor(viewpointNode)}</span>}
+        {viewpointNode !== null && <span class="replay-grey">{texts.greyFor({ node: viewpointNode })}</span>}
       </p>
     </div>
   )

@@ -5,7 +5,7 @@ import { Button } from '../../../components/index.ts'
 import { Dialog } from '../../../components/dialog.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 
 const texts = all.save

@@ -4,7 +4,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { Icon, InvariantStatusIcon } from '../../../components/index.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const FACTS_BEFORE = 3
@@ -38,7 +38,7 @@ export function FactList({
   return (
     <section class="fact-list" aria-label={label}>
       <h3>
-        {node === null || title !== undefined ? label : texts.facts.of(node)}
+        {node === null || title !== undefined ? label : texts.facts.of({ node })}
         <small>{texts.facts.keys}</small>
       </h3>
       {title === undefined && (

@@ -2,7 +2,7 @@ import { describeFact } from '#shared/describe/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { Awareness } from '../../../model/replay/could-know.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.horizon
@@ -33,9 +33,10 @@ export function HorizonPanel({
         facts[n]?.kind === 'delivered',
   )
   return (
-    <section class="horizon" aria-label={texts.question(node)}>
+    <section class="horizon" aria-label={texts.question({ node })}>
       <p>
-        <b>{texts.question(node)}</b> {describeAwareness(awareness, node, index, facts[path.at(-1) ?? -1]?.atMs ?? 0)}
+        <b>{texts.question({ node })}</b>{' '}
+        {describeAwareness(awareness, node, index, facts[path.at(-1) ?? -1]?.atMs ?? 0)}
       </p>
       {steps.length > 0 && (
         <ol>
@@ -61,14 +62,14 @@ function describeAwareness(awareness: Awareness, node: NodeId, index: FactNo, ar
   const clock = formatClock(arrivalMs)
   switch (awareness.kind) {
     case 'came':
-      return hasArrived ? texts.knew(node, clock) : texts.notYet(node, clock)
+      return hasArrived ? texts.knew({ node, clock }) : texts.notYet({ node, clock })
     case 'all':
-      return hasArrived ? texts.knewAll(node, clock) : texts.notYetAll(node, clock)
+      return hasArrived ? texts.knewAll({ node, clock }) : texts.notYetAll({ node, clock })
     case 'part':
-      return texts.neverAll(node, awareness.known, awareness.of)
+      return texts.neverAll({ of: awareness.of, node, known: awareness.known })
     case 'own':
     case 'never':
-      return texts[awareness.kind](node)
+      return texts[awareness.kind]({ node })
     case 'nobody':
       return texts.nobody
   }

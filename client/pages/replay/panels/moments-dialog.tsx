@@ -3,7 +3,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { CrashPrediction } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -52,7 +52,7 @@ export function MomentsDialog({
               </button>
               <input
                 class="field"
-                aria-label={texts.note(formatClock(bookmark.atMs))}
+                aria-label={texts.note({ clock: formatClock(bookmark.atMs) })}
                 placeholder={texts.noteShort}
                 maxLength={BOOKMARK_CHARS_MAX}
                 value={bookmark.text}
@@ -62,7 +62,7 @@ export function MomentsDialog({
                 <button
                   type="button"
                   class="chip-stop"
-                  aria-label={texts.remove(formatClock(bookmark.atMs))}
+                  aria-label={texts.remove({ clock: formatClock(bookmark.atMs) })}
                   onClick={() => onDelete(bookmark)}
                 >
                   <Icon name="cross" sizePx={14} />
@@ -74,7 +74,7 @@ export function MomentsDialog({
           ))}
         </ul>
         <Button icon="flag" onClick={onToggle}>
-          {texts.toggle(formatClock(nowMs))}
+          {texts.toggle({ clock: formatClock(nowMs) })}
         </Button>
         <p role="status">{errorText}</p>
       </section>
@@ -94,7 +94,7 @@ export function MomentsDialog({
               options={answers.map(({ answer, count, confidencePercent }) => ({
                 label: answer,
                 count,
-                note: confidencePercent === null ? null : texts.sure(confidencePercent),
+                note: confidencePercent === null ? null : texts.sure({ percent: confidencePercent }),
                 own: false,
               }))}
             />
@@ -111,8 +111,8 @@ export function MomentsDialog({
                   <time class="mono">{formatClock(atMs)}</time>
                 </button>
                 <span>
-                  <b>{texts.foresaw[asks ?? 'said'](node, answer)}</b>{' '}
-                  {confidencePercent !== null && <small>{texts.sure(confidencePercent)}</small>}
+                  <b>{texts.foresaw[asks ?? 'said']({ node, value: answer })}</b>{' '}
+                  {confidencePercent !== null && <small>{texts.sure({ percent: confidencePercent })}</small>}
                 </span>
                 {isCorrect !== null && (
                   <Icon name={isCorrect ? 'check' : 'cross'} label={isCorrect ? texts.right : texts.wrong} />

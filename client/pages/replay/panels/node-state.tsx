@@ -8,8 +8,8 @@ import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/index.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts } from '../../../texts/replay.ts'
-import { texts as common } from '../../../texts/common.ts'
+import { texts } from '#text/replay'
+import { texts as common } from '#text/common'
 import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 
 /** Shows what the selected node knew at the cursor. */
@@ -33,9 +33,9 @@ export function NodeStatePanel({
       </section>
     )
   return (
-    <section class="node-state" aria-label={texts.node.knew(self.id)}>
+    <section class="node-state" aria-label={texts.node.knew({ node: self.id })}>
       <h3>
-        {texts.node.knew(self.id)}
+        {texts.node.knew({ node: self.id })}
         <small>
           {state.students[seat] === true ? texts.node.student : texts.node.bot}; {texts.node.clock}{' '}
           <time class="mono">{formatClock(self.clockMs)}</time>, {formatOffset(round.observer.offsetMs(self.id, nowMs))}
@@ -97,7 +97,7 @@ function LiveState({ mission, level, self }: { mission: Mission; level: Level; s
           </dd>
         </div>
       </dl>
-      <ul aria-label={texts.node.believed(self.id)}>
+      <ul aria-label={texts.node.believed({ node: self.id })}>
         {Object.entries(view.peers).map(([peer, belief]) => (
           <li key={peer} class={`is-${belief.belief}`}>
             <i>{peer}</i>
@@ -117,7 +117,7 @@ function LiveState({ mission, level, self }: { mission: Mission; level: Level; s
 /** Returns e.g. `leads term 2, heard 1.1 s ago`. */
 function describeBelief(belief: PeerView, clockMs: number): string {
   if (belief.lastHeardAtMs === null) return texts.neverHeard
-  const lastHeardText = texts.node.lastHeard(formatSeconds(clockMs - belief.lastHeardAtMs, 'running'))
+  const lastHeardText = texts.node.lastHeard({ seconds: formatSeconds(clockMs - belief.lastHeardAtMs, 'running') })
   return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, lastHeardText]
     .filter(part => part !== null)
     .join(', ')

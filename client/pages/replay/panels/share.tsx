@@ -7,14 +7,15 @@ import { startPollingOrigins, getPublicUrl } from '../../../link/api/origins.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { listShares, createShare, revokeShare } from '../../../link/api/shares.ts'
 import { language } from '../../../texts/language.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import './share.css'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const texts = all.links
 const EXPIRY_DAYS = [1, 7, 30] as const
 const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
-const describeShare = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateFormat.format(untilMs))
+const describeShare = ({ names, untilMs }: RecordingShare): string =>
+  texts.until({ names, end: dateFormat.format(untilMs) })
 
 export interface ShareRoundDialogProps {
   /** The recording's id; null for a local file, which cannot be linked to. */
@@ -108,7 +109,7 @@ function Links({ id }: { id: string }) {
             label={texts.lasts}
             value={days}
             onChange={setDays}
-            options={EXPIRY_DAYS.map(value => ({ value, label: texts.days(value) }))}
+            options={EXPIRY_DAYS.map(value => ({ value, label: texts.days({ days: value }) }))}
           />
         </div>
         <Button
@@ -131,7 +132,7 @@ function Links({ id }: { id: string }) {
             <CopyableLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}`}>
               <Button
                 kind="quiet"
-                label={texts.revokeThis(describeShare(link))}
+                label={texts.revokeThis({ link: describeShare(link) })}
                 onClick={() => {
                   void revoke(link)
                 }}

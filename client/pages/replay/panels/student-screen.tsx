@@ -3,7 +3,7 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { replayStudentScreen } from '../../../model/replay/student-screen.ts'
 import type { PlaybackClock } from '../../../model/replay/playback-clock.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { ScaledScreen } from '../../play/round/scaled-screen.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -42,9 +42,9 @@ export function StudentScreen({ round, node, isStudent, player, playing, nowMs, 
     return () => cancelAnimationFrame(frame)
   }, [screenReplay, playing, version])
   return (
-    <div class="eyes" role="group" aria-label={texts.label(node, formatClock(nowMs))}>
+    <div class="eyes" role="group" aria-label={texts.label({ node, clock: formatClock(nowMs) })}>
       <p class="eyes-words">
-        <b>{texts.head(node)}</b> {isStudent ? texts.student : texts.bot}
+        <b>{texts.head({ node })}</b> {isStudent ? texts.student : texts.bot}
       </p>
       <ScaledScreen game={screenReplay.game} lobby={screenReplay.lobby()} theme={theme} />
     </div>

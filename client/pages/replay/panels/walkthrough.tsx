@@ -8,7 +8,7 @@ import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { Button, Icon, InvariantStatusIcon } from '../../../components/index.ts'
 import { adjacentWitnessStep } from '../../../model/replay/replay.ts'
 import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
 
 export interface WalkthroughPanelProps {
@@ -109,7 +109,7 @@ export function WalkthroughPanel({
       ) : (
         <>
           <h2 class="walk-head">
-            {texts.walk.head(violations.length)}
+            {texts.walk.head({ violations: violations.length })}
             {result !== null && <Stars stars={result.stars} />}
             <span>{texts.walk.key}</span>
           </h2>
@@ -134,7 +134,7 @@ function WitnessSteps({
   walkthrough: ViolationWalkthrough
 }) {
   const { steps } = walkthrough
-  const headingParts = texts.walk.how(walkthrough.invariantName)
+  const headingParts = texts.walk.how({ invariant: walkthrough.invariantName }).split('`')
   const current = steps.findIndex(step => step.fact.n === index)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
@@ -143,13 +143,19 @@ function WitnessSteps({
   const previous = adjacentWitnessStep(walkthrough, index, -1)
   const next = adjacentWitnessStep(walkthrough, index, 1)
   return (
-    <section class="walk-steps" aria-label={headingParts.join(' ').trim()}>
+    <section class="walk-steps" aria-label={headingParts.join('')}>
       <h3>
         <InvariantStatusIcon state="broken" />
         <span>
-          {headingParts[0]} <code>{headingParts[1]}</code> {headingParts[2]}
+          {headingParts[0]}
+          <code>{headingParts[1]}</code>
+          {headingParts[2]}
         </span>
-        <small>{current === -1 ? texts.walk.facts(steps.length) : texts.walk.step(current + 1, steps.length)}</small>
+        <small>
+          {current === -1
+            ? texts.walk.facts({ facts: steps.length })
+            : texts.walk.step({ step: current + 1, of: steps.length })}
+        </small>
       </h3>
       <ol ref={list}>
         {steps.map((step, position) => (

@@ -2,7 +2,7 @@ import { versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import { SegmentedControl } from '../../../components/index.ts'
 import { describeVersions } from '../../../model/replay/replay-text.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { FactList } from '../panels/fact-list.tsx'
 import { NodeStatePanel } from '../panels/node-state.tsx'
 import { BranchPanel } from '../what-if/branch.tsx'
@@ -59,7 +59,7 @@ export function BottomPanel({ page, states, name }: { page: ReplayPageState; sta
         </div>
       ) : !page.canFork ? (
         <p class="quiet what-if-none">
-          {texts.whatIf.cache(...describeVersions(versionsOf(replayed.mission, replayed.recording.header)))}
+          {texts.whatIf.cache(describeVersions(versionsOf(replayed.mission, replayed.recording.header)))}
         </p>
       ) : (
         <WhatIfPanel

@@ -1,6 +1,6 @@
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { Diagram } from '../diagram/diagram.tsx'
 import { StudentScreen } from '../panels/student-screen.tsx'
 import { ClusterStage } from '../panels/cluster-stage.tsx'

@@ -9,7 +9,7 @@ import { texts as resultText } from '#text/results'
 import { Button, SegmentedControl, TopBar } from '../../../components/index.ts'
 import { decisionTimeOf } from '../../../model/replay/replay-start.ts'
 import type { ReplayStart } from '../../../model/replay/replay-start.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { StudentScreen } from '../panels/student-screen.tsx'
 import type { ReplayPageState } from './use-page.ts'
 
@@ -58,7 +58,9 @@ export function ReplayOverview({ page, cause, node }: OverviewProps) {
         left={
           <>
             <h1 class="replay-title">{texts.title}</h1>
-            <span class="replay-name">{texts.which(header.cluster, displayedRound(header), round.mission.title)}</span>
+            <span class="replay-name">
+              {texts.which({ cluster: header.cluster, round: displayedRound(header), mission: round.mission.title })}
+            </span>
           </>
         }
         right={

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 import { describeFact } from '#shared/describe/facts.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
 

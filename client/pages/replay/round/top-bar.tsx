@@ -2,7 +2,7 @@ import { displayedRound } from '#shared/recording/format.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { FilePicker, Icon, SegmentedControl, TopBar } from '../../../components/index.ts'
 import { describeDigest } from '../../../model/replay/replay-text.ts'
-import { texts } from '../../../texts/replay.ts'
+import { texts } from '#text/replay'
 import { GlossaryText } from '../../play/round/glossary-text.tsx'
 import type { ReplayDialogName } from './dialogs.tsx'
 import type { ReplayPageState } from './use-page.ts'
@@ -27,10 +27,10 @@ export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
       left={
         <>
           <h1 class="replay-title">{texts.title}</h1>
-          <span class="replay-name" title={texts.seed(header.seed)}>
-            {texts.which(header.cluster, displayedRound(header), mission.title)}
+          <span class="replay-name" title={texts.seed({ seed: header.seed })}>
+            {texts.which({ cluster: header.cluster, round: displayedRound(header), mission: mission.title })}
             {header.whatIf !== undefined && (
-              <b> {texts.whatIfOf(formatClock(header.whatIf.fromMs), header.whatIf.description)}</b>
+              <b> {texts.whatIfOf({ clock: formatClock(header.whatIf.fromMs), text: header.whatIf.description })}</b>
             )}
           </span>
           <span

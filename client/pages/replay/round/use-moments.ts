@@ -13,7 +13,7 @@ import {
 } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark, BookmarkStorage } from '../../../model/replay/bookmarks.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 
 const texts = all.moments
 

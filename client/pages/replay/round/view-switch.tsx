@@ -1,6 +1,6 @@
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { SegmentedControl } from '../../../components/index.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 
 const texts = all.views
 
@@ -24,7 +24,10 @@ export function ViewSwitch({
         label={texts.label}
         value={view}
         onChange={onView}
-        options={MAIN_VIEW_KINDS.map(value => ({ value, label: value === 'eyes' ? texts.eyes(node) : texts[value] }))}
+        options={MAIN_VIEW_KINDS.map(value => ({
+          value,
+          label: value === 'eyes' ? texts.eyes({ node }) : texts[value],
+        }))}
       />
     </div>
   )

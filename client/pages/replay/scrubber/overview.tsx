@@ -3,7 +3,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { activityHistogram } from '../../../model/replay/activity.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 
 const texts = all.scrub
 const COLUMN_PX = 5
@@ -72,7 +72,7 @@ export function TimelineOverview({
       class="overview"
       ref={container}
       role="img"
-      aria-label={texts.overview(round.violations.length)}
+      aria-label={texts.overview({ violations: round.violations.length })}
       onPointerDown={event => {
         event.currentTarget.setPointerCapture(event.pointerId)
         seek(event)

@@ -6,7 +6,7 @@ import type { PlaybackClock } from '../../../model/replay/playback-clock.ts'
 import { LONG_ROUND_MS, timelinePartAt } from '../../../model/replay/activity.ts'
 import { BAND_ROWS_MAX } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { ActivityBars, TimelineOverview } from './overview.tsx'
 import type { MomentsState } from '../round/use-moments.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -61,13 +61,16 @@ export function Scrubber({
     ...moments.bookmarks.map(bookmark => ({
       key: `mark ${bookmark.isLocal} ${bookmark.atMs}`,
       atMs: bookmark.atMs,
-      label: texts.mark(formatClock(bookmark.atMs), bookmark.text),
+      label: (bookmark.text === '' ? texts.mark : texts.markWithText)({
+        clock: formatClock(bookmark.atMs),
+        text: bookmark.text,
+      }),
       icon: 'flag' as const,
     })),
     ...moments.questions.map(question => ({
       key: `asked ${question.n}`,
       atMs: question.atMs,
-      label: texts.questionAsked(formatClock(question.atMs), question.question),
+      label: texts.questionAsked({ clock: formatClock(question.atMs), question: question.question }),
       icon: 'help' as const,
     })),
   ]
@@ -93,7 +96,7 @@ export function Scrubber({
             {speed}x
           </button>
           <IconButton icon="flag" label={texts.moments} opensDialog onPress={onMoments} />
-          <span class="scrub-fact">{index < 0 ? texts.start : texts.fact(index)}</span>
+          <span class="scrub-fact">{index < 0 ? texts.start : texts.fact({ n: index })}</span>
         </div>
       </div>
       <Timeline
@@ -110,7 +113,7 @@ export function Scrubber({
         violations={round.violations.map((violation, violationIndex) => ({
           key: String(violationIndex),
           atMs: violation.atMs,
-          label: texts.broke(violation.invariantName, formatClock(violation.atMs)),
+          label: texts.broke({ invariant: violation.invariantName, clock: formatClock(violation.atMs) }),
         }))}
         onViolation={key => onViolation(Number(key))}
       >
@@ -119,7 +122,7 @@ export function Scrubber({
           <span
             class="timeline-parts"
             role="img"
-            aria-label={all.fork.first(formatClock(divergenceMs))}
+            aria-label={all.fork.first({ clock: formatClock(divergenceMs) })}
             style={{ left: `${((divergenceMs - part.fromMs) / Math.max(1, part.toMs - part.fromMs)) * 100}%` }}
           >
             <Icon name="fork" sizePx={16} />

@@ -10,7 +10,7 @@ import { factIndexAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { CauseChain } from '../../../components/cause.tsx'
 import { distinctClusterNames } from '../../../model/replay/side-by-side.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { FactList } from '../panels/fact-list.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -101,19 +101,19 @@ export function BranchPanel({
               texts.never
             ) : (
               <button type="button" class="branch-part" title={texts.firstKey} onClick={onGoToDivergence}>
-                {texts.first(formatClock(divergence.atMs))}
+                {texts.first({ clock: formatClock(divergence.atMs) })}
               </button>
             )}
           </p>
           <RootCauses round={branch.round} name={null} onSeek={onSeek} />
           {fork.takenOverNodes.length > 0 && (
             <p>
-              {texts.taken(fork.takenOverNodes.join(' '))} {texts.kept(fork.replayedCount)}
+              {texts.taken({ nodes: fork.takenOverNodes.join(' ') })} {texts.kept({ count: fork.replayedCount })}
             </p>
           )}
           {fork.dropped.length > 0 && (
             <>
-              <p>{texts.dropped(fork.dropped.length)}</p>
+              <p>{texts.dropped({ count: fork.dropped.length })}</p>
               <ul>
                 {fork.dropped.map(({ node: id, atMs, actionLabel, cause, why }, position) => (
                   <li key={position}>
@@ -143,7 +143,7 @@ export function RootCauses({
   const { causes, violations } = round
   return (
     <section class="branch-violations">
-      <h3>{causes.length === 0 ? texts.breaksNone(name) : texts.breaks(name)}</h3>
+      <h3>{causes.length === 0 ? texts.breaksNone({ who: name }) : texts.breaks({ who: name })}</h3>
       <ul>
         {causes.map(cause => (
           <li key={cause.effect}>

@@ -4,7 +4,7 @@ import { Button, FilePicker, Dialog } from '../../../components/index.ts'
 import { compareRounds } from '../../../model/what-if/round-comparison.ts'
 import type { RoundComparison } from '../../../model/what-if/round-comparison.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { loadRecordingFile, loadRecordingById } from '../load.ts'
 import type { LoadState } from '../load.ts'
 

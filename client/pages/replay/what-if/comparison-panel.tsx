@@ -6,7 +6,7 @@ import { runInSlices } from '../../../model/what-if/run-in-slices.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { compareMetrics, distinctClusterNames } from '../../../model/replay/side-by-side.ts'
 import type { MetricComparison } from '../../../model/replay/side-by-side.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { RootCauses } from './branch.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -23,11 +23,12 @@ export interface ComparisonPanelProps {
 /** Compares two clusters: where they diverge, their metrics and their violations. */
 export function ComparisonPanel({ round, branch, onSeek, onGoToDivergence, onClose }: ComparisonPanelProps) {
   const names = distinctClusterNames(round, branch.round)
+  const title = texts.both({ own: names[0], other: names[1] })
   const divergence = branch.firstDifference
   const { decision } = branch
   return (
-    <section class="compared" aria-label={texts.both(...names)}>
-      <h2>{texts.both(...names)}</h2>
+    <section class="compared" aria-label={title}>
+      <h2>{title}</h2>
       <div class="branch-keys">
         <Button icon="left" onClick={onClose}>
           {all.whatIf.close}
@@ -38,14 +39,14 @@ export function ComparisonPanel({ round, branch, onSeek, onGoToDivergence, onClo
           all.fork.never
         ) : (
           <button type="button" class="branch-part" title={all.fork.firstKey} onClick={onGoToDivergence}>
-            {all.fork.first(formatClock(divergence.atMs))}
+            {all.fork.first({ clock: formatClock(divergence.atMs) })}
           </button>
         )}
       </p>
       {decision !== null && (
         <p>
           <button type="button" class="branch-part" onClick={() => onSeek(decision.atMs)}>
-            {texts.decision(decision.node, formatClock(decision.atMs), decision.actionLabel)}
+            {texts.decision({ node: decision.node, clock: formatClock(decision.atMs), did: decision.actionLabel })}
           </button>
         </p>
       )}

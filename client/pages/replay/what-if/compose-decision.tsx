@@ -8,8 +8,8 @@ import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { createActionValidator } from '../../../model/what-if/open-action.ts'
 import type { OpenAction, FieldValues } from '../../../model/what-if/open-action.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as play } from '../../../texts/play.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as play } from '#text/play'
+import { texts as all } from '#text/replay'
 import { TimestampInput } from '../../play/round/action-form.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -26,7 +26,8 @@ export interface DecisionEditorProps {
 /** Lists upcoming decisions. Each can be omitted, replaced by another action, or given other values. */
 export function DecisionEditor({ round, node, decisions, onAdd }: DecisionEditorProps) {
   const [expandedKey, setExpandedKey] = useState('')
-  if (decisions.length === 0) return <p class="quiet">{node === null ? texts.noDecision : texts.noDecisionOf(node)}</p>
+  if (decisions.length === 0)
+    return <p class="quiet">{node === null ? texts.noDecision : texts.noDecisionOf({ node })}</p>
   return (
     <ul class="compose-decisions">
       {decisions.map(decision => {
@@ -53,7 +54,7 @@ export function DecisionEditor({ round, node, decisions, onAdd }: DecisionEditor
                 >
                   {item.isRecorded
                     ? texts.otherValues
-                    : `${all.whatIf.does(decision.node, item.label, decision.actionLabel)} ...`}
+                    : `${all.whatIf.does({ node: decision.node, does: item.label, instead: decision.actionLabel })} ...`}
                 </button>
               ))}
             </div>

@@ -28,8 +28,8 @@ import { shortFaultName, groupByFaultGroup } from '../../../model/faults/groups.
 import { disallowedReason, previewFault } from '../../../model/faults/preview.ts'
 import { leaderAt } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
-import { texts as instructorView } from '../../../texts/instructor-view.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as instructorView } from '#text/instructor-view'
+import { texts as all } from '#text/replay'
 import { DecisionEditor } from './compose-decision.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
@@ -53,7 +53,7 @@ export function ComposeWhatIfDialog({ round, atMs, node, decisions, onDone, onCl
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
   const add = (part: Alternative): void => setParts(current => addAlternativePart(current, part))
   return (
-    <Dialog name="compose" title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="compose" title={texts.title({ clock: formatClock(atMs) })} closeLabel={texts.close} onClose={onClose}>
       <SegmentedControl
         label={texts.what}
         value={kind}
@@ -86,7 +86,7 @@ export function ComposeWhatIfDialog({ round, atMs, node, decisions, onDone, onCl
                 <button
                   type="button"
                   class="chip-stop"
-                  aria-label={texts.remove(part.label)}
+                  aria-label={texts.remove({ part: part.label })}
                   onClick={() => setParts(parts.filter(item => item !== part))}
                 >
                   <Icon name="cross" sizePx={14} />
@@ -271,10 +271,12 @@ function PlayerPart({ round, onAdd }: { round: ReplayRound; onAdd: (part: Altern
         options={nodes.map(item => ({ value: item, label: item }))}
       />
       <fieldset class="compose-ideas">
-        <legend>{texts.plays(node)}</legend>
+        <legend>{texts.plays({ node })}</legend>
         {[
           ['', texts.rules] as const,
-          ...Object.entries(misconceptions).map(([id, { statement }]) => [id, texts.idea(statement)] as const),
+          ...Object.entries(misconceptions).map(
+            ([id, { statement }]) => [id, texts.idea({ idea: statement })] as const,
+          ),
         ].map(([id, label]) => (
           <label key={id}>
             <input

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
@@ -56,7 +56,9 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
           viewBox={`0 0 ${width} ${height}`}
           role="img"
           aria-label={
-            first === undefined || last === undefined ? texts.none : texts.curveLabel(first.percent, last.percent)
+            first === undefined || last === undefined
+              ? texts.none
+              : texts.curveLabel({ from: first.percent, to: last.percent })
           }
           onPointerDown={press}
         >
@@ -143,7 +145,7 @@ export function FutureGrid({ total, violated }: { total: number; violated: numbe
           <i key={index} class={index < violated ? 'is-broken' : index < total ? 'is-held' : ''} />
         ))}
       </div>
-      <p>{total === 0 ? texts.none : <b>{texts.breakHold(violated, total - violated)}</b>}</p>
+      <p>{total === 0 ? texts.none : <b>{texts.breakHold({ broken: violated, hold: total - violated })}</b>}</p>
     </>
   )
 }

@@ -12,7 +12,7 @@ import {
   violatedInvariants,
   violationPercent,
 } from '../../../model/what-if/what-if.ts'
-import { texts as all } from '../../../texts/replay.ts'
+import { texts as all } from '#text/replay'
 import { FutureCurve, FutureGrid } from './futures.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
@@ -111,10 +111,10 @@ export function WhatIfPanel({
     item => item === invariant || violated.has(item),
   )
   return (
-    <section class="what-if" aria-label={texts.head(formatClock(nowMs))}>
+    <section class="what-if" aria-label={texts.head({ clock: formatClock(nowMs) })}>
       <div class="what-if-choose">
-        <h3>{texts.head(formatClock(nowMs))}</h3>
-        <div role="radiogroup" aria-label={texts.head(formatClock(nowMs))}>
+        <h3>{texts.head({ clock: formatClock(nowMs) })}</h3>
+        <div role="radiogroup" aria-label={texts.head({ clock: formatClock(nowMs) })}>
           {alternatives.map(item => {
             const share = shares.get(item.key)
             const percent = share === undefined ? null : violationPercent(share, invariant)
@@ -124,7 +124,9 @@ export function WhatIfPanel({
                 <span title={item.label}>{item.label}</span>
                 <b
                   class="mono"
-                  aria-label={percent === null || share === undefined ? texts.none : texts.share(percent, share.total)}
+                  aria-label={
+                    percent === null || share === undefined ? texts.none : texts.share({ percent, of: share.total })
+                  }
                 >
                   {percent === null ? '-' : Math.round(percent)}
                 </b>
@@ -135,14 +137,14 @@ export function WhatIfPanel({
         {(largestDifference !== undefined || divergenceMs !== null) && (
           <p class="what-if-why">
             {largestDifference !== undefined &&
-              texts.differs(
-                invariantName(round.mission, largestDifference.invariant),
-                largestDifference.other,
-                largestDifference.asPlayed,
-              )}{' '}
+              texts.differs({
+                invariant: invariantName(round.mission, largestDifference.invariant),
+                other: largestDifference.other,
+                asPlayed: largestDifference.asPlayed,
+              })}{' '}
             {divergenceMs !== null && (
               <button type="button" class="link" onClick={() => onSeek(divergenceMs)}>
-                {texts.partsAt(formatClock(divergenceMs, 'm:ss'))}
+                {texts.partsAt({ clock: formatClock(divergenceMs, 'm:ss') })}
               </button>
             )}
           </p>
@@ -169,16 +171,16 @@ export function WhatIfPanel({
           <h3>{texts.breaking}</h3>
           <select
             aria-label={texts.breaking}
-            title={texts.curve(nameOf(invariant))}
+            title={texts.curve({ invariant: nameOf(invariant) })}
             value={invariant ?? ANY_INVARIANT}
             onChange={({ currentTarget: { value } }) => setInvariant(value === ANY_INVARIANT ? null : value)}
           >
             {[null, ...invariants].map(item => (
               <option key={item ?? ANY_INVARIANT} value={item ?? ANY_INVARIANT}>
-                {texts.ofInvariant(
-                  nameOf(item),
-                  chosenShares === undefined ? null : violationPercent(chosenShares, item),
-                )}
+                {texts.ofInvariant({
+                  invariant: nameOf(item),
+                  percent: chosenShares === undefined ? null : violationPercent(chosenShares, item),
+                })}
               </option>
             ))}
           </select>
@@ -186,10 +188,10 @@ export function WhatIfPanel({
             <button
               type="button"
               class="what-if-stop"
-              title={texts.progress(progress)}
+              title={texts.progress({ percent: progress * 100 })}
               onClick={() => (stopped ? runner.resume() : runner.stop())}
             >
-              <progress max={1} value={progress} aria-label={texts.progress(progress)} />
+              <progress max={1} value={progress} aria-label={texts.progress({ percent: progress * 100 })} />
               {stopped ? texts.goOn : texts.stop}
             </button>
           )}
@@ -215,7 +217,7 @@ export function WhatIfPanel({
       </div>
       {runner.error.value !== null && (
         <p role="alert" class="what-if-error">
-          {texts.failed(runner.error.value)}
+          {texts.failed({ why: runner.error.value })}
         </p>
       )}
     </section>

@@ -113,8 +113,8 @@ export const english = {
     tooFew: '**Three generals are too few**: one lie makes a tie, and a tie means retreat.',
   },
   tally: {
-    served: (count: number): string => (count === 1 ? 'battle decided' : 'battles decided'),
-    gaveUp: (_count: number): string => 'missed',
+    served: ({ count }: { count: number }): string => (count === 1 ? 'battle decided' : 'battles decided'),
+    gaveUp: (): string => 'missed',
   },
   result: {
     firstStar: 'Decided in time',

@@ -111,7 +111,7 @@ export const spanish: PlayText = {
     tooFew: '**Tres generales son pocos**: una mentira da un empate, y un empate es retirada.',
   },
   tally: {
-    served: count => (count === 1 ? 'batalla decidida' : 'batallas decididas'),
+    served: ({ count }) => (count === 1 ? 'batalla decidida' : 'batallas decididas'),
     gaveUp: () => 'sin decidir',
   },
   result: {

@@ -179,7 +179,7 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   /** Says what the node waits for, or how its last task ended, in place of the page's general sentence. */
   idleStatus?(self: Self<S>): IdleStatus
   /** Labels the counts of requests that were answered and that expired, if "served" and "gave up" do not fit. */
-  tallyLabels?: { served(count: number): string; gaveUp(count: number): string }
+  tallyLabels?: { served(values: { count: number }): string; gaveUp(values: { count: number }): string }
   /** Replaces the sentences about clients and requests in a student's result, if the mission's story has neither. */
   resultLabels?: {
     firstStar: string

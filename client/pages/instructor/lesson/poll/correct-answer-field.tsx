@@ -1,5 +1,5 @@
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { texts } from '../../../../texts/vote.ts'
+import { texts } from '#text/vote'
 
 /** The index of the correct option (null if there is none) and its explanation. */
 export interface CorrectAnswer {

@@ -3,7 +3,7 @@ import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { PreparedQuestion } from '#shared/lesson/questions/mission-questions.ts'
 import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { Button, SegmentedControl } from '../../../../components/index.ts'
-import { texts } from '../../../../texts/lesson-controls.ts'
+import { texts } from '#text/lesson-controls'
 import type { InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
 import { CorrectAnswerField } from './correct-answer-field.tsx'
@@ -117,11 +117,11 @@ export function PollForm({
         <div class="ask-options-free">
           {customOptions.map((item, optionIndex) => (
             <label key={optionIndex}>
-              <span class="sr-only">{t.option(optionIndex + 1)}</span>
+              <span class="sr-only">{t.option({ n: optionIndex + 1 })}</span>
               <input
                 class="field"
                 value={item}
-                placeholder={t.option(optionIndex + 1)}
+                placeholder={t.option({ n: optionIndex + 1 })}
                 maxLength={OPTION_LENGTH_MAX}
                 onInput={event =>
                   setCustomOptions(

@@ -3,7 +3,7 @@ import { SURVEY_TIMES } from '#shared/classroom/questions/surveys.ts'
 import type { SurveyTime } from '#shared/classroom/questions/surveys.ts'
 import { Button } from '../../../../components/index.ts'
 import { describeSurveyStatus } from '../../../../localized/survey-status.ts'
-import { texts as all } from '../../../../texts/survey.ts'
+import { texts as all } from '#text/survey'
 import type { InstructorSession } from '../../state/session.ts'
 import { gradesPath } from '../../../../components/class/grades-link.tsx'
 

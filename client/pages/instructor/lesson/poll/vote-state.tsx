@@ -2,8 +2,8 @@ import { adviseAfterVote } from '#shared/lesson/questions/advice.ts'
 import type { VoteAdvice } from '#shared/lesson/questions/advice.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../../../components/class/vote-result.tsx'
-import { texts as direct } from '../../../../texts/lesson-controls.ts'
-import { texts } from '../../../../texts/vote.ts'
+import { texts as direct } from '#text/lesson-controls'
+import { texts } from '#text/vote'
 import './poll.css'
 
 /** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
@@ -21,11 +21,11 @@ export function VoteStatus({ question }: { question: QuestionView }) {
     <>
       <VoteResult question={question} withConfidence withoutExplanation />
       <p role="status">
-        <span>{direct.poll.answered(question.answerCount, question.participantCount)}</span>.{' '}
+        <span>{direct.poll.answered({ answered: question.answerCount, total: question.participantCount })}</span>.{' '}
         <span class="quiet">{texts.sees[question.disclosure]}</span>
         <b class="ask-advice">
           {advice !== null
-            ? texts.advice[advice.next](advice.correctPercent)
+            ? texts.advice[advice.next]({ percent: advice.correctPercent })
             : isAdviceDue(question) && question.correctAnswer === null && texts.advice.unmarked}
         </b>
       </p>

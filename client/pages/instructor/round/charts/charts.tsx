@@ -1,6 +1,6 @@
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ObservedCluster } from '../../../../model/cluster/instructor-model.ts'
-import { texts as all } from '../../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { ErrorsChart, LatencyChart, LegendLine, PERCENTILES } from './clients.tsx'
@@ -44,10 +44,10 @@ function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offset
       <div
         class="chart-skew"
         role="img"
-        aria-label={skewText.perNode(
-          skewText.skew,
-          nodes.map((node, index) => `${node} ${formatSeconds(offsetsMs[index] ?? 0, 'tenths')}`).join(', '),
-        )}
+        aria-label={skewText.perNode({
+          title: skewText.skew,
+          values: nodes.map((node, index) => `${node} ${formatSeconds(offsetsMs[index] ?? 0, 'tenths')}`).join(', '),
+        })}
       >
         {groups.map(({ label, positions }) => (
           <b key={label} style={{ left: `${(((positions[0] ?? 0) + (positions.at(-1) ?? 0)) / 2) * 100}%` }}>
@@ -86,7 +86,7 @@ export function ClusterCharts({ session, cluster }: { session: InstructorSession
         <ErrorsChart metrics={metrics} />
         {metrics.replicationLag !== null && (
           <LagChart
-            title={texts.behind(metrics.replicationLag.unit)}
+            title={texts.behind({ unit: metrics.replicationLag.unit })}
             nodes={nodes}
             values={metrics.replicationLag.byNode}
           />

@@ -3,7 +3,7 @@ import type { ErrorCause } from '#shared/analysis/load.ts'
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
-import { texts as all } from '../../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics
@@ -51,7 +51,7 @@ export function LatencyChart({
         <div class="chart-row">
           <Chart
             theme={theme.value}
-            label={texts.latencySpoken(formatLatency(latestMs('50')), formatLatency(latestMs('99')))}
+            label={texts.latencySpoken({ p50: formatLatency(latestMs('50')), p99: formatLatency(latestMs('99')) })}
             times={timesMs}
             violationTimes={faultTimesMs}
             series={Object.entries(DASH_PATTERNS).map(([percentile, dash]) => ({

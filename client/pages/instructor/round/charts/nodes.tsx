@@ -1,6 +1,6 @@
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
-import { texts as all } from '../../../../texts/instructor-view.ts'
+import { texts as all } from '#text/instructor-view'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics
@@ -27,12 +27,12 @@ export function QueueChart({
   return (
     <div class="chart-cell">
       <h3>
-        <span>{texts.queueAt(worst)}</span>
+        <span>{texts.queueAt({ node: worst })}</span>
         <b>{queueNow[worst] ?? 0}</b>
       </h3>
       <Chart
         theme={theme.value}
-        label={texts.perNode(texts.queue, formatPerNode(nodes, queueNow))}
+        label={texts.perNode({ title: texts.queue, values: formatPerNode(nodes, queueNow) })}
         times={timesMs}
         violationTimes={faultTimesMs}
         series={[{ label: worst, values: queue[worst] ?? [], bold: true }]}

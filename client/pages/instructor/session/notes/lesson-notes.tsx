@@ -5,9 +5,9 @@ import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { getMissionIfLoaded, waitForMission } from '../../../../localized/missions.ts'
-import { texts as common } from '../../../../texts/common.ts'
-import { texts as frameTexts } from '../../../../texts/instructor-frame.ts'
-import { texts } from '../../../../texts/session.ts'
+import { texts as common } from '#text/common'
+import { texts as frameTexts } from '#text/instructor-frame'
+import { texts } from '#text/session'
 import { cueName, currentGuidance, describeLateChanges, missionName, planNameAndLength, stepName } from '../names.ts'
 import { pausedVoteOf } from '../paused-vote.ts'
 import './lesson-notes.css'
@@ -87,7 +87,7 @@ function StepRows({ plan, step }: { plan: SessionPlan; step: number }) {
               <b>{cueName(plan, cue)}</b>
               {cue.kind !== 'card' && <small>{students}</small>}
             </td>
-            <td>{frameTexts.quote(talkingPoints)}</td>
+            <td>{frameTexts.quote({ sentence: talkingPoints })}</td>
           </tr>
         )
       })}

@@ -1,5 +1,5 @@
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { texts } from '../../../../texts/instructor.ts'
+import { texts } from '#text/instructor'
 
 export function PrintNotesLink({ plan }: { plan: SessionPlan }) {
   const print = (): void => void import('./lesson-notes.tsx').then(({ printLessonNotes }) => printLessonNotes(plan))

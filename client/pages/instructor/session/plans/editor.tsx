@@ -12,8 +12,8 @@ import { saveFile } from '../../../../link/storage/save-file.ts'
 import { loadSessionPlans, saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../../localized/course.ts'
 import { planFileName } from '../../../../model/faults/upcoming-steps.ts'
-import { texts as common } from '../../../../texts/common.ts'
-import { texts } from '../../../../texts/session.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/session'
 import { missionName, planName, stepName } from '../names.ts'
 import { withStartPosition, newCue, replaceItem } from './edits.ts'
 import { formatSessionPlanError } from './format-error.ts'
@@ -100,10 +100,10 @@ export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanE
           })
         }
       />
-      <div class="plan-steps" role="group" aria-label={t.total(plannedMinutes(plan))}>
+      <div class="plan-steps" role="group" aria-label={t.total({ minutes: plannedMinutes(plan) })}>
         {steps.map(({ minutes }, stepIndex) => (
           <Button key={stepIndex} pressed={stepIndex === index} onClick={() => setIndex(stepIndex)}>
-            {texts.step(stepName(plan, stepIndex), minutes)}
+            {texts.step({ name: stepName(plan, stepIndex), minutes })}
           </Button>
         ))}
         {steps.length < STEPS_MAX && (
@@ -117,14 +117,14 @@ export function SessionPlanEditor({ initialPlan, onStart, onBack }: SessionPlanE
         )}
       </div>
       <div class="plan-row">
-        <h3>{t.step(index + 1)}</h3>
-        <span class="quiet">{t.total(plannedMinutes(plan))}</span>
+        <h3>{t.step({ n: index + 1 })}</h3>
+        <span class="quiet">{t.total({ minutes: plannedMinutes(plan) })}</span>
         {beforeRemoval !== null && (
           <Button icon="undo" onClick={() => reorder(beforeRemoval.plan.steps, beforeRemoval.index)}>
             {t.undo}
           </Button>
         )}
-        <OrderControls name={t.step(index + 1)} list={steps} index={index} onChange={reorder} />
+        <OrderControls name={t.step({ n: index + 1 })} list={steps} index={index} onChange={reorder} />
       </div>
       {step !== undefined && (
         <StepFields

@@ -1,7 +1,7 @@
 // Form fields of the session plan editor.
 
 import { Button } from '../../../../components/index.ts'
-import { texts } from '../../../../texts/session.ts'
+import { texts } from '#text/session'
 import { moveItem, removeItem } from './edits.ts'
 
 interface SelectFieldProps<T extends string> {
@@ -85,16 +85,16 @@ export function OrderControls<T>({ name, list, index, onChange }: OrderControlsP
   }
   return (
     <span class="plan-order">
-      <Button kind="quiet" icon="down" label={texts.edit.up(name)} onClick={() => move(-1)}>
+      <Button kind="quiet" icon="down" label={texts.edit.up({ what: name })} onClick={() => move(-1)}>
         {''}
       </Button>
-      <Button kind="quiet" icon="down" label={texts.edit.down(name)} onClick={() => move(1)}>
+      <Button kind="quiet" icon="down" label={texts.edit.down({ what: name })} onClick={() => move(1)}>
         {''}
       </Button>
       {list.length > 1 && (
         <Button
           kind="quiet"
-          label={texts.edit.remove(name)}
+          label={texts.edit.remove({ what: name })}
           onClick={() => onChange(removeItem(list, index), Math.max(0, index - 1))}
         >
           {texts.edit.removeKey}

@@ -1,6 +1,7 @@
 import { SESSION_BYTES_MAX, SESSION_FORMAT } from '#shared/classroom/session/plan.ts'
 import type { FieldConstraint, SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
-import { texts } from '../../../../texts/session.ts'
+import { formatText } from '#shared/i18n/message.ts'
+import { texts } from '#text/session'
 
 const t = texts.wrong
 
@@ -10,11 +11,11 @@ function formatExpectation(expected: FieldConstraint): string {
       return Object.entries(t.type).find(([type]) => type === expected.type)?.[1] ?? t.type.number
     case 'max':
     case 'min':
-      return t[expected.is][expected.of](expected.bound)
+      return formatText(t[expected.is][expected.of], expected)
     case 'one-of':
-      return t.oneOf(expected.values.join(', '))
+      return t.oneOf({ values: expected.values.join(', ') })
     case 'absent':
-      return t.absent(expected.name)
+      return t.absent({ name: expected.name })
   }
 }
 
@@ -24,13 +25,13 @@ export function formatSessionPlanError(error: SessionPlanError): string {
     case 'not-json':
       return t['not-json']
     case 'not-a-plan':
-      return t['not-a-plan'](SESSION_FORMAT)
+      return t['not-a-plan']({ format: SESSION_FORMAT })
     case 'too-large':
-      return t['too-large'](SESSION_BYTES_MAX)
+      return t['too-large']({ bytes: SESSION_BYTES_MAX })
     case 'unknown':
-      return t.unknown(t.what[error.what], error.unknownName, error.known.join(', '))
+      return t.unknown({ what: t.what[error.what], value: error.unknownName, known: error.known.join(', ') })
     case 'field': {
-      const where = error.step === null ? t.inPlan : t.inStep(error.step)
+      const where = error.step === null ? t.inPlan : t.inStep({ step: error.step })
       return `${where}${error.field === '' ? '' : `: "${error.field}"`} ${formatExpectation(error.expected)}.`
     }
   }

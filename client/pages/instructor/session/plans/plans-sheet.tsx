@@ -14,8 +14,8 @@ import {
   decodeSessionFragment,
 } from '../../../../link/storage/session-plans.ts'
 import { courseEntries } from '../../../../localized/course.ts'
-import { texts as directTexts } from '../../../../texts/lesson-controls.ts'
-import { texts } from '../../../../texts/session.ts'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts } from '#text/session'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
 import { conceptCardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
@@ -85,7 +85,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
           )}
           {running !== null && (
             <div class="instructor-row">
-              <b>{t.running(planNameAndLength(running.plan))}</b>
+              <b>{t.running({ title: planNameAndLength(running.plan) })}</b>
               <Button onClick={() => setEdited(running.plan)}>{t.change}</Button>
               <Button icon="again" onClick={() => start(running.plan)}>
                 {t.restart}
@@ -117,7 +117,7 @@ export function PlansSheet({ session, lobby }: SessionProps) {
                   setSavedPlans(loadSessionPlans())
                 }}
               >
-                {t.restore(planName(deleted))}
+                {t.restore({ title: planName(deleted) })}
               </Button>
             </div>
           )}
@@ -157,14 +157,14 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
         <p class="quiet">{[...new Set(mainCues.map(cue => cueName(plan, cue)))].join(' · ')}</p>
       </div>
       {onRemove !== undefined && (
-        <Button kind="quiet" label={t.removeOne(name)} onClick={onRemove}>
+        <Button kind="quiet" label={t.removeOne({ title: name })} onClick={onRemove}>
           {t.remove}
         </Button>
       )}
-      <Button kind="quiet" label={t.changeOne(name)} onClick={() => onChange(plan)}>
+      <Button kind="quiet" label={t.changeOne({ title: name })} onClick={() => onChange(plan)}>
         {t.change}
       </Button>
-      <Button icon="play" label={t.start(name)} onClick={() => onStart(plan)}>
+      <Button icon="play" label={t.start({ title: name })} onClick={() => onStart(plan)}>
         {t.begin}
       </Button>
     </li>
