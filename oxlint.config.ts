@@ -114,7 +114,7 @@ function restrictImports(directory: string, depth: number): OxlintOverride {
     patterns.push({ regex: '^node:', message: 'This code runs in the browser, which has no Node modules.' })
   else if (PORTABLE.some(portable => isWithin(directory, portable)))
     patterns.push({
-      regex: '^node:|/infra/(logger|metrics|secrets)\\.ts$',
+      regex: '^node:|/infra/(logger|metrics|secrets)\\.ts$|/missions/index\\.ts$',
       message: 'The demo class runs this code in a browser: import from #platform.',
     })
   return {

@@ -1,20 +1,19 @@
 // A real `ClassSession` without a server: its store is in memory, its clock advances on request, and its students are
 // simulated. Pages connect to it through message ports instead of WebSockets and HTTP.
 
-import { deriveKeys, hashSecret, newSecret } from '#platform'
+import { deriveKeys, hashSecret, newSecret, missions } from '#platform'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { suggestName } from '#shared/classroom/names.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { draw } from '#shared/sim/engine/random.ts'
-import { assert } from '#shared/sim/model/assert.ts'
+import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { DEMO_CODE } from '#shared/wire/demo.ts'
 import type { DemoKeys, DemoResponse } from '#shared/wire/demo.ts'
+import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 import type { ErrorBody } from '#shared/wire/errors.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { firstMission } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
@@ -53,7 +52,7 @@ export class DemoClass {
       classId: DEMO_CODE,
       ownerEpoch: 1,
       instructorSecretHash: hashSecret(this.#secret),
-      record: createClassRecord(firstMission, title),
+      record: createClassRecord(missions[DEMO_MISSION_ID] ?? fail('the mission is not loaded'), title),
       memory: new MemoryBudget(),
       disk: createDiskLimits(),
       now: () => clock.nowMs,

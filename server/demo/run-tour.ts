@@ -1,5 +1,7 @@
 // Runs the tour in its Web Worker, and handles the messages of the demo page.
 
+import { loadMission } from '#platform'
+import { DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import type { MessageFromDemo, MessageToDemo } from '#shared/wire/demo.ts'
 import { ManualClock, TICK_MS } from './clock.ts'
 import { Tour, TOUR_SEED } from './tour.ts'
@@ -9,7 +11,8 @@ const LAG_MS_MAX = 2_000
 
 const setRealTimeout = setTimeout.bind(globalThis)
 const clock = new ManualClock()
-clock.install()
+// A failed download is retried on real timers, so the clock takes over only afterwards.
+const ready = loadMission(DEMO_MISSION_ID).then(() => clock.install())
 
 const post = (message: MessageFromDemo): void => postMessage(message)
 let tour: Tour | null = null
@@ -25,7 +28,8 @@ async function runInRealTime(running: Tour): Promise<never> {
   }
 }
 
-export function receive({ data, ports: [port] }: MessageEvent<MessageToDemo>): void {
+export async function receive({ data, ports: [port] }: MessageEvent<MessageToDemo>): Promise<void> {
+  await ready
   switch (data.kind) {
     case 'open':
       tour = new Tour({ ...data, clock, seed: TOUR_SEED, onStatus: status => post({ kind: 'status', status }) })

@@ -1,17 +1,18 @@
 // Connects pages to the demo class through message ports. It does for them what `ClassRoom` does for WebSockets.
 
+import { missions, loadMission } from '#platform'
 import type { PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { extractSeq, createMessageParser } from '#shared/wire/parse.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
-import { missions } from '#shared/missions/index.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
 import type { Identity } from '../class/attendance/admission.ts'
 import { checkPermission } from '../class/attendance/permissions.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { writeLobby } from '../class/lobby.ts'
 import type { Page } from '../round/page.ts'
+import { SerialQueue } from '../infra/serial-queue.ts'
 
 const parseMessage = createMessageParser(missions)
 
@@ -29,10 +30,20 @@ interface Connection {
 
 const post = ({ port }: Connection, message: PortMessageToClient): void => port.postMessage(message)
 
+/** Loads the mission that a message chooses, if any. A visitor who leaves the tour may play any of them. */
+async function loadChosenMission(message: BrowserMessage): Promise<void> {
+  if (message.type !== 'command') return
+  const { command } = message.body
+  if (command.kind === 'set-up') await loadMission(command.missionId)
+  if (command.kind === 'session' && command.plan !== null) await loadMission(command.plan.mission.missionId)
+}
+
 export class Views {
   readonly #session: ClassSession
   readonly #intercept: Interceptor
   readonly #lobby = new Lobby()
+  /** Keeps messages in order while one of them waits for its mission. */
+  readonly #arrivals = new SerialQueue()
   /** The latest connection of each role. */
   readonly #connections = new Map<JoinOptions['role'], Connection>()
   /** Resolves once the views are not suspended. */
@@ -108,7 +119,11 @@ export class Views {
   async #receive(connection: Connection, { type, body }: PortMessageToServer): Promise<void> {
     const send: Page['send'] = (replyType, reply) => post(connection, { kind: 'message', type: replyType, body: reply })
     const seq = extractSeq(body)
-    const parsed = parseMessage(type, body)
+    const parsed = await this.#arrivals.run(async () => {
+      const result = parseMessage(type, body)
+      if (result.ok) await loadChosenMission(result.value)
+      return result
+    })
     if (!parsed.ok) return send('nack', { seq, error: parsed.reason })
     const message = parsed.value
     if (message.type === 'ping') return send('pong', message.body)

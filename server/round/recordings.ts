@@ -1,11 +1,10 @@
 // Stores what a round needs besides the class's log: a recording row for each cluster, and the cached facts.
 
-import { gzip, logger, nextTurn } from '#platform'
+import { gzip, logger, nextTurn, missions } from '#platform'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { missions } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { StoreError } from '../store/types.ts'

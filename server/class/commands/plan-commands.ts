@@ -1,7 +1,7 @@
+import { missions } from '#platform'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { missions } from '#shared/missions/index.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { NO_FAULT_PLAN } from '../../round/cluster/cluster-plans.ts'
 import type { InitialFaultPlan } from '../../round/cluster/cluster-plans.ts'

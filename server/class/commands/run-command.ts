@@ -1,4 +1,4 @@
-import { logger, newSecret } from '#platform'
+import { logger, newSecret, missions } from '#platform'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { studentsToSeat } from '#shared/classroom/seats.ts'
 import {
@@ -31,7 +31,6 @@ import { beginSession, blankProjector, goToCue, shortenStep, showSlide } from '#
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { missions } from '#shared/missions/index.ts'
 import type { ClassContext } from '../context.ts'
 
 type SessionCommandContext = Pick<

@@ -1,6 +1,8 @@
 // `#platform` in a Web Worker: see `node.ts`. The demo class never leaves its browser tab, so its secrets protect
 // nothing and are not hashed, and nobody collects its metrics.
 
+import { missionRegistry } from '#shared/missions/registry.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type * as node from './node.ts'
 
 /** A conservative estimate, because browsers do not tell a worker its limit. */
@@ -26,6 +28,14 @@ export const sleep: typeof node.sleep = ms =>
   new Promise(resolve => {
     setTimeout(resolve, ms)
   })
+
+/** Holds only the missions that the demo class has asked for. */
+export const missions: { [id: string]: Mission } = {}
+
+export const loadMission: typeof node.loadMission = async id => {
+  const entry = Object.hasOwn(missionRegistry, id) ? missionRegistry[id] : undefined
+  if (entry !== undefined) missions[id] ??= await entry.en()
+}
 
 /** Compares plain JSON values whose keys are in the same order. */
 export const isDeepStrictEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)

@@ -9,9 +9,13 @@ import { createGzip } from 'node:zlib'
 
 export { setImmediate as nextTurn } from 'node:timers/promises'
 export { isDeepStrictEqual } from 'node:util'
+export { missions } from '#shared/missions/index.ts'
 export { logger } from '../logger.ts'
 export { inputsCounter } from '../metrics.ts'
 export { deriveKeys, hashSecret, matchesHash, newSeatToken, newSecret, newSeed, studentIdOf } from '../secrets.ts'
+
+/** Makes sure that `missions` has a mission, if it exists. Node has them all from the start. */
+export const loadMission = (_id: string): Promise<void> => Promise.resolve()
 
 /** Resolves after `ms`, without keeping the process alive. */
 export const sleep = (ms: number): Promise<void> => setTimeout(ms, undefined, { ref: false })
