@@ -13,14 +13,14 @@ import { measureLoadTimes } from './page/loading.ts'
 import { measureHeapGrowth, measureRoundFrameRates } from './page/playing.ts'
 import { CPU_SLOWDOWN, measureClassDebrief, measureSoloResponses } from './page/responding.ts'
 import { measureStages } from './page/stage.ts'
-import { measureWeight } from './page/weight.ts'
+import { measureScriptWeights, measureWeight } from './page/weight.ts'
 import { forkBenchProcess, nextMessage, serve, SERVE } from './server-process.ts'
 
 /** Limits on time, as multiples of the reference loop. */
 const RATIOS_MAX = { interactive: 55, press: 3.7, debrief: 37, demoViolation: 2_200 }
 /** The limit on a frame rate, as a share of an empty page's. */
 const FRAME_SHARE_MIN = 0.5
-const LIMITS = { joinKb: 100, roundKb: 420, growthMb: 5 }
+const LIMITS = { joinKb: 100, roundKb: 420, scriptKb: 350, growthMb: 5 }
 const MEMORY_MINUTES = 20
 
 /** A measured value. One without `min` and `max` has no limit. */
@@ -63,6 +63,9 @@ async function* weight({ browser, url, selected }: Setup): AsyncGenerator<Result
     if (index === 0) yield { metric: 'join page, KB', value: joinKb, max: LIMITS.joinKb }
     yield { metric: `${id}: coach, round and debrief, KB`, value: roundKb, max: LIMITS.roundKb }
   }
+  for (const mission of selected)
+    for (const [page, value] of Object.entries(await measureScriptWeights(browser, url, mission)))
+      yield { metric: `${mission.id}: /${page}, KB of script`, value, max: LIMITS.scriptKb }
 }
 
 async function* response({ referenceMs, browser, url, selected }: Setup): AsyncGenerator<Result> {

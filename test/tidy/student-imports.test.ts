@@ -10,6 +10,8 @@ const STATIC_IMPORT = /^(?:import|export) (?!type )(?:[^'=]* from )?'([^']+)'/gm
 const DYNAMIC_IMPORT = /\bimport\('([^']+)'\)/g
 /** Matches the module that loads every mission, and a mission's own modules apart from its metadata. */
 const MISSION_CODE = /^shared\/missions\/(index\.ts|(?!kit\/)[\w-]+\/(?!meta\.ts))/
+/** Matches a chain in which a worksheet, which is about one mission, reads that mission's state. */
+const WORKSHEET_IMPORT = /shared\/lesson\/sheets\/\S+ > shared\/missions\/[\w-]+\/(state|tracking)\.ts$/
 
 const sources = new Map(readFiles('{client,server,shared}/**/*.{ts,tsx}').map(({ path, text }) => [path, text]))
 
@@ -32,14 +34,17 @@ function findMissionImports(entry: string): string[] {
 }
 
 describe('missions in pages', () => {
-  test.each(['join', 'play', 'solo', 'homework', 'replay', 'report', 'projector'])(
-    'the %s page imports none directly',
-    page => {
-      const entry = `client/pages/${page}/main.tsx`
-      expect(importsOf(entry)).not.toEqual([])
-      expect(findMissionImports(entry)).toEqual([])
-    },
-  )
+  test.each(['join', 'play', 'solo', 'replay', 'report', 'projector'])('the %s page imports none directly', page => {
+    const entry = `client/pages/${page}/main.tsx`
+    expect(importsOf(entry)).not.toEqual([])
+    expect(findMissionImports(entry)).toEqual([])
+  })
+
+  test('the homework page imports only what its worksheets read', () => {
+    const chains = findMissionImports('client/pages/homework/main.tsx')
+    expect(chains).not.toEqual([])
+    expect(chains.filter(chain => !WORKSHEET_IMPORT.test(chain))).toEqual([])
+  })
 
   test('reports the library, which runs every mission', () =>
     expect(findMissionImports('server/library.ts').join('\n')).toContain('> shared/missions/index.ts'))

@@ -1,11 +1,18 @@
-// Measures what a student in a class downloads, including headers: in English, with an empty cache.
+// Measures what pages download, in English, with an empty cache.
 
-import type { Browser } from 'playwright-core'
+import { gzipSync } from 'node:zlib'
+import type { Browser, Page } from 'playwright-core'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
+import { createClassWithHomework, press } from '../../e2e/homework/steps.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { openPage } from './browser.ts'
-import { openCoach } from '../../e2e/student/steps.ts'
+import { leaveBriefing, openCoach } from '../../e2e/student/steps.ts'
 
 const BYTES_PER_KB = 1_024
+/** A page that requests no script for this long has finished loading. */
+const QUIET_MS = 1_000
 
 /** Keeps the start page from loading its picture, which waits for the browser to be idle. Runs in the page. */
 function holdBackPicture(): void {
@@ -14,7 +21,7 @@ function holdBackPicture(): void {
 
 /**
  * Joins a class and stays until the debrief. Returns the KB of the join page before its picture loads, and of
- * everything after it.
+ * everything after it, including headers.
  */
 export async function measureWeight(browser: Browser, url: string, missionId: string) {
   const { code, secret } = await openClassAt(url, 'Bench')
@@ -38,4 +45,68 @@ export async function measureWeight(browser: Browser, url: string, missionId: st
   await page.evaluate(() => document.fonts.ready)
   await context.close()
   return { mission: missionId, joinKb: joinBytes / BYTES_PER_KB, roundKb: (bytes() - joinBytes) / BYTES_PER_KB }
+}
+
+/** Returns the KB of gzipped script that a page and its workers load until `show` is done and no more is requested. */
+async function measureScripts(browser: Browser, url: string, show: (page: Page) => Promise<void>): Promise<number> {
+  const { context, page } = await openPage(browser, null)
+  const scripts = new Set<string>()
+  context.on('request', request => {
+    if (request.url().endsWith('.js')) scripts.add(request.url())
+  })
+  await page.goto(url)
+  await show(page)
+  // The projector polls, so its network is never idle.
+  for (let count = 0; count < scripts.size;) {
+    count = scripts.size
+    await page.waitForTimeout(QUIET_MS)
+  }
+  await context.close()
+  let bytes = 0
+  for (const script of scripts) bytes += gzipSync(await (await fetch(script)).arrayBuffer(), { level: 9 }).length
+  return bytes / BYTES_PER_KB
+}
+
+async function measureHomework(browser: Browser, url: string, mission: Mission): Promise<number> {
+  const [role] = Object.keys(mission.lesson.roles ?? {})
+  const { path } = await createClassWithHomework(url, {
+    mission: mission.id,
+    nodes: mission.setup.nodes.defaultCount,
+    role,
+  })
+  return measureScripts(browser, url + path, async page => {
+    await page.getByLabel('Your name').fill('Ana')
+    await press(page, 'Start the round')
+    await leaveBriefing(page)
+    await page.locator('.live-board-canvas canvas').waitFor()
+  })
+}
+
+/** Returns the KB of gzipped script that each of the other pages loads to show a round of a mission. */
+export async function measureScriptWeights(browser: Browser, url: string, mission: Mission) {
+  const { code, secret } = await openClassAt(url, 'Bench')
+  const instructor = await joinAt(url, code, { role: 'instructor', secret })
+  await joinAt(url, code, { role: 'student', name: 'Ana' })
+  await expectOk(instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L2', clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'brief' }))
+  await expectOk(instructor.command({ kind: 'start', chaos: true }))
+  const projector = await measureScripts(browser, `${url}/projector#${code}.${secret}`, async page => {
+    await page.locator('.projector-play').waitFor()
+    await expectOk(instructor.command({ kind: 'end' }))
+    await page.locator('.projector-chart').waitFor()
+    await page.keyboard.press('ArrowRight')
+    await page.locator('.projector-cause, .projector-no-cause').waitFor()
+  })
+  const response = await fetch(`${url}/api/projector/${code}`, { headers: { [KEYS_HEADER]: `Bearer ${secret}` } })
+  const { clusters } = (await response.json()) as ProjectorView
+  const measureRecording = (name: string, selector: string): Promise<number> =>
+    measureScripts(browser, `${url}/${name}/${clusters[0]?.recording}`, page =>
+      page.locator(selector).first().waitFor(),
+    )
+  return {
+    homework: await measureHomework(browser, url, mission),
+    replay: await measureRecording('replay', '.stage-container canvas'),
+    report: await measureRecording('report', '.report-head'),
+    projector,
+  }
 }
