@@ -20,7 +20,7 @@ async function handleRequest({ text, storedFacts }: TermRequest): Promise<TermRe
   // The import is dynamic so that Zod is configured before the schemas are defined.
   const { computeRoundMetrics } = await import('#shared/lesson/term/round-metrics.ts')
   const id = recordedMissionId(text)
-  const mission = Object.hasOwn(missionRegistry, id) ? await missionRegistry[id]?.en() : undefined
+  const mission = Object.hasOwn(missionRegistry, id) ? await missionRegistry[id]?.load() : undefined
   return mission === undefined ? null : computeRoundMetrics(mission, text, storedFacts)
 }
 

@@ -34,7 +34,7 @@ export const missions: { [id: string]: Mission } = {}
 
 export const loadMission: typeof node.loadMission = async id => {
   const entry = Object.hasOwn(missionRegistry, id) ? missionRegistry[id] : undefined
-  if (entry !== undefined) missions[id] ??= await entry.en()
+  if (entry !== undefined) missions[id] ??= await entry.load()
 }
 
 /** Compares plain JSON values whose keys are in the same order. */
