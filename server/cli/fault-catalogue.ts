@@ -1,6 +1,6 @@
 import { labelledFaults } from '#shared/describe/faults.ts'
-import { describeStep, SELECTOR_LABELS } from '#shared/describe/plans.ts'
 import type { Fault, FaultField } from '#shared/sim/model/fault.ts'
+import { describeStep, SELECTOR_LABELS } from './describe-plan.ts'
 import { indented, formatTable } from './print.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 

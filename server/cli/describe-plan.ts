@@ -1,11 +1,11 @@
 // Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved.
 
-import { isNodeSelector } from '../chaos/selectors.ts'
-import type { NodeSelector } from '../chaos/selectors.ts'
-import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
-import type { Json } from '../sim/model/types.ts'
-import { capitalize, formatSeconds } from '../i18n/format.ts'
-import { describeFault } from './faults.ts'
+import { isNodeSelector } from '#shared/chaos/selectors.ts'
+import type { NodeSelector } from '#shared/chaos/selectors.ts'
+import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import { capitalize, formatSeconds } from '#shared/i18n/format.ts'
+import { describeFault } from '#shared/describe/faults.ts'
 
 /** The description of each node selector. */
 export const SELECTOR_LABELS: { readonly [W in NodeSelector]: string } = {
