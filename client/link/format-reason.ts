@@ -6,5 +6,5 @@ import { texts } from '#text/errors'
  * must use `describeReason` instead, which keeps the text out of their initial download.
  */
 export function formatReason(reason: { code: string }): string {
-  return isServerReason(reason) ? formatServerReason(reason) : texts.unknown(reason.code)
+  return isServerReason(reason) ? formatServerReason(reason) : texts.unknown(reason)
 }

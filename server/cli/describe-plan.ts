@@ -1,38 +1,17 @@
 // Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved.
 
 import { isNodeSelector } from '#shared/chaos/selectors.ts'
-import type { NodeSelector } from '#shared/chaos/selectors.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { capitalize, formatSeconds } from '#shared/i18n/format.ts'
 import { describeFault } from '#shared/describe/faults.ts'
+import { texts } from '#text/instructor-view'
 
-/** The description of each node selector. */
-export const SELECTOR_LABELS: { readonly [W in NodeSelector]: string } = {
-  leader: 'the leader',
-  others: 'the others',
-  all: 'all nodes',
-  any: 'one node',
-  'any-other': 'one of the others',
-  'in-turn': 'the node in turn',
-  half: 'half of the nodes',
-  'half-of-others': 'half of the others',
-  minority: 'a minority',
-  majority: 'a majority',
-  'leaders-minority': 'the leader with a minority',
-  'leaders-majority': 'the leader with a majority',
-  'bot-only': 'the bot-only nodes',
-  bank: 'the bank',
-  'any-till': 'one shop',
-  lock: 'the lock',
-  file: 'the file',
-  holder: 'the lock holder',
-}
 const labelSelectors = (value: Json): Json =>
   Array.isArray(value)
     ? (value as readonly Json[]).map(labelSelectors)
     : isNodeSelector(value)
-      ? SELECTOR_LABELS[value]
+      ? texts.targets[value]
       : value
 
 /** Describes a step, using the sentence that its fault type defines. */

@@ -1,6 +1,7 @@
 import { labelledFaults } from '#shared/describe/faults.ts'
 import type { Fault, FaultField } from '#shared/sim/model/fault.ts'
-import { describeStep, SELECTOR_LABELS } from './describe-plan.ts'
+import { texts } from '#text/instructor-view'
+import { describeStep } from './describe-plan.ts'
 import { indented, formatTable } from './print.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 
@@ -42,7 +43,7 @@ export function formatFaultCatalogue(): string[] {
   ])
   return [
     'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by selectors:',
-    ...indented(formatTable(Object.entries(SELECTOR_LABELS))),
+    ...indented(formatTable(Object.entries(texts.targets))),
     ...entries,
   ]
 }

@@ -2,7 +2,6 @@
 // class runs in real time, and a jump runs the same ticks as fast as possible. The simulated students and the rounds
 // draw from one seed, so every cluster but the visitor's takes the same course on every visit.
 
-import { language } from '#language'
 import { nextTurn } from '#platform'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
