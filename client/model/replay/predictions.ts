@@ -33,7 +33,7 @@ export async function crashPredictions({
   for (const input of inputsOf(replayed.recording))
     if (input.kind === 'prediction' && input.n >= FIRST_CRASH_QUESTION_NUMBER) lastAnswers.set(input.n, input)
   if (lastAnswers.size === 0) return []
-  const englishMission = (await missionRegistry[mission.id]?.en()) ?? mission
+  const englishMission = (await missionRegistry[mission.id]?.load()) ?? mission
   return [...lastAnswers.values()]
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, seat, answer, confidence }) => {
