@@ -3,11 +3,13 @@ import { join } from 'node:path'
 import { defineConfig } from 'vite'
 import { compression } from 'vite-plugin-compression2'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
+import { readLocales } from './server/tools/text/locales.ts'
 import { codeSplittingGroups, isBarrelFile } from './server/tools/vite/chunks.ts'
 import { localizeUplot, trimPhaser, withoutSdkStorage } from './server/tools/vite/dependency-plugins.ts'
 import { injectBootScripts, loadLazyFiles, loadWorkerFiles } from './server/tools/vite/loader-plugin.ts'
 import { listLicenses } from './server/tools/vite/license-plugin.ts'
 import { injectFallbackTexts, prettyPaths } from './server/tools/vite/page-plugins.ts'
+import { splitTextByLanguage, watchCatalogues } from './server/tools/vite/text-plugin.ts'
 
 const top = import.meta.dirname
 const client = join(top, 'client')
@@ -19,6 +21,7 @@ const pages = readdirSync(client).filter(file => file.endsWith('.html'))
 export default defineConfig(({ command }) => {
   // Vite would follow an inherited NODE_ENV, such as a test runner's, and put development code into the build.
   process.env['NODE_ENV'] = command === 'build' ? 'production' : 'development'
+  const locales = readLocales()
   return {
     root: client,
     // One build works under any path prefix, because the server writes the base path into each page
@@ -31,6 +34,8 @@ export default defineConfig(({ command }) => {
       prettyPaths(),
       injectFallbackTexts(),
       injectBootScripts(),
+      splitTextByLanguage(locales),
+      watchCatalogues(),
       loadLazyFiles(),
       localizeUplot(),
       listLicenses(),
@@ -54,7 +59,7 @@ export default defineConfig(({ command }) => {
       },
     },
     // Workers load missions by dynamic import, which needs the ES format.
-    worker: { format: 'es', plugins: () => [loadWorkerFiles()] },
+    worker: { format: 'es', plugins: () => [splitTextByLanguage(locales), loadWorkerFiles()] },
     server: {
       port: 5173,
       proxy: {

@@ -3,27 +3,39 @@
  * order.
  */
 
-export const LANGUAGES = { en: 'English', es: 'Español' } as const
-export type Language = keyof typeof LANGUAGES
-export const LANGUAGE_KEY = 'netsplit-language'
+import { LANGUAGES } from '#text/languages'
 
-const isLanguage = (text: string | null | undefined): text is Language =>
-  Object.keys(LANGUAGES).some(known => known === text)
+export { LANGUAGES }
+export type Language = string
+const LANGUAGE_KEY = 'netsplit-language'
 
-/** Returns the first supported language among the preferences, ignoring regions. Defaults to English. */
-export function pickLanguage(preferences: readonly (string | null | undefined)[]): Language {
-  return preferences.map(preference => preference?.toLowerCase().split(/[^a-z]/)[0]).find(isLanguage) ?? 'en'
+type Preference = string | null | undefined
+
+const baseOf = (tag: string): string | undefined => tag.toLowerCase().split(/[^a-z]/)[0]
+
+/** Returns the language with this tag, or else the first that differs only in its region or script. */
+function findLanguage(tag: Preference): string | undefined {
+  const related = Object.keys(LANGUAGES).filter(known => baseOf(known) === baseOf(tag ?? ''))
+  return related.find(known => known.toLowerCase() === tag?.toLowerCase()) ?? related[0]
 }
+
+/** Returns the first supported language among the preferences. Defaults to English. */
+export const pickLanguage = (preferences: readonly Preference[]): string =>
+  preferences.map(findLanguage).find(Boolean) ?? 'en'
 
 /** Returns the browser's preferred locales. Do not pass them to `Intl`: some systems report `C` or `en-US@posix`. */
 export const browserLocales = (): string[] => [navigator.languages, navigator.language].flat().filter(Boolean)
 
-function getPreferences(): (string | null | undefined)[] {
-  if (typeof document === 'undefined') return []
-  const fromUrl = new URLSearchParams(location.search).get('lang')
+function getPreferences(): Preference[] {
+  // A worker and a frame of the demo class take the language of their page.
+  if (typeof document === 'undefined') return typeof self === 'undefined' ? [] : self.name.split(' ').slice(1)
+  const fromFrame = window.frameElement?.getAttribute('lang')
+  if (fromFrame) return [fromFrame]
+  // On the static site, the query may have survived only in the fragment: see `client/boot/query-copy.ts`.
+  const fromUrl = findLanguage(/[?&]lang=([\w-]+)/.exec(location.search + location.hash)?.[1])
   let saved: string | null = null
   try {
-    if (isLanguage(fromUrl)) localStorage.setItem(LANGUAGE_KEY, fromUrl)
+    if (fromUrl !== undefined) localStorage.setItem(LANGUAGE_KEY, fromUrl)
     saved = localStorage.getItem(LANGUAGE_KEY)
   } catch {
     /* Without storage, use the URL and the browser's preferences. */

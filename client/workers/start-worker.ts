@@ -1,3 +1,4 @@
+import { language } from '#language'
 import type { WorkerLoadState, WorkerName } from './worker.ts'
 // oxlint-disable-next-line import/default -- Vite provides the URL of the worker's bundle.
 import workerUrl from './worker.ts?worker&url'
@@ -6,7 +7,7 @@ import { reloadForMissingFile, waitForFiles } from '../link/loader/lazy-import.t
 
 async function start(name: WorkerName): Promise<Worker> {
   await downloadOnce(workerUrl)
-  const worker = new Worker(workerUrl, { type: 'module', name })
+  const worker = new Worker(workerUrl, { type: 'module', name: `${name} ${language}` })
   const reaches = (state: WorkerLoadState): Promise<void> =>
     new Promise(resolve => {
       worker.addEventListener('message', event => {

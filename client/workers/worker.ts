@@ -1,7 +1,8 @@
-// The entry point of every Web Worker. The worker's name selects its program. Vite bundles each entry point separately,
-// so one entry point keeps the missions from being built and downloaded once per program.
+// The entry point of every Web Worker. The worker's name is its program and its language. Vite bundles each entry point
+// separately, so one entry point keeps the missions from being built and downloaded once per program.
 
 import { importChunks } from '../link/loader/import-chunks.ts'
+import { inPageLanguage } from '../link/loader/page-files.ts'
 
 const PROGRAMS = {
   futures: () => import('./futures-worker.ts'),
@@ -18,7 +19,7 @@ const notifyPage = (state: WorkerLoadState): void => postMessage(state)
 
 /** The build calls this before every `import()` of a worker: see `server/tools/vite/loader-plugin.ts`. */
 async function loadChunks(files: readonly string[]): Promise<void> {
-  const urls = files.map(file => new URL(file, location.href).href)
+  const urls = files.map(file => new URL(inPageLanguage(file), location.href).href)
   try {
     await importChunks(urls, () => notifyPage('failed'))
   } catch (error) {
@@ -29,7 +30,7 @@ async function loadChunks(files: readonly string[]): Promise<void> {
 
 async function run(): Promise<void> {
   notifyPage('started')
-  const program: { receive(event: MessageEvent): unknown } = await PROGRAMS[self.name as WorkerName]()
+  const program: { receive(event: MessageEvent): unknown } = await PROGRAMS[self.name.split(' ')[0] as WorkerName]()
   addEventListener('message', event => void Promise.resolve(program.receive(event)).catch(reportError))
   notifyPage('ready')
 }

@@ -44,11 +44,13 @@ function memoize<Key, Value>(create: (key: Key) => Value): (key: Key) => Value {
 /** The English catalogues are British, and have no comma before "and". */
 const REGIONAL_LOCALES: { readonly [language: string]: string } = { en: 'en-GB' }
 
-const pluralRules = memoize((locale: string) => new Intl.PluralRules(locale))
-const decimalMark = memoize((locale: string) => (0.5).toLocaleString(locale, { numberingSystem: 'latn' }).charAt(1))
+const pluralRules = /* @__PURE__ */ memoize((locale: string) => new Intl.PluralRules(locale))
+const decimalMark = /* @__PURE__ */ memoize((locale: string) =>
+  (0.5).toLocaleString(locale, { numberingSystem: 'latn' }).charAt(1),
+)
 
 /** Returns the formatters of a language, given its BCP 47 tag. */
-export const formattersFor = memoize((language: string): Formatters => {
+export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatters => {
   const locale = REGIONAL_LOCALES[language] ?? language
   const numberFormat = memoize((options?: Intl.NumberFormatOptions) => new Intl.NumberFormat(locale, options))
   const listFormat = memoize((type: Intl.ListFormatType) => new Intl.ListFormat(locale, { type }))

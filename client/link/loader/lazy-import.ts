@@ -5,7 +5,7 @@ import { reloadUnlessRecent } from '../page/auto-reload.ts'
 import { onStall } from './download.ts'
 import { importChunks, pendingDownloads } from './import-chunks.ts'
 import { showLoadFailure, showWaiting } from './notice.ts'
-import { listPageFiles, waitUntilReloadable } from './page-files.ts'
+import { inPageLanguage, listPageFiles, waitUntilReloadable } from './page-files.ts'
 
 /** Seconds without progress after which the page says that it is waiting. */
 const NOTICE_DELAY_S = 2
@@ -67,7 +67,7 @@ export async function lazyImport<T>(
   files: readonly string[] = [],
   baseUrl?: string,
 ): Promise<T> {
-  const urls = files.map(file => new URL(file, baseUrl).href).filter(url => !pageFiles.includes(url))
+  const urls = files.map(file => new URL(inPageLanguage(file), baseUrl).href).filter(url => !pageFiles.includes(url))
   if (urls.length > 0)
     await (isPreloading ? importChunks(urls) : waitForFiles(urls, importChunks(urls, reloadForMissingFile)))
   return load()

@@ -1,14 +1,10 @@
 // Tells the user about a late or missing file. It needs no other file, not even a style sheet.
 
-import { textsIn } from '#text/loader'
-import type { LoaderText } from '#text/loader'
+import { texts } from '#text/loader'
 
 const STYLE = `position: fixed; z-index: 100; inset: 0.5rem 0.5rem auto; width: fit-content; margin: auto;
   padding: 0.5rem 1rem; border: 2px solid; border-radius: 0.5rem; background: Canvas; color: CanvasText;
   font: 1rem/1.4 system-ui, sans-serif`
-
-// The frames of the demo class run the loader before they can choose their language.
-const getTexts = (): LoaderText => textsIn(document.documentElement.lang)
 
 const notices: HTMLElement[] = []
 
@@ -34,13 +30,12 @@ function show(role: 'status' | 'alert', ...content: (string | Node)[]): () => vo
 /** Says that the page waits for the file at `url`, or else for the server. Returns a function that removes the text. */
 export function showWaiting(url?: string): () => void {
   const name = url?.replace(/^.*\/|-[\w-]{8}(?=\.\w+$)/g, '')
-  return show('status', name === undefined ? getTexts().waitingForServer : getTexts().waitingForFile({ name }))
+  return show('status', name === undefined ? texts.waitingForServer : texts.waitingForFile({ name }))
 }
 
 /** Says that a file cannot be loaded, and offers to reload the page. */
 export function showLoadFailure(): void {
   if (notices.some(notice => notice.getAttribute('role') === 'alert')) return
-  const texts = getTexts()
   const button = (textContent: string, onclick: () => void): HTMLElement =>
     Object.assign(document.createElement('button'), { className: 'button button-plain', textContent, onclick })
   const reload = button(texts.reload, () => location.reload())

@@ -1,4 +1,8 @@
+import { language } from '#language'
 import { download } from './download.ts'
+
+/** Completes the name of a text file, which exists once per language: see `server/tools/vite/text-plugin.ts`. */
+export const inPageLanguage = (file: string): string => file.replace('.LANGUAGE.', `.${language}.`)
 
 /** Tests whether a URL belongs to the build. Hosts and browser extensions add files of their own to a page. */
 export const isAsset = (url: string): boolean =>
@@ -6,11 +10,15 @@ export const isAsset = (url: string): boolean =>
 
 /** Returns the URL that a script or link element loads, or '' for anything else. */
 export const fileOf = (element: unknown): string =>
-  element instanceof HTMLScriptElement ? element.src : element instanceof HTMLLinkElement ? element.href : ''
+  element instanceof HTMLScriptElement
+    ? element.src
+    : element instanceof HTMLLinkElement
+      ? inPageLanguage(element.href)
+      : ''
 
-/** Returns the URLs of the style sheets and modules that a built page starts with, each after its dependencies. */
+/** Returns the URLs of the style sheets and scripts that a built page starts with, each after its dependencies. */
 export const listPageFiles = (page: Document): string[] =>
-  ['link[rel="stylesheet"], link[rel="chunk"]', 'script[type="module"]']
+  ['link[rel="text"], link[rel="stylesheet"], link[rel="chunk"]', 'script[type="module"]']
     .flatMap(selector => [...page.querySelectorAll(selector)])
     .map(fileOf)
     .filter(isAsset)

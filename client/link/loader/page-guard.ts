@@ -1,7 +1,6 @@
 // Watches the files that a page's HTML names, until the page starts. If one fails or stalls, it downloads them with
 // retries and reloads, which loses nothing at that point. The build inlines this script, so it needs no request itself.
 
-import '../../texts/language.ts'
 import { getHistoryState, updateHistoryState } from '../page/history-entry.ts'
 import { STALL_S, downloadAsset, onStall, reportProgress } from './download.ts'
 import { showLoadFailure, showWaiting } from './notice.ts'
@@ -54,6 +53,10 @@ document.addEventListener('error', event => void (isOwn(event, 'script, [rel="st
 document.addEventListener('load', event => isOwn(event, '[type="module"]') && onStarted(), true)
 // A browser without modules never loads one.
 document.addEventListener('DOMContentLoaded', onStarted)
+
+// The text must run before the page's modules, and only a script that the parser inserts is ordered with them.
+for (const link of document.querySelectorAll('link[rel="text"]'))
+  document.write(Object.assign(document.createElement('script'), { defer: true, src: fileOf(link) }).outerHTML)
 
 // A key must not stay in the address bar while the page's own scripts are late.
 takeUrlCredential()

@@ -11,7 +11,7 @@ import { COACHED_KEY } from '../../link/storage/coached.ts'
 import { loadTheme, seatStorageKey, seatUrl, THEME_KEY } from '../../link/storage/seats.ts'
 import { readKey } from '../../model/read-key.ts'
 import { readFontScale } from '../../style/rem.ts'
-import { language, LANGUAGE_KEY } from '../../texts/language.ts'
+import { language } from '../../texts/language.ts'
 
 export const VIEWS = ['instructor', 'projector', 'student'] as const
 export type View = (typeof VIEWS)[number]
@@ -30,7 +30,6 @@ export function urlOfView(view: View, keys: DemoKeys): string {
 function frameUrlOf(page: string, { student }: DemoKeys): string {
   const parameters = new URLSearchParams({
     page: withoutQueryCopy(page),
-    [LANGUAGE_KEY]: language,
     [THEME_KEY]: loadTheme(),
     [COACHED_KEY]: DEMO_MISSION_ID,
     [seatStorageKey(DEMO_CODE)]: JSON.stringify(student),
@@ -84,6 +83,7 @@ export function ViewFrame({
   return (
     <div class="demo-frame" ref={box} inert={isInert}>
       <iframe
+        lang={language}
         key={attempt}
         ref={frameRef ?? null}
         title={title}

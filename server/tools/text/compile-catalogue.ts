@@ -2,7 +2,7 @@
 // A message without arguments becomes a string, and any other a function of one object. A key that starts with `@`
 // describes its namesake to translators, as in the ARB format.
 
-import { ARGUMENT_TYPES, compileMessage } from './compile-message.ts'
+import { ARGUMENT_TYPES, callsFormatters, compileMessage } from './compile-message.ts'
 import type { Argument, CompiledMessage } from './compile-message.ts'
 
 /** A message, a list or a group. */
@@ -68,7 +68,7 @@ export function compileCatalogue(english: Entry, translation: Entry | undefined,
     checkArguments(original, message)
     if (original.args.size === 0) return message.code
     // English words need English plurals.
-    return isMissing ? `(f=>a=>${message.code})(f.english())` : `a=>${message.code}`
+    return isMissing && callsFormatters(message.code) ? `(f=>a=>${message.code})(f.english())` : `a=>${message.code}`
   }
 
   function compileEntry(source: Entry, translated: Entry | undefined, path: readonly string[]): string {

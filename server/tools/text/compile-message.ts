@@ -37,6 +37,9 @@ const FORMATS: { readonly [format: string]: { kind: ArgumentKind; styles: readon
   list: { kind: 'list', styles: LIST_STYLES },
 }
 
+/** Returns whether compiled code may need `f`. */
+export const callsFormatters = (code: string): boolean => /\bf\.\w+\(/.test(code)
+
 const specificity = (kind: ArgumentKind): number => Object.keys(ARGUMENT_TYPES).indexOf(kind)
 
 /**

@@ -7,6 +7,7 @@ import { globSync } from 'tinyglobby'
 import { capitalize } from '#shared/i18n/format.ts'
 import { compileCatalogue, declareEntry, membersOf } from './compile-catalogue.ts'
 import type { CompiledCatalogue, Entry } from './compile-catalogue.ts'
+import { callsFormatters } from './compile-message.ts'
 
 export const LOCALES_DIRECTORY = join(import.meta.dirname, '../../../shared/i18n/locales')
 const GENERATED_DIRECTORY = join(LOCALES_DIRECTORY, '../generated')
@@ -72,12 +73,19 @@ export function readLocales(directory = LOCALES_DIRECTORY): Locales {
   return { languages, catalogues }
 }
 
-const moduleOf = ({ translations }: Catalogue): string => `import { language } from '#language'
+/** What a catalogue's module imports. */
+export const MODULE_IMPORTS = `import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
-const translations = {
-${[...translations].map(([language, { code }]) => `'${language}': ${code},`).join('\n')}
+`
+
+/** Returns the argument for a catalogue's code. Leaving out unneeded formatters keeps them out of the small scripts. */
+export const formatterArgumentOf = ({ translations }: Catalogue): string =>
+  [...translations.values()].some(({ code }) => callsFormatters(code)) ? 'formattersFor(language)' : ''
+
+const moduleOf = (catalogue: Catalogue): string => `${MODULE_IMPORTS}const translations = {
+${[...catalogue.translations].map(([language, { code }]) => `'${language}': ${code},`).join('\n')}
 }
-export const textsIn = language => translations[language](formattersFor(language))
+export const textsIn = language => translations[language](${formatterArgumentOf(catalogue)})
 export const texts = /* @__PURE__ */ textsIn(language)
 `
 

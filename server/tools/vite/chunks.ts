@@ -30,9 +30,6 @@ const MISSIONS = readdirSync(join(top, 'shared/missions'))
 /**
  * What a student loads, in order. Default code splitting would make over a hundred chunks of it, each with its own
  * headers and its own compression. A module belongs to the first group that matches, and takes its imports with it.
- *
- * `shared/` and `client/` have separate groups because client modules await their Spanish text, which imports from
- * `shared/`: in one chunk, each would wait for the other.
  */
 const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: 'loader', roots: ['client/link/loader/lazy-import.ts'] },

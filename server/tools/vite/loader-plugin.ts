@@ -4,14 +4,15 @@
 import { join, posix } from 'node:path'
 import { build, normalizePath } from 'vite'
 import type { Plugin, Rolldown } from 'vite'
+import { textFileOf } from './text-plugin.ts'
 
 const client = join(import.meta.dirname, '../../../client')
 
-/** The static imports of each chunk, by file name. */
+/** What must run before each chunk, by file name: its static imports and its text file. */
 type ImportGraph = ReadonlyMap<string, readonly string[]>
 
-const graphOf = (files: readonly { fileName: string; imports?: string[] }[]): ImportGraph =>
-  new Map(files.map(({ fileName, imports = [] }) => [fileName, [...imports]]))
+const graphOf = (files: readonly { fileName: string; imports?: string[]; moduleIds?: string[] }[]): ImportGraph =>
+  new Map(files.map(file => [file.fileName, [file.imports ?? [], textFileOf(file) ?? []].flat()]))
 
 /** Returns a chunk and everything that it imports, in the order of evaluation. Throws if the imports form a cycle. */
 function evaluationOrder(graph: ImportGraph, chunk: string): string[] {
@@ -36,6 +37,7 @@ function chunksToLoad(graph: ImportGraph, chunk: string, importer: string): stri
 /** Routes every `import()` of the pages through `lazyImport`, which takes the place of Vite's preload helper. */
 export function loadLazyFiles(): Plugin {
   let graph: ImportGraph = new Map()
+  let textFiles = new Set<string | undefined>()
   return {
     name: 'load-lazy-files',
     apply: 'build',
@@ -48,7 +50,9 @@ export function loadLazyFiles(): Plugin {
           resolveDependencies: (chunk, files, { hostId, hostType }) =>
             hostType === 'html'
               ? files
-              : chunksToLoad(graph, chunk, hostId).filter(file => [chunk, hostId, ...files].includes(file)),
+              : chunksToLoad(graph, chunk, hostId).filter(
+                  file => textFiles.has(file) || [chunk, hostId, ...files].includes(file),
+                ),
         },
       },
     }),
@@ -57,10 +61,24 @@ export function loadLazyFiles(): Plugin {
       handler: () =>
         `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(client, 'link/loader/lazy-import.ts')))}`,
     },
-    generateBundle: (_options, bundle) => void (graph = graphOf(Object.values(bundle))),
-    // WebKit never repeats a failed `modulepreload`, not even after a reload
-    // (https://bugs.webkit.org/show_bug.cgi?id=270357). Browsers ignore the renamed links, and the loader reads them.
-    transformIndexHtml: { order: 'post', handler: html => html.replaceAll('"modulepreload" crossorigin', '"chunk"') },
+    generateBundle(_options, bundle) {
+      graph = graphOf(Object.values(bundle))
+      textFiles = new Set(Object.values(bundle).map(file => textFileOf(file)))
+    },
+    transformIndexHtml: {
+      order: 'post',
+      handler(html, { chunk }) {
+        // The inline guard, which follows the title, turns these links into scripts.
+        const textLinks = evaluationOrder(graph, chunk?.fileName ?? '')
+          .filter(file => textFiles.has(file))
+          .map(file => `<link rel="text" href="./${file}">`)
+        // WebKit never repeats a failed `modulepreload`, not even after a reload
+        // (https://bugs.webkit.org/show_bug.cgi?id=270357). Browsers ignore the renamed links, and the loader reads them.
+        return html
+          .replace('<title>', `${textLinks.join('')}<title>`)
+          .replaceAll('"modulepreload" crossorigin', '"chunk"')
+      },
+    },
   }
 }
 

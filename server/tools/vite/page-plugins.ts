@@ -3,37 +3,30 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Plugin } from 'vite'
+import { LANGUAGES } from '#text/languages'
+import { textsIn } from '#text/not-running'
+import type { NotRunningText } from '#text/not-running'
 
-/**
- * Texts for a page whose scripts do not run, in each language: first for disabled JavaScript, then for scripts that
- * fail to load. No text catalogue is available at that point.
- */
-const FALLBACK_TEXTS = {
-  en: [
-    'Netsplit is a game that runs in the page: it needs JavaScript. Switch it on, or take another browser.',
-    'If nothing else appears here, the files of this page do not arrive, or this browser is too old for Netsplit. Load the page anew, then ask your instructor: a proxy before the server may be set up wrongly.',
-  ],
-  es: [
-    'Netsplit es un juego que corre en la página: necesita JavaScript. Actívalo, o usa otro navegador.',
-    'Si aquí no aparece nada más, los archivos de esta página no llegan, o este navegador es demasiado viejo para Netsplit. Vuelve a cargarla, y luego pregunta a quien dirige: puede haber un proxy mal configurado.',
-  ],
-} as const
+/** Returns a paragraph for each language that has its own wording of a message. */
+function renderParagraphs(key: keyof NotRunningText): string {
+  const translations = Object.keys(LANGUAGES).map(lang => ({ lang, text: textsIn(lang)[key] }))
+  return translations
+    .filter(one => one === translations.find(({ text }) => text === one.text))
+    .map(({ lang, text }) => `<p lang="${lang}">${text.replaceAll(/[&<$]/g, sign => `&#${sign.charCodeAt(0)};`)}</p>`)
+    .join('')
+}
 
 /**
  * Inserts the fallback texts into every page. The app replaces them when it starts, and `client/style/base.css` shows
  * them only after a delay.
  */
 export function injectFallbackTexts(): Plugin {
-  const renderParagraphs = (index: 0 | 1): string =>
-    Object.entries(FALLBACK_TEXTS)
-      .map(([lang, sentences]) => `<p lang="${lang}">${sentences[index]}</p>`)
-      .join('')
   return {
     name: 'inject-fallback-texts',
     transformIndexHtml: html =>
       html.replace(
         '<div id="app"></div>',
-        `<noscript><div class="not-running">${renderParagraphs(0)}</div></noscript><div id="app"><div class="not-running is-late">${renderParagraphs(1)}</div></div>`,
+        `<noscript><div class="not-running">${renderParagraphs('noScript')}</div></noscript><div id="app"><div class="not-running is-late">${renderParagraphs('noFiles')}</div></div>`,
       ),
   }
 }
