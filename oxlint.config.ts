@@ -31,7 +31,7 @@ const LAYERS: Record<string, string[][]> = {
     ['workers'],
     ['link', 'localized', 'stage'],
     ['boot', 'offline'],
-    ['texts', 'sound', 'style'],
+    ['sound', 'style'],
   ],
   server: [['.'], ['socket', 'demo'], ['http'], ['work'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],
 }

@@ -1,5 +1,5 @@
-import { browserLocales, language, pickLanguage } from '../texts/language.ts'
-import type { Language } from '../texts/language.ts'
+import { browserLocales, language, pickLanguage } from '../boot/language.ts'
+import type { Language } from '../boot/language.ts'
 
 /**
  * Guesses the locale of the user's spreadsheet: the first browser locale that resolves to the page's language,

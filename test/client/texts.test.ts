@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { pickLanguage } from '#client/texts/language.ts'
+import { pickLanguage } from '#client/boot/language.ts'
 import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
 
 describe('language selection', () => {

@@ -11,7 +11,7 @@ import {
   eraseNames,
 } from '../../link/api/retention.ts'
 import { deleteTermData } from '../../link/storage/saved-classes.ts'
-import { language } from '../../texts/language.ts'
+import { language } from '#language'
 import { texts as all } from '#text/privacy'
 import { Button, SegmentedControl } from '../controls.tsx'
 import './class-retention.css'

@@ -3,7 +3,7 @@
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { language } from '../../texts/language.ts'
+import { language } from '#language'
 
 const dateTimeFormat = new Intl.DateTimeFormat(language, {
   weekday: 'short',

@@ -1,7 +1,7 @@
 /** Builds URLs for an installation that may be served under a path, such as `school.example/netsplit/`. */
 
 import { withQueryCopy } from '../../boot/query-copy.ts'
-import { language } from '../../texts/language.ts'
+import { language } from '#language'
 
 const home = typeof document === 'undefined' ? null : document.querySelector<HTMLLinkElement>('link[rel="home"]')
 

@@ -5,7 +5,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField, FaultParams } from '#shared/sim/model/fault.ts'
 import { texts } from '#text/instructor-view'
-import { language } from '../../texts/language.ts'
+import { language } from '#language'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value in a fault's form. A node may be a selector such as `leader`, which is resolved when the fault starts. */

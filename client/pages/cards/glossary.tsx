@@ -6,7 +6,7 @@ import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { courseEntries } from '../../localized/course.ts'
 import { loadMissions, missionIds } from '../../localized/missions.ts'
 import { texts } from '#text/cards'
-import { language } from '../../texts/language.ts'
+import { language } from '#language'
 
 type MissionGlossaries = Parameters<typeof buildGlossary>[0]
 

@@ -11,7 +11,7 @@ import { COACHED_KEY } from '../../link/storage/coached.ts'
 import { loadTheme, seatStorageKey, seatUrl, THEME_KEY } from '../../link/storage/seats.ts'
 import { readKey } from '../../model/read-key.ts'
 import { readFontScale } from '../../style/rem.ts'
-import { language } from '../../texts/language.ts'
+import { language } from '#language'
 
 export const VIEWS = ['instructor', 'projector', 'student'] as const
 export type View = (typeof VIEWS)[number]

@@ -3,7 +3,7 @@ import { criteriaOf, isBlank, highestAttainableLevel } from '#shared/lesson/shee
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { OwnPieceSummary } from '#shared/wire/work.ts'
 import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
-import { language } from '../../../texts/language.ts'
+import { language } from '#language'
 import { texts } from '#text/sheet'
 import { ShortcutButton } from '../../controls.tsx'
 import { readKey } from '../../../model/read-key.ts'

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
 import { needsGrading } from '../../../model/grading/grading-queues.ts'
-import { language } from '../../../texts/language.ts'
+import { language } from '#language'
 import { texts as all } from '#text/grades'
 
 const texts = all.sheets

@@ -12,7 +12,7 @@ import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { pathTo } from '../../../link/page/paths.ts'
-import { language } from '../../../texts/language.ts'
+import { language } from '#language'
 import { texts } from '#text/term'
 import { pieceUrl } from '../piece-url.ts'
 

@@ -6,7 +6,7 @@ import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
 import { Button, Dialog } from '../../../components/index.ts'
-import { language } from '../../../texts/language.ts'
+import { language } from '#language'
 import { texts as all } from '#text/term'
 
 const texts = all.points
