@@ -8,7 +8,6 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
-import { faultRegistry } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
 
 let folder = ''
@@ -175,7 +174,7 @@ describe('netsplit plan', () => {
 
 test('--faults lists every fault with its parameters, and all node selectors', async () => {
   const { status, out } = await netsplit(['plan', '--faults'])
-  expect([status, out]).toEqual([0, `${formatFaultCatalogue(faultRegistry).join('\n')}\n`])
+  expect([status, out]).toEqual([0, `${formatFaultCatalogue().join('\n')}\n`])
   for (const [type, { fields, title }] of Object.entries(labelledFaults)) {
     const [, part = ''] = out.split(`\n${type}: ${title}. `)
     for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))

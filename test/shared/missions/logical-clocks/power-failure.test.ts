@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { faultRefusalText } from '#client/model/faults/preview.ts'
+import { labelledFaults } from '#shared/describe/faults.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
@@ -34,7 +35,7 @@ test('refuses power failures, because they make correct bots violate clock-condi
     })
   expect(violated).toContain('clock-condition')
   expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
-  expect(faultRefusalText(faults['power-cut'], all, all.nodes, mission)).toBe(refusalText)
+  expect(faultRefusalText(labelledFaults['power-cut']!, all, all.nodes, mission)).toBe(refusalText)
   expect(parsePlan(missions, plan, { mission })).toEqual({
     ok: false,
     error: { code: 'refused', path: 'steps[0].type', refusal },
