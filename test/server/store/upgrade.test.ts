@@ -20,7 +20,6 @@ import {
 } from '#shared/sim/model/stored-names.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { missions, missionOf } from '#shared/missions/index.ts'
-import { recordedMissionId } from '#shared/recording/format.ts'
 import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import {
   CODE,
@@ -112,7 +111,7 @@ describe('a recording of simulation version 6', () => {
   })
 
   test('has no metrics for the term table, even with cached facts', () => {
-    const mission = missionOf({ missionId: recordedMissionId(text) })
+    const mission = missionOf({ missionId: 'election' })
     expect([computeRoundMetrics(mission, text), computeRoundMetrics(mission, text, '[]')]).toEqual([null, null])
   })
 })
