@@ -42,6 +42,7 @@ const STARS_AT_SHORTFALL = {
   absent: 0,
   violation: 1,
   'wrong-move': 2,
+  'wasteful-move': 2,
   objective: 2,
 } as const
 
@@ -65,7 +66,8 @@ export function resultOf({ protocol }: Mission, inputs: ResultInputs): RoundResu
     ['many-late', unhelpful.length > 0 && 2 * unhelpful.length >= comparedCount],
     ['absent', inputs.isMostlyAbsent === true],
     ['violation', unsafeCounts.length > 0],
-    ['wrong-move', moves.wrong > 0],
+    ['wrong-move', decisions.some(decision => isWrongMove(decision) && decision.mistake?.severity === 'unsafe')],
+    ['wasteful-move', moves.wrong > 0],
     ['objective', inputs.isObjectiveMissed],
   ] as const
   const shortfall = checks.find(([, hasFailed]) => hasFailed)?.[0] ?? null

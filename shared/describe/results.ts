@@ -10,8 +10,9 @@ export function shortfallKeyOf({
   safety,
 }: Pick<RoundResult, 'shortfall' | 'safety'>): keyof typeof texts.shortfall {
   const key = shortfall ?? 'none'
-  const claimsSafety = key === 'none' || key === 'wrong-move' || key === 'objective'
-  return claimsSafety && safety.brokenAssumption !== undefined ? `assumption-${key}` : key
+  if (safety.brokenAssumption === undefined) return key
+  if (key === 'wrong-move' || key === 'wasteful-move') return 'assumption-wrong-move'
+  return key === 'none' || key === 'objective' ? `assumption-${key}` : key
 }
 
 /** Summarises a round's safety, e.g. `1 cause, 3 violations`. */

@@ -20,8 +20,8 @@ function describeTrigger(mission: Mission, about: string): string {
 }
 
 /**
- * Shows the student's move counts and the first questionable decisions, each with a rule that applied. `selfAt`
- * returns the node's state at that time, or its last known state.
+ * Shows the student's move counts and the first questionable decisions, each with its mistake and a rule that applied.
+ * `selfAt` returns the node's state at that time, or its last known state.
  */
 export function DecisionReview({
   quality: { moves, mistakes },
@@ -42,7 +42,7 @@ export function DecisionReview({
         <>
           <h3>{texts.lookAgain}</h3>
           <ul>
-            {mistakes.slice(0, LISTED_MISTAKES_MAX).map(({ atMs, fact, about, choice, applicableRules }) => {
+            {mistakes.slice(0, LISTED_MISTAKES_MAX).map(({ atMs, fact, about, choice, mistake, applicableRules }) => {
               const rule = applicableRules
                 .map(id => mission.protocol.rules[id]?.sentence)
                 .find(sentence => sentence !== undefined)
@@ -53,6 +53,7 @@ export function DecisionReview({
                   {choice === 'nothing'
                     ? texts.didNothing
                     : (mission.protocol.actions[choice]?.label(selfAt(atMs)) ?? choice)}
+                  {mistake !== null && <small>{mission.view.describeMistake(selfAt(atMs).id, mistake).sentence}</small>}
                   {rule !== undefined && (
                     <small>
                       {texts.wouldHave} {resolveText(rule, mission, level)}

@@ -14,7 +14,7 @@ export interface MoveCounts {
   late: number
 }
 
-/** The reasons why a round may miss a star. */
+/** The reasons why a round may miss a star. `wasteful-move` replaces `wrong-move` if no wrong move was unsafe. */
 export const SHORTFALLS = [
   'none-served',
   'few-served',
@@ -22,6 +22,7 @@ export const SHORTFALLS = [
   'absent',
   'violation',
   'wrong-move',
+  'wasteful-move',
   'objective',
 ] as const
 

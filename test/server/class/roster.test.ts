@@ -155,7 +155,7 @@ describe('roster commands', () => {
     await expectOk(instructor.command({ kind: 'end' }))
     expect(await ann.first('quality')).toMatchObject({
       moves: { right: 0, wrong: 1, late: 0 },
-      mistakes: [{ choice: 'become-leader', isSound: false }],
+      mistakes: [{ choice: 'become-leader', mistake: { code: expect.any(String) } }],
     })
     expect(await bob.first('quality')).toMatchObject({ moves: { right: 0, wrong: 0, late: 0 }, mistakes: [] })
     const { token } = await ann.first('welcome')

@@ -33,7 +33,7 @@ const heartbeat = missions['heartbeat'] as Mission
 describe.each(testedMissions)('decision quality in %s', (_id, mission) => {
   test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, decisionCount, soundCount } = collectDecisions(mission, { level, strategy: 'good' })
-    expect(decisions.filter(item => !item.isSound && item.choice !== 'nothing').map(formatDecision)).toEqual([])
+    expect(decisions.filter(item => item.mistake !== null && item.choice !== 'nothing').map(formatDecision)).toEqual([])
     // At the slow timings of L0, a seat may have only routine work.
     expect(decisionCount).toBeGreaterThanOrEqual(level === 'L0' ? 0 : 1)
     expect(soundCount).toBeGreaterThanOrEqual(0.98 * decisionCount)
@@ -65,7 +65,7 @@ test.each<[string, string, Level, string]>([
   { tags: 'slow' },
   (id, strategy, level, choice) => {
     const { decisions } = collectDecisions(missions[id] as Mission, { level, strategy })
-    const wrong = decisions.filter(({ isSound }) => !isSound)
+    const wrong = decisions.filter(({ mistake }) => mistake !== null)
     expect([...new Set(wrong.map(item => item.choice))]).toEqual(choice.split(' and '))
     expect(
       wrong.filter(({ choice: item, applicableRules }) => item === 'nothing' && applicableRules.length === 0),
@@ -128,7 +128,7 @@ describe('decision quality edge cases', () => {
         { extraInputs: [{ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } }] },
         heartbeat,
       ).decisions.find(({ choice }) => choice === 'suspect')
-    expect(suspect(8_000)).toMatchObject({ isSound: false, about: 'timer timeout-B' })
+    expect(suspect(8_000)).toMatchObject({ mistake: { code: expect.any(String) }, about: 'timer timeout-B' })
     const silent = playFirstSeat(
       {
         extraInputs: [
@@ -138,7 +138,7 @@ describe('decision quality edge cases', () => {
       },
       heartbeat,
     )
-    expect(silent.decisions.find(({ choice }) => choice === 'suspect')).toMatchObject({ isSound: true })
+    expect(silent.decisions.find(({ choice }) => choice === 'suspect')).toMatchObject({ mistake: null })
   })
 
   test('does not blame an action taken while the node was paused or slow', () => {
@@ -151,7 +151,7 @@ describe('decision quality edge cases', () => {
           ],
         },
         heartbeat,
-      ).decisions.filter(({ choice, isSound }) => choice === 'suspect' && !isSound).length
+      ).decisions.filter(({ choice, mistake }) => choice === 'suspect' && mistake !== null).length
     expect([wrong('A', 'pause'), wrong('A', 'slow-node', { workMs: 4_000 })]).toEqual([0, 0])
     expect([wrong('C', 'pause'), wrong('C', 'slow-node', { workMs: 4_000 })]).toEqual([1, 1])
   })
@@ -167,7 +167,7 @@ describe('decision quality edge cases', () => {
       playFirstSeat(
         { extraInputs: times.map(([atMs, write]) => set(atMs, write)), level: 'L3' },
         missions['quorum-store'],
-      ).decisions.map(({ choice, isSound }) => `${choice} ${isSound}`)
+      ).decisions.map(({ choice, mistake }) => `${choice} ${mistake === null}`)
     expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual([])
     expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum-sizes false'])
   })
@@ -179,7 +179,7 @@ describe('decision quality edge cases', () => {
     expect(qualitySummaryForSeat({ result: () => [all] }, all.seat + 1)).toBeNull()
     expect(summary).toEqual({
       moves: { right: 0, wrong: 0, late: all.decisions.length },
-      mistakes: all.decisions.filter(({ isSound }) => !isSound).slice(0, 12),
+      mistakes: all.decisions.filter(({ mistake }) => mistake !== null).slice(0, 12),
     })
   })
 })

@@ -4,6 +4,8 @@ import { RootCauseFinder } from '#shared/analysis/root-cause.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scoring } from '#shared/sim/model/mission.ts'
+import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
 const NODES = ['A', 'B', 'C']
@@ -23,8 +25,8 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     lastFacts.set(node, n)
     return n
   }
-  const decide = (node: string, fact: FactNo, choice: string): FactNo => {
-    decisions.push({ node, fact, choice, atMs: fact * 1_000, about: 'request', isSound: false, applicableRules: [] })
+  const decide = (node: string, fact: FactNo, choice: string, mistake: Mistake = unsafe('earlyAck', {})): FactNo => {
+    decisions.push({ node, fact, choice, atMs: fact * 1_000, about: 'request', mistake, applicableRules: [] })
     return fact
   }
   return {
@@ -34,6 +36,8 @@ function createHistory(scoring: Partial<Scoring> = {}) {
       add(node, { kind: 'replied', request, reply: { kind: 'stored', version: [1, ''] } }, after),
     wrong: (node: string, kind = 'reply-ok', request: string | null = null) =>
       decide(node, add(node, { kind: 'acted', action: { kind }, request }), kind),
+    wasteful: (node: string) =>
+      decide(node, add(node, { kind: 'acted', action: { kind: 'query' }, request: null }), 'query', NEEDLESS),
     late: (node: string) => decide(node, add(node, { kind: 'timer', name: 'tick' }), 'nothing'),
     fault: (fault: string, node: string, type = 'pause') =>
       add(null, { kind: 'fault-started', fault, type, nodes: [node], links: [] }),
@@ -77,6 +81,15 @@ describe('the root cause of a violation', () => {
     const cause = history.wrong('A')
     history.violate([history.event('B', cause)], { values: { node: 'B' } })
     expect(history.blamed()).toEqual([cause])
+  })
+
+  test.each([
+    ['severe', { kind: 'unknown' }],
+    ['liveness', { kind: 'wrong-move', mistake: NEEDLESS }],
+  ])('is a wasteful move only if liveness was violated: %s', (severity, decision) => {
+    const history = createHistory()
+    history.violate([history.wasteful('A')], { severity })
+    expect(history.causes()).toMatchObject([{ decision }])
   })
 
   test('is never a concurrent move or a refusal', () => {

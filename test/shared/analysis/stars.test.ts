@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
 import type { Decision } from '#shared/analysis/decisions/evaluate-decision.ts'
 import { RecentStates } from '#shared/analysis/decisions/recent-states.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
@@ -18,7 +19,8 @@ import { sampledMissions } from '../../missions.ts'
 
 const quorumStore = missions['quorum-store']!
 
-const decision = (choice: string, isSound: boolean) => ({ choice, isSound }) as Decision
+const decision = (choice: string, isSound: boolean) =>
+  ({ choice, mistake: isSound ? null : unsafe('wrong', {}) }) as Decision
 const RIGHT = decision('reply-ok', true)
 const WRONG = decision('reply-ok', false)
 const LATE = decision('nothing', false)
@@ -51,18 +53,27 @@ describe('the rule for stars', () => {
     ['a violation after a broken assumption', { causes: [causeOf({ values: { assumption: 'clock-drift' } })] }, 3],
   ])('gives its stars to %s', (_title, inputs, stars) => expect(resultWith(inputs).stars).toBe(stars))
 
+  test('puts a safe round down to luck only if a wrong move was unsafe', () => {
+    const wasteful = { ...WRONG, mistake: NEEDLESS }
+    expect(resultWith({ decisions: [wasteful] })).toMatchObject({ stars: 2, shortfall: 'wasteful-move' })
+    expect(resultWith({ decisions: [wasteful, WRONG] })).toMatchObject({ stars: 2, shortfall: 'wrong-move' })
+  })
+
   test('records the first broken assumption', () => {
     const causes = [causeOf({}), causeOf({ values: { assumption: 'clock-drift' } })]
     expect(resultWith({ causes }).safety).toMatchObject({ causes: 1, brokenAssumption: 'clock-drift' })
     expect(resultWith({ causes: causes.slice(0, 1) }).safety).not.toHaveProperty('brokenAssumption')
   })
 
-  test.each([[RIGHT], [WRONG]])('never calls a round with a broken assumption safe', move => {
-    const describeWith = (causes: RootCause[]) =>
-      texts.shortfall[shortfallKeyOf(resultWith({ causes, decisions: [move] }))]
-    expect(describeWith([])).toMatch(/safe/i)
-    expect(describeWith([causeOf({ values: { assumption: 'clock-drift' } })])).toMatch(/broken assumption/)
-  })
+  test.each([[RIGHT], [WRONG], [{ ...WRONG, mistake: NEEDLESS }]])(
+    'never calls a round with a broken assumption safe',
+    move => {
+      const describeWith = (causes: RootCause[]) =>
+        texts.shortfall[shortfallKeyOf(resultWith({ causes, decisions: [move] }))]
+      expect(describeWith([])).toMatch(/safe/i)
+      expect(describeWith([causeOf({ values: { assumption: 'clock-drift' } })])).toMatch(/broken assumption/)
+    },
+  )
 
   test('counts only the causes and violations that cost a star', () => {
     const causes = [causeOf({}, {}, { severity: 'liveness' }), causeOf({ severity: 'liveness' })]

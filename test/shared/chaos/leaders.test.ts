@@ -57,7 +57,7 @@ const withBadges = (override: (badge: NodeBadge) => Partial<NodeBadge>): Mission
 test.each<[string, Mission]>([
   ['in Spanish', spanish],
   ['with the term written out', withBadges(({ label }) => ({ label: `Mandato ${label.slice(1)}` }))],
-  ['with no word on any node', withBadges(() => ({ label: '', summary: '', isLeader: false, fill: 'empty' }))],
+  ['with no word on any node', withBadges(() => ({ label: '', summary: null, isLeader: false, fill: 'empty' }))],
 ])('the leader selector picks the same nodes %s', (_how, mission) => {
   for (const seed of SEEDS) expect(play(mission, seed), `seed ${seed}`).toEqual(play(english, seed))
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { missionRegistry } from '#shared/missions/registry.ts'
+import { spanishMissions } from '../missions/spanish-missions.ts'
 import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -135,7 +135,7 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
   test.each(sampleCases([1, 4], 1))('seed %i: a student who plays correctly gets no blame', seed => {
     const { recording } = playWithStudents(mission, { seed, seats: [seed] })
     const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, seed))
-    expect(reviews.filter(({ decision }) => !decision.isSound)).toEqual([])
+    expect(reviews.filter(({ decision }) => decision.mistake !== null)).toEqual([])
   })
 
   test('a mistake is reviewed and explained, and one that caused a violation says so', async () => {
@@ -144,10 +144,10 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
       seats: [4],
       mistakePercent: thresholds.mistakePercent(id),
     })
-    const spanish = await missionRegistry[id]!.es()
+    const spanish = spanishMissions[id]!
     const { reviews, causes, bets, node } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
     const isBlamed = causes.some(({ decision }) => 'node' in decision && decision.node === node)
-    expect(reviews[0]?.decision.isSound).toBe(false)
+    expect(reviews[0]?.decision.mistake).toHaveProperty('code')
     expect(reviews[0]?.decision.violation !== null).toBe(isBlamed)
     const explanations = reviews.map(({ decision }) => spanish.play.explain(decision, {}))
     expect(JSON.stringify([bets, explanations])).not.toMatch(/undefined|NaN/)

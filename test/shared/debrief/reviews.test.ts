@@ -38,12 +38,12 @@ describe.each(Object.values(sampledMissions))('the debrief of $id', mission => {
 
 describe('the reviewed decision', () => {
   test('is a sound wait if the student made no mistake', () => {
-    expect(debriefOf(play(answerCorrectly)).reviews).toMatchObject([{ decision: { action: 'nothing', isSound: true } }])
+    expect(debriefOf(play(answerCorrectly)).reviews).toMatchObject([{ decision: { action: 'nothing', mistake: null } }])
   })
 
   test('is the first unanswered card of an idle student, whose client was lost', () => {
     const { decision, rank } = debriefOf(play(() => null)).reviews[0]!
-    expect([rank, decision.action, decision.isSound]).toEqual(['delay-lost-client', 'nothing', false])
+    expect([rank, decision.action, decision.mistake?.code]).toEqual(['delay-lost-client', 'nothing', 'delay'])
     expect(quorumStore.protocol.judge(decision.self, decision.situation!.event, 'nothing') === null).toBe(false)
   })
 

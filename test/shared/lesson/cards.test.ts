@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { missionsIn } from '../missions/spanish-missions.ts'
 import { CONCEPT_CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX, getConceptCard } from '#shared/lesson/cards/card.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -25,15 +26,11 @@ import { textsIn as readingIn } from '#text/lesson/reading'
 import { textsIn as surveyIn } from '#text/lesson/survey'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 
-async function glossaryIn(language: 'en' | 'es') {
-  const missionGlossaries = await Promise.all(
-    Object.entries(missionRegistry).map(
-      async ([id, mission]) => [id, (await mission[language]()).lesson.glossary] as const,
-    ),
-  )
+function glossaryIn(language: 'en' | 'es') {
+  const missionGlossaries = Object.values(missionsIn[language]).map(({ id, lesson }) => [id, lesson.glossary])
   return buildGlossary(Object.fromEntries(missionGlossaries), lessonTermsIn(language), cardIndexIn(language))
 }
-const glossaries = { en: await glossaryIn('en'), es: await glossaryIn('es') }
+const glossaries = { en: glossaryIn('en'), es: glossaryIn('es') }
 
 /** Returns whether an option is a bound, or another option repeats it and adds something. */
 function hasOverlap(options: readonly string[]): boolean {
@@ -74,8 +71,8 @@ describe.each(['en', 'es'] as const)('concept cards in %s', language => {
     }
   })
 
-  test('no option of a card, a mission or the survey is contained in another, so that only one can be right', async () => {
-    const missions = await Promise.all(Object.values(missionRegistry).map(mission => mission[language]()))
+  test('no option of a card, a mission or the survey is contained in another, so that only one can be right', () => {
+    const missions = Object.values(missionsIn[language])
     const optionLists = [
       ...all.map(({ vote }) => vote?.options ?? []),
       ...missions.flatMap(({ lesson }) => [...lesson.runbook, ...lesson.questions]).map(({ answers }) => answers ?? []),

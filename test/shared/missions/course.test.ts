@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
+import { missionsIn } from './spanish-missions.ts'
 import { textsIn } from '#text/missions/names'
 import { firstMission } from '#shared/missions/index.ts'
 
@@ -16,10 +17,7 @@ describe.each(courseEntries)('course entry $id', entry => {
     expect(entry.prerequisites.filter(id => !earlierIds.includes(id))).toEqual([])
   })
 
-  test.each(['en', 'es'] as const)("has the mission's title as its question, in %s", async language => {
-    expect(textsIn(language)).toHaveProperty(
-      [entry.id, 'question'],
-      (await missionRegistry[entry.id]![language]()).title,
-    )
+  test.each(['en', 'es'] as const)("has the mission's title as its question, in %s", language => {
+    expect(textsIn(language)).toHaveProperty([entry.id, 'question'], missionsIn[language][entry.id]!.title)
   })
 })

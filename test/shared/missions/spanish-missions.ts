@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { missionRegistry } from '#shared/missions/registry.ts'
+import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { textsIn as kitTextsIn } from '#text/missions/kit'
 
@@ -13,5 +13,7 @@ async function loadInSpanish(id: string): Promise<Mission> {
 
 /** All missions in Spanish. */
 export const spanishMissions: { readonly [id: string]: Mission } = Object.fromEntries(
-  await Promise.all(Object.keys(missionRegistry).map(async id => [id, await loadInSpanish(id)])),
+  await Promise.all(Object.keys(missions).map(async id => [id, await loadInSpanish(id)])),
 )
+
+export const missionsIn = { en: missions, es: spanishMissions }

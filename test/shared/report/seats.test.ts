@@ -66,7 +66,7 @@ describe('seat reports', () => {
     const moves = countMoves(quality?.decisions ?? [])
     expect(own?.quality).toEqual({
       moves,
-      mistakes: quality?.decisions.filter(({ isSound }) => !isSound).slice(0, 12),
+      mistakes: quality?.decisions.filter(({ mistake }) => mistake !== null).slice(0, 12),
     })
     expect(moves.wrong).toBeGreaterThan(0)
     expect([other?.manualActions, other?.quality]).toEqual([0, null])
@@ -400,7 +400,7 @@ test('the JSON format is stable', () => {
               fact: 'number',
               about: 'string',
               choice: 'string',
-              isSound: 'boolean',
+              mistake: { code: 'string', severity: 'string', values: expect.any(Object) },
               applicableRules: ['string'],
             },
           ],

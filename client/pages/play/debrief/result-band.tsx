@@ -1,5 +1,6 @@
 import type { Debrief } from '#shared/debrief/debrief.ts'
-import { formatSafety } from '#shared/describe/results.ts'
+import { formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MoveCounts, RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
@@ -37,15 +38,23 @@ function describeSafety(safety: RoundResult['safety']): string {
     : violations
 }
 
+/** Says why a star is missing. The result is the cluster's, so it must not call the reviewed move lucky if that was safe. */
+function describeMissingStar(result: RoundResult, reviewed: Mistake | null): string {
+  const isAboutAnotherMove = shortfallKeyOf(result) === 'wrong-move' && reviewed?.severity !== 'unsafe'
+  return isAboutAnotherMove ? texts.result.luckElsewhere : describeShortfall(result)
+}
+
 interface ResultBandProps {
   mission: Mission
   debrief: Debrief
+  /** The mistake that the debrief shows below the result. */
+  reviewed: Mistake | null
   /** The stars of the previous attempt with the same seed and faults. */
   previousStars: number | undefined
 }
 
 /** Shows the student's own result, the three stars, and the cluster's availability and safety. */
-export function ResultBand({ mission, debrief, previousStars }: ResultBandProps) {
+export function ResultBand({ mission, debrief, reviewed, previousStars }: ResultBandProps) {
   const { result, level } = debrief
   const { served, ended } = result.availability
   const [figure, words] = describeOwnResult(mission, debrief)
@@ -90,7 +99,7 @@ export function ResultBand({ mission, debrief, previousStars }: ResultBandProps)
         </p>
         <small>
           {(result.shortfall !== null || isExcused) &&
-            (labels?.shortfall[result.shortfall ?? 'none'] ?? describeShortfall(result))}{' '}
+            (labels?.shortfall[result.shortfall ?? 'none'] ?? describeMissingStar(result, reviewed))}{' '}
           {previousStars !== undefined && texts.result.before({ stars: resultText.stars({ stars: previousStars }) })}
         </small>
       </div>

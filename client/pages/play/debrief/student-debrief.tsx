@@ -140,7 +140,12 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
         {step === 'review' && (
           <>
-            <ResultBand mission={mission} debrief={debrief} previousStars={props.previousStars} />
+            <ResultBand
+              mission={mission}
+              debrief={debrief}
+              reviewed={review?.decision.mistake ?? null}
+              previousStars={props.previousStars}
+            />
             <section
               key={reviewIndex}
               class={seenReviewIndex === reviewIndex ? 'debrief-story' : 'debrief-story is-new'}

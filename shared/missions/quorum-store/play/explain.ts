@@ -1,7 +1,6 @@
 // The debrief of one decision in `quorum-store`: what the coordinator knew, what the replicas held, and what to do.
 
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
-import { majorityOf } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
@@ -11,9 +10,9 @@ import {
   findActiveRequest,
   localValue,
   preconditions,
-  replicaCount,
   responseCount,
   resultOf,
+  safeQuorumSizes,
   upToDateCount,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
@@ -166,9 +165,7 @@ function completedValueOf({ active, newest, subject }: Review): VersionedValue {
 /** Shows the completed operation, with quorums that are large enough to overlap. */
 function advicePanel(review: Review, t: PlayText): Panel {
   const { self, active, sizes } = review
-  const majority = majorityOf(replicaCount(self))
-  const doOverlap = sizes.readQuorum + sizes.writeQuorum > replicaCount(self)
-  const safe = doOverlap ? sizes : { readQuorum: majority, writeQuorum: majority }
+  const safe = safeQuorumSizes(self, sizes)
   const stored = completedValueOf(review)
   const replicas = knownReplicas(self, active).map(({ id }, column) => ({
     id,

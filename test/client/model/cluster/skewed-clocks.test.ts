@@ -62,7 +62,7 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
           clockOffsetsMs: [...settings.clockOffsetsMs],
           nowMs: 60_000,
           facts,
-          badges: nodes.map(() => ({ fill: 'empty', isLeader: false, label: '', summary: '' })),
+          badges: nodes.map(() => ({ fill: 'empty', isLeader: false, label: '', summary: null })),
           plans: [],
           bookmarks: [],
           result: INITIAL_RESULT,
