@@ -12,6 +12,8 @@ import type { ActionRefusal, FaultRefusal } from '../sim/model/refusals.ts'
 import { describeRefusal, describeUnknownRefusal } from './refusals.ts'
 
 type Labels<Key extends PropertyKey = string> = { readonly [K in Key]: string }
+/** Formats a number with a unit that has a plural. */
+type AmountMessage = (values: { count: number }) => string
 interface ValueByFieldType {
   nodes: readonly string[]
   node: string
@@ -29,6 +31,7 @@ interface FaultText<F extends Fault = Fault, Values = SentenceValues<F>> {
   title: string
   sentence: TextMessage<Values>
   fields: Labels<keyof F['fields']>
+  amounts?: { readonly [Name in keyof F['fields']]?: AmountMessage }
   options?: Labels
   presets: Labels<F['presets'][number]['id']>
   leaderlessPresets?: Labels
@@ -77,7 +80,7 @@ export function describeFaultRefusal(refusal: FaultRefusal | ActionRefusal): str
 }
 
 /** A field of a fault's form. `names` has the display names of a choice's options. */
-export type LabelledField = FaultField & { label: string; names?: Labels }
+export type LabelledField = FaultField & { label: string; names?: Labels; amount?: AmountMessage | undefined }
 /** A preset with its titles in missions with and without a leader. */
 export type LabelledPreset = FaultPreset & { title: string; leaderlessTitle: string }
 
@@ -91,8 +94,8 @@ export interface LabelledFault extends Fault {
   compositionHelp: string
 }
 
-function labelField(field: FaultField, label: string, names: Labels = {}): LabelledField {
-  if (field.type === 'integer') return { ...field, label, unit: lookUp(texts.units, field.unit) ?? field.unit }
+function labelField(field: FaultField, label: string, names: Labels = {}, amount?: AmountMessage): LabelledField {
+  if (field.type === 'integer') return { ...field, label, amount, unit: lookUp(texts.units, field.unit) ?? field.unit }
   return field.type === 'choice' ? { ...field, label, names } : { ...field, label }
 }
 
@@ -101,7 +104,7 @@ function labelFault(type: string, fault: Fault): LabelledFault {
   const fields = Object.fromEntries(
     Object.entries(fault.fields).map(([name, field]) => [
       name,
-      labelField(field, text.fields[name] ?? name, text.options),
+      labelField(field, text.fields[name] ?? name, text.options, text.amounts?.[name]),
     ]),
   )
   const presets = fault.presets.map(preset => {

@@ -8,6 +8,9 @@ export const formatList = (names: readonly string[], conjunction: 'and' | 'or' |
 /** Capitalises the first letter. */
 export const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 
+/** Puts the first letter in lower case, so that a sentence can continue another. */
+export const uncapitalize = (text: string): string => `${text.slice(0, 1).toLowerCase()}${text.slice(1)}`
+
 /** Formats such as `1:10`, `01:10`, `01:10.3` and `01:10.345`, respectively. */
 export const CLOCK_STYLES = ['m:ss', 'mm:ss', 'mm:ss.t', 'mm:ss.ttt'] as const
 export type ClockStyle = (typeof CLOCK_STYLES)[number]

@@ -61,6 +61,11 @@ describe('text in pages', () => {
     expect(findUntranslatedText({ path: 'client/pages/styleguide/main.tsx', text })).toEqual([])
   })
 
+  test('never depends on a test of the language', () => {
+    const pages = files.filter(({ path }) => path.startsWith('client/'))
+    expect(pages.filter(({ text }) => /\blang(uage)? [!=]== '/.test(text)).map(({ path }) => path)).toEqual([])
+  })
+
   test('allows the product name, units and node names', () => {
     const text = `export const A = ({ t }) => <b class="big red" aria-label={t.close} title="Netsplit">{t.left} 5 ms, p99 A {'B'}</b>`
     expect(findUntranslatedText({ path: 'client/a.tsx', text })).toEqual([])

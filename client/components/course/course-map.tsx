@@ -115,16 +115,13 @@ function MapTile({
 
 /** Describes a mission's prerequisites and whether they have been played. */
 function describePrerequisites({ prerequisites }: CourseEntry, { played }: CourseProgress): string {
-  const formatNames = (ids: readonly string[]): string =>
-    ids
-      .flatMap(id => findCourseEntry(id) ?? [])
-      .map(prerequisite => missionHeading(prerequisite.id).name)
-      .join(texts.and)
+  const namesOf = (ids: readonly string[]): string[] =>
+    ids.flatMap(id => findCourseEntry(id) ?? []).map(prerequisite => missionHeading(prerequisite.id).name)
   const missing = prerequisites.filter(id => !played.has(id))
   if (prerequisites.length === 0) return texts.needsNothing
   return missing.length === 0
-    ? texts.needsPlayed({ names: formatNames(prerequisites) })
-    : texts.needsFirst({ names: formatNames(missing) })
+    ? texts.needsPlayed({ names: namesOf(prerequisites) })
+    : texts.needsFirst({ names: namesOf(missing) })
 }
 
 /** Shows the selected mission and its prerequisites below the map. */

@@ -4,7 +4,6 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
 import { formatOffset } from './format-metric.ts'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A fault with the nodes and links that it affects, and its end time once it has ended. */
 export interface ObservedFault extends Omit<ActiveFault, 'phase' | 'clockShiftsMs'> {
@@ -150,7 +149,7 @@ function describeLinkEffect(fault: ObservedFault, stats: FaultStats): string | n
   if (effect?.reorder !== undefined) return texts.done.overtakenOf({ overtaken: heldTotal, sent })
   return effect?.latency === undefined || stats.arriving === 0
     ? null
-    : texts.done.got({ seconds: formatSecondsWithUnit(stats.travelMs / stats.arriving, 'tenths') })
+    : texts.done.got({ ms: stats.travelMs / stats.arriving })
 }
 
 /** Describes the handling delay on slow nodes. Returns null for other faults. */
@@ -161,7 +160,7 @@ function describeNodeEffect(fault: ObservedFault, stats: FaultStats): string | n
     ? null
     : texts.done.handled({
         count: stats.handled,
-        seconds: formatSecondsWithUnit(stats.handlingDelayMs / stats.handled, 'tenths'),
+        ms: stats.handlingDelayMs / stats.handled,
       })
 }
 

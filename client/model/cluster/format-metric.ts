@@ -1,6 +1,5 @@
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '#text/common'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
 export function formatMetric(
@@ -9,7 +8,7 @@ export function formatMetric(
 ): string {
   if (value === null) return fallback
   return unit === 'ms'
-    ? formatSecondsWithUnit(value, 'running')
+    ? texts.seconds.running({ ms: value })
     : unit === 'percent'
       ? `${Math.round(value)}%`
       : String(Math.round(value * 10) / 10)
@@ -27,5 +26,5 @@ export function formatObjective({ unit, objective }: Pick<Metric, 'unit' | 'obje
 /** Formats an offset with its sign, e.g. `+1.0 s`. A value that rounds to zero gets a plus. */
 export function formatOffset(ms: number): string {
   const tenthsMs = Math.round(ms / 100) * 100
-  return `${tenthsMs < 0 ? '−' : '+'}${formatSecondsWithUnit(Math.abs(tenthsMs), 'tenths')}`
+  return `${tenthsMs < 0 ? '−' : '+'}${texts.seconds.tenths({ ms: Math.abs(tenthsMs) })}`
 }

@@ -4,9 +4,10 @@ import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/descr
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField, FaultParams } from '#shared/sim/model/fault.ts'
+import { texts as common } from '#text/common'
 import { texts } from '#text/instructor-view'
 import { language } from '#language'
-import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 /** A value in a fault's form. A node may be a selector such as `leader`, which is resolved when the fault starts. */
 export type FormValue = number | string | readonly string[]
@@ -187,13 +188,14 @@ export const formatNumber = (value: number): string => value.toLocaleString(lang
 
 /** Formats a field's value with its unit, e.g. `20%` or `2,500 ms`. Uses the field's label if it has no unit. */
 export function formatFieldValue(field: Extract<LabelledField, { type: 'integer' }>, value: number): string {
+  if (field.amount !== undefined) return field.amount({ count: value })
   const number = formatNumber(value)
   const unit = field.unit === '' ? field.label.toLowerCase() : field.unit
-  return unit === '%' ? `${number}%` : `${number} ${value === 1 ? unit.replace(/^(\p{L}{3,})s\b/u, '$1') : unit}`
+  return unit === '%' ? `${number}%` : `${number} ${unit}`
 }
 
 /** Formats a fault's duration, e.g. `0.5 s`, `1:30` or `until healed`. */
 export function formatFaultDuration(ms: number | null): string {
   if (ms === null) return texts.faults.untilHealed
-  return ms < 1_000 ? formatSecondsWithUnit(ms, 'exact') : formatDuration(ms)
+  return ms < 1_000 ? common.seconds.exact({ ms }) : formatDuration(ms)
 }

@@ -25,7 +25,7 @@ export function describeEvidence(
   const first = metrics[0]
   if (first !== undefined) {
     const ranked = metrics.toSorted((a, b) => (b.metric.value ?? 0) - (a.metric.value ?? 0))
-    return `${first.metric.title}: ${formatList(ranked.map(({ name, metric }) => texts.evidence.value({ value: format(metric), cluster: name })))}.`
+    return `${first.metric.title}: ${listFirstClusters(ranked.map(({ name, metric }) => texts.evidence.value({ value: format(metric), cluster: name })))}.`
   }
   const statuses = clusters.flatMap(cluster =>
     cluster
@@ -46,11 +46,11 @@ export function describeEvidence(
       : texts.evidence.heldIn({ invariant: invariantName, held: heldCount, all: statuses.length })
     : texts.evidence.broke({
         invariant: invariantName,
-        where: formatList(violated.map(({ name, count }) => texts.evidence.brokeIn({ count, cluster: name }))),
+        where: listFirstClusters(violated.map(({ name, count }) => texts.evidence.brokeIn({ count, cluster: name }))),
       })
 }
 
-function formatList(parts: readonly string[]): string {
+function listFirstClusters(parts: readonly string[]): string {
   const more = parts.length - LISTED_CLUSTERS_MAX
   return [...parts.slice(0, LISTED_CLUSTERS_MAX), ...(more > 0 ? [texts.evidence.more({ count: more })] : [])].join(
     ', ',

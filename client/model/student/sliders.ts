@@ -4,10 +4,10 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
+import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { ActionQueue } from './action-queue.ts'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value is sent once its slider has not moved for this long. */
 export const SLIDER_DEBOUNCE_MS = 300
@@ -120,7 +120,7 @@ export function buildSliders(mission: Mission, self: Self, target: NodeId | null
 }
 
 export const formatValueWithUnit = (value: number, unit: string): string =>
-  unit === 'ms' ? formatSecondsWithUnit(value) : unit === '' ? String(value) : `${value} ${unit}`
+  unit === 'ms' ? common.seconds.short({ ms: value }) : unit === '' ? String(value) : `${value} ${unit}`
 
 /** The input state of the sliders. */
 export interface SliderController {

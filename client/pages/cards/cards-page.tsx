@@ -97,7 +97,7 @@ export function ConceptCardsPage() {
   const fragment = urlFragment.value
   const card = isConceptCardId(fragment) ? fragment : null
   const view = card === null ? (VIEWS.find(viewId => viewId === fragment) ?? 'all') : null
-  const otherLanguage = language === 'en' ? 'es' : 'en'
+  const otherLanguages = Object.entries(LANGUAGES).filter(([tag]) => tag !== language)
   useLayoutEffect(() => {
     document.title = card === null ? texts.pageTitle : getConceptCard(card).title
     scrollTo(0, 0)
@@ -119,9 +119,11 @@ export function ConceptCardsPage() {
           ))}
         </nav>
         <div class="topbar-right">
-          <button type="button" class="link" lang={otherLanguage} onClick={() => chooseLanguage(otherLanguage)}>
-            {LANGUAGES[otherLanguage]}
-          </button>
+          {otherLanguages.map(([tag, name]) => (
+            <button key={tag} type="button" class="link" lang={tag} onClick={() => chooseLanguage(tag)}>
+              {name}
+            </button>
+          ))}
           <Button onClick={toggleTheme}>{texts.themes[theme.value === 'dark' ? 'light' : 'dark']}</Button>
         </div>
       </header>

@@ -1,22 +1,17 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { formatList } from '#shared/i18n/format.ts'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { ConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { courseEntries } from '../../localized/course.ts'
 import { loadMissions, missionIds } from '../../localized/missions.ts'
 import { texts } from '#text/cards'
-import { language } from '#language'
 
 type MissionGlossaries = Parameters<typeof buildGlossary>[0]
 
-const missionNames = (ids: readonly string[]): string =>
-  formatList(
-    courseEntries
-      .filter(({ id }) => ids.includes(id))
-      .map(entry => texts.notes.quoted({ remark: missionHeading(entry.id).name })),
-    language === 'es' ? 'y' : 'and',
-  )
+const missionNames = (ids: readonly string[]): string[] =>
+  courseEntries
+    .filter(({ id }) => ids.includes(id))
+    .map(entry => texts.notes.quoted({ remark: missionHeading(entry.id).name }))
 
 /** Searchable glossary of the lesson's and all missions' terms. Loads the missions on mount. */
 export function Glossary() {

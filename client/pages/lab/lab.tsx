@@ -4,14 +4,19 @@ import type { TimeoutMeasurement, LabSettings } from '#shared/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
 import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'
+import { language } from '#language'
+import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts } from '#text/lab'
 import { LineChart } from './line-chart.tsx'
 import { HeartbeatTimelineChart } from './heartbeat-timeline-chart.tsx'
-import { formatPercent, formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-const secondsLabel = (seconds: number): string => texts.seconds({ value: formatSeconds(seconds * 1_000, 'hundredths') })
-const percentLabel = (share: number, decimals = 1): string => texts.percent({ value: formatPercent(share, decimals) })
+const formatDecimal = (value: number, decimals: number): string =>
+  value.toLocaleString(language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
+const secondsLabel = (seconds: number): string =>
+  texts.seconds({ value: formattersFor(language).seconds(seconds * 1_000, 'hundredths') })
+const percentLabel = (share: number, decimals = 1): string =>
+  texts.percent({ value: formatDecimal(share * 100, decimals) })
 
 /** `/lab`: the failure-detector timeout experiment. The charts are recomputed as the sliders move. */
 export function LabPage() {
@@ -114,7 +119,7 @@ export function LabPage() {
           </div>
           <div>
             <dd>
-              <b>{texts.seconds({ value: current.detectionS.toFixed(2) })}</b>
+              <b>{texts.seconds({ value: formatDecimal(current.detectionS, 2) })}</b>
             </dd>
             <dt>{texts.noticed}</dt>
           </div>
@@ -133,7 +138,7 @@ export function LabPage() {
                 text: percentLabel(current.suspectedShare),
               }}
               formatX={secondsLabel}
-              formatY={value => texts.percent({ value: String(Math.round(value * 10) / 10) })}
+              formatY={value => texts.percent({ value: formattersFor(language).number(value, '::.#') })}
             />
           </section>
           <section>

@@ -2,7 +2,6 @@
 // frozen screen for a broken page, pressed keys repeatedly and reloaded.
 
 import { useEffect, useState } from 'preact/hooks'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { ShortcutButton } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
@@ -10,6 +9,7 @@ import { readKey } from '../../model/read-key.ts'
 import { setTabItem, getTabItem } from '../../link/storage/tab-storage.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
+import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 
 /** Pauses shorter than this, in simulated ms, only freeze the screen and show no overlay. */
@@ -72,8 +72,8 @@ export function PausedOverlay({
           ))}
         </div>
         <p>
-          <b>{formatSecondsWithUnit(pausedForMs, 'whole')}</b> {t.soFar}
-          {t.atMost({ time: formatSecondsWithUnit(PAUSE_MS_MAX, 'whole') })}
+          <b>{common.seconds.whole({ ms: pausedForMs })}</b> {t.soFar}
+          {t.atMost({ time: common.seconds.whole({ ms: PAUSE_MS_MAX }) })}
         </p>
       </div>
       <div role="alert">

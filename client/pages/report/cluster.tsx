@@ -30,7 +30,7 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
       <ReportHeading
         title={reportOrigin(loaded)}
         heading={texts.heading({ cluster: report.cluster, round: report.round })}
-        details={texts.facts({ nodes: nodes.length, minutes: String(Math.round(endMs / 6_000) / 10), level, seed })}
+        details={texts.facts({ nodes: nodes.length, minutes: endMs / 60_000, level, seed })}
       >
         {id !== null && (
           <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">

@@ -18,7 +18,7 @@ const selectorContext = { ids: ['B', 'C', 'D', 'F', 'G'], leader: 'D', pick: (_w
 /** Returns a field without its display text. */
 function withoutLabels(field: LabelledField): object {
   const { label: _label, ...rest } = field
-  return Object.fromEntries(Object.entries(rest).filter(([name]) => name !== 'names' && name !== 'unit'))
+  return Object.fromEntries(Object.entries(rest).filter(([name]) => !['names', 'unit', 'amount'].includes(name)))
 }
 
 /** Returns a preset's parameters, and whether a mission without a leader offers it. */

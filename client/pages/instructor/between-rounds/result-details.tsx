@@ -2,8 +2,8 @@
 
 import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
+import { texts as common } from '#text/common'
 import { texts as resultText } from '#text/results'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { ObjectiveVerdict } from '../../../components/index.ts'
@@ -170,7 +170,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
               </td>
               <td>{formatSafety(result.safety)}</td>
               <td>{resultText.availability(result.availability)}</td>
-              <td>{p99Ms === null ? t.none : formatSecondsWithUnit(p99Ms, 'tenths')}</td>
+              <td>{p99Ms === null ? t.none : common.seconds.tenths({ ms: p99Ms })}</td>
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
                 <td key={metric.id}>
                   {formatMetric(metric, t.none)}{' '}

@@ -36,7 +36,7 @@ import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
 import { scheduleFault } from './plan-draft.ts'
-import { formatDuration } from '#shared/i18n/format.ts'
+import { formatDuration, uncapitalize } from '#shared/i18n/format.ts'
 
 /** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
 const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
@@ -233,7 +233,7 @@ function FaultPreview({
         <>
           <b>
             {presetTitle === null ? '' : `${presetTitle}: `}
-            {presetTitle === null ? preview.touches : preview.touches.replace(/^T/, 't')} {studentsText}
+            {presetTitle === null ? preview.touches : uncapitalize(preview.touches)} {studentsText}
           </b>
           <span>
             {[

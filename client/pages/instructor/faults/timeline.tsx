@@ -20,7 +20,7 @@ import { getPublicUrl } from '../../../link/api/origins.ts'
 import { encodePlanFragment } from '../../../model/faults/plan-url.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, selectedStep, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
-import { formatClock, formatSeconds, formatDuration } from '#shared/i18n/format.ts'
+import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { readPlan } from '../../../model/faults/read-plan.ts'
@@ -275,13 +275,13 @@ export function describeCondition(when: PlanCondition): string {
   const { waits } = texts.plans
   switch (when.kind) {
     case 'leader':
-      return waits.leader({ seconds: formatSeconds(when.forMs) })
+      return waits.leader({ ms: when.forMs })
     case 'no-leader':
-      return waits.noLeader({ seconds: formatSeconds(when.forMs) })
+      return waits.noLeader({ ms: when.forMs })
     case 'holder-at-work':
       return waits.holderAtWork
     case 'after':
-      return waits.after({ seconds: formatSeconds(when.ms), fault: when.fault })
+      return waits.after({ ms: when.ms, fault: when.fault })
     case 'reached':
       return waits.reached({ milestone: when.milestone })
     case 'violation':

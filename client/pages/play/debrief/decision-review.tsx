@@ -4,7 +4,7 @@ import type { Debrief } from '#shared/debrief/debrief.ts'
 import type { Review } from '#shared/debrief/reviews.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
-import { formatClock } from '#shared/i18n/format.ts'
+import { formatClock, uncapitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { brokenAssumptionOf } from '#shared/sim/model/results.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
@@ -87,7 +87,7 @@ interface DecisionReviewProps {
 /** Explains one decision with a headline and three pictures: what the student saw, what was true and what to do. */
 export function DecisionReview({ play, review, names, panelIndex, onSelectPanel }: DecisionReviewProps) {
   const explanation = useMemo(() => play.explain(review.decision, names), [play, review, JSON.stringify(names)])
-  const decision = explanation.decision.charAt(0).toLowerCase() + explanation.decision.slice(1)
+  const decision = uncapitalize(explanation.decision)
   const headingOf = (panel: (typeof PANELS)[number]): string =>
     explanation[panel].isHypothetical ? texts.hypothetical : texts.panels[panel]
   return (

@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeEvent } from '#shared/sim/model/types.ts'
 import { Announcer } from '../../../components/announcer.tsx'
@@ -11,6 +10,7 @@ import { PacketGlyph } from '../../../components/stage/glyphs.tsx'
 import { announcementKey } from '../../../model/announcement.ts'
 import { digitOf } from '../../../model/read-key.ts'
 import { createPressGuard, PRESS_GUARD_MS } from '../../../model/student/press-guard.ts'
+import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 
 /** A deadline has one pip per second, up to this many. */
@@ -130,7 +130,7 @@ export function DecisionCard(props: DecisionCardProps) {
         {deadline !== null && (
           <span class="decision-due" role="timer">
             <Icon name="delay" />
-            <b>{formatSecondsWithUnit(Math.max(0, deadline.leftMs), 'left')}</b>
+            <b>{common.seconds.left({ ms: Math.max(0, deadline.leftMs) })}</b>
           </span>
         )}
       </div>

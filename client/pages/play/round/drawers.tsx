@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -65,7 +65,7 @@ export function MessageList({ game: { student }, seat: { mission, self } }: { ga
               sentence={<GlossaryText text={text} glossary={mission.lesson.glossary} />}
               explanation={answer && texts.youDid({ label: answer })}
               kind={spec.name}
-              age={texts.ago({ seconds: formatSecondsWithUnit(self.clockMs - message.atMs, 'whole') })}
+              age={texts.ago({ ms: self.clockMs - message.atMs })}
             />
           )
         })}

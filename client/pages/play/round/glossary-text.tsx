@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { Fragment } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { texts } from '#text/common'
 import { readKey } from '../../../model/read-key.ts'
 
 export type Glossary = { readonly [term: string]: string }
@@ -10,15 +11,22 @@ interface TextSegment {
   meaning: string | null
 }
 
+const SUFFIXES = ['', ...texts.pluralSuffixes.split(',').map(suffix => suffix.trim())]
+
+/** Returns a pattern that matches any of the words, and prefers the longest. */
+function anyOf(words: readonly string[]): string {
+  const escaped = words.toSorted((a, b) => b.length - a.length).map(word => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+  return `(?:${escaped.join('|')})`
+}
+
 /** Compiled pattern for each glossary. Screens render four times a second, and a mission's glossary never changes. */
 const patternCache = new WeakMap<Glossary, RegExp>()
 function termPattern(glossary: Glossary): RegExp | null {
   const terms = Object.keys(glossary)
-    .sort((a, b) => b.length - a.length)
-    .map(term => term.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
   if (terms.length === 0) return null
   const pattern =
-    patternCache.get(glossary) ?? new RegExp(`(?<![\\p{L}\\d])((?:${terms.join('|')})(?:e?s)?)(?![\\p{L}\\d])`, 'giu')
+    patternCache.get(glossary) ??
+    new RegExp(`(?<![\\p{L}\\d])(${anyOf(terms)}${anyOf(SUFFIXES)})(?![\\p{L}\\d])`, 'giu')
   patternCache.set(glossary, pattern)
   return pattern
 }
@@ -36,9 +44,8 @@ export function splitByTerms(text: string, glossary: Glossary): TextSegment[] {
     .map(part => {
       const lower = part.toLowerCase()
       const term =
-        Object.keys(glossary).find(candidate =>
-          ['', 's', 'es'].some(suffix => lower === candidate.toLowerCase() + suffix),
-        ) ?? null
+        Object.keys(glossary).find(candidate => SUFFIXES.some(suffix => lower === candidate.toLowerCase() + suffix)) ??
+        null
       return { text: part, term, meaning: term === null ? null : (glossary[term] ?? null) }
     })
 }

@@ -10,7 +10,7 @@ import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts } from '#text/replay'
 import { texts as common } from '#text/common'
-import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** Shows what the selected node knew at the cursor. */
 export function NodeStatePanel({
@@ -117,7 +117,7 @@ function LiveState({ mission, level, self }: { mission: Mission; level: Level; s
 /** Returns e.g. `leads term 2, heard 1.1 s ago`. */
 function describeBelief(belief: PeerView, clockMs: number): string {
   if (belief.lastHeardAtMs === null) return texts.neverHeard
-  const lastHeardText = texts.node.lastHeard({ seconds: formatSeconds(clockMs - belief.lastHeardAtMs, 'running') })
+  const lastHeardText = texts.node.lastHeard({ ms: clockMs - belief.lastHeardAtMs })
   return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, lastHeardText]
     .filter(part => part !== null)
     .join(', ')

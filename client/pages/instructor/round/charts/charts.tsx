@@ -1,11 +1,12 @@
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ObservedCluster } from '../../../../model/cluster/instructor-model.ts'
+import { language } from '#language'
+import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToTicks } from '../../state/session.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { ErrorsChart, LatencyChart, LegendLine, PERCENTILES } from './clients.tsx'
 import { LagChart, MissedHeartbeatsChart, QueueChart } from './nodes.tsx'
-import { formatSeconds } from '#shared/i18n/format.ts'
 
 const skewText = all.metrics
 /** Extent of the axis on each side of zero. */
@@ -39,14 +40,16 @@ function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offset
     <div class="chart-cell">
       <h3>
         <span>{skewText.skew}</span>
-        <b>{formatSeconds(spreadMs, 'tenths')}</b>
+        <b>{formattersFor(language).seconds(spreadMs, 'tenths')}</b>
       </h3>
       <div
         class="chart-skew"
         role="img"
         aria-label={skewText.perNode({
           title: skewText.skew,
-          values: nodes.map((node, index) => `${node} ${formatSeconds(offsetsMs[index] ?? 0, 'tenths')}`).join(', '),
+          values: nodes
+            .map((node, index) => `${node} ${formattersFor(language).seconds(offsetsMs[index] ?? 0, 'tenths')}`)
+            .join(', '),
         })}
       >
         {groups.map(({ label, positions }) => (

@@ -1,8 +1,9 @@
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ErrorCause } from '#shared/analysis/load.ts'
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
-import { formatSeconds } from '#shared/i18n/format.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
+import { language } from '#language'
+import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts as all } from '#text/instructor-view'
 import { theme } from '../../state/theme.ts'
 
@@ -15,7 +16,7 @@ const BARS_HEIGHT = 40
 const BARS_WIDTH = 120
 
 const formatLatency = (ms: number | null | undefined): string =>
-  ms === null || ms === undefined ? all.none : formatSeconds(ms, 'tenths')
+  ms === null || ms === undefined ? all.none : formattersFor(language).seconds(ms, 'tenths')
 
 /** Draws a sample of a percentile's line for the legend. */
 export function LegendLine({ percentile }: { percentile: keyof typeof DASH_PATTERNS }) {
