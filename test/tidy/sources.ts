@@ -10,9 +10,9 @@ export interface SourceFile {
   text: string
 }
 
-/** Reads the files that match a glob pattern, relative to the repository root. */
+/** Reads the source files that match a glob pattern, relative to the repository root. */
 export const readFiles = (...patterns: string[]): SourceFile[] =>
-  globSync(patterns, { cwd: REPO_ROOT }).map(path => ({
+  globSync(patterns, { cwd: REPO_ROOT, ignore: 'shared/i18n/generated/**' }).map(path => ({
     path: normalizePath(path),
     text: readFileSync(join(REPO_ROOT, path), 'utf8'),
   }))

@@ -87,7 +87,7 @@ const CORRECT_OPTIONS: { readonly [Id in ConceptCardId]: number | null } = {
   dynamo: null,
 }
 
-/** Returns a card with the text of `deck`. Student pages load this module with `import()`, because the deck is large. */
+/** Returns a card with the text of `deck`. Student pages load this module with `import()`: the deck is large. */
 export function getConceptCard(id: ConceptCardId, deck = texts): ConceptCardContent {
   const text = deck[id]
   return {

@@ -38,7 +38,7 @@ function describeSafety(safety: RoundResult['safety']): string {
     : violations
 }
 
-/** Says why a star is missing. The result is the cluster's, so it must not call the reviewed move lucky if that was safe. */
+/** Says why a star is missing. The result is the cluster's, so it must not call a safe reviewed move lucky. */
 function describeMissingStar(result: RoundResult, reviewed: Mistake | null): string {
   const isAboutAnotherMove = shortfallKeyOf(result) === 'wrong-move' && reviewed?.severity !== 'unsafe'
   return isAboutAnotherMove ? texts.result.luckElsewhere : describeShortfall(result)
