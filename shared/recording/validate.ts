@@ -136,6 +136,7 @@ const input = z.discriminatedUnion('kind', [
     n: z.int().min(1),
     question: shortText,
     answer: shortText,
+    option: z.int().min(0).exactOptional(),
     confidence: z.number().min(0).max(100).nullable(),
   }),
   z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFieldSchemas }),

@@ -59,6 +59,7 @@ export function toCrashPredictionInput(
     n: FIRST_CRASH_QUESTION_NUMBER + node.restartCount * NODES_MAX + seat,
     question: `${lastState.id} has crashed. Which of these will be ${crashQuestion.target}?`,
     answer,
+    option,
     confidence,
   }
 }

@@ -14,7 +14,7 @@ import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scr
 import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
 import { buildCauseStory } from '#shared/debrief/cause/story.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { missionRegistry } from '#shared/missions/registry.ts'
+import { missionsIn } from '../shared/missions/spanish-missions.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
@@ -39,7 +39,7 @@ const { values, positionals } = parseArgs({
   },
 })
 const [id = '', folder = fail('expected a mission and a folder')] = positionals
-const mission = await (missionRegistry[id] ?? fail(`there is no mission ${id}`))[values.es === true ? 'es' : 'en']()
+const mission = missionsIn[values.es === true ? 'es' : 'en'][id] ?? fail(`there is no mission ${id}`)
 const { play } = mission
 
 // Node cannot load JSX itself.

@@ -3,7 +3,6 @@ import type { CrashQuestion } from '#shared/seat/prediction.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { missionRegistry } from '#shared/missions/registry.ts'
 import type { ReplayRound } from './replay.ts'
 
 /**
@@ -20,37 +19,32 @@ export interface CrashPrediction {
 }
 
 /**
- * Returns the last prediction for each crash, in time order. Recordings store answers in English, so each question is
- * rebuilt from the node's state in order to translate its answer.
+ * Returns the last prediction for each crash, in time order. Each question is rebuilt from the node's state, in the
+ * page's language.
  */
-export async function crashPredictions({
+export function crashPredictions({
   replayed,
   mission,
   cursor,
-}: Pick<ReplayRound, 'replayed' | 'mission' | 'cursor'>): Promise<CrashPrediction[]> {
+}: Pick<ReplayRound, 'replayed' | 'mission' | 'cursor'>): CrashPrediction[] {
   const { header } = replayed.recording
   const lastAnswers = new Map<number, Extract<Input, { kind: 'prediction' }>>()
   for (const input of inputsOf(replayed.recording))
     if (input.kind === 'prediction' && input.n >= FIRST_CRASH_QUESTION_NUMBER) lastAnswers.set(input.n, input)
-  if (lastAnswers.size === 0) return []
-  const englishMission = (await missionRegistry[mission.id]?.load()) ?? mission
   return [...lastAnswers.values()]
     .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ atMs, seat, answer, confidence }) => {
+    .map(({ atMs, seat, answer, option, confidence }) => {
       const node = header.nodes[seat] ?? ''
       const crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
       const self = crash === undefined ? undefined : cursor.at(crash.atMs - 1).selves[seat]
-      const [recordedQuestion, localizedQuestion] =
-        self === undefined
-          ? []
-          : [englishMission, mission].map(mission => crashQuestionOf(mission.view.student(self).statePanel))
-      const optionIndex = recordedQuestion?.options.indexOf(answer) ?? -1
+      const question = self && crashQuestionOf(mission.view.student(self).statePanel)
+      const chosen = question?.options[option ?? question.options.indexOf(answer)]
       return {
         atMs,
         node,
-        asks: recordedQuestion?.target ?? null,
-        answer: localizedQuestion?.options[optionIndex] ?? answer,
-        isCorrect: optionIndex < 0 ? null : answer === recordedQuestion?.answer,
+        asks: question?.target ?? null,
+        answer: chosen ?? answer,
+        isCorrect: chosen === undefined ? null : chosen === question?.answer,
         confidencePercent: confidence,
       }
     })

@@ -73,7 +73,7 @@ export function loadLazyFiles(): Plugin {
           .filter(file => textFiles.has(file))
           .map(file => `<link rel="text" href="./${file}">`)
         // WebKit never repeats a failed `modulepreload`, not even after a reload
-        // (https://bugs.webkit.org/show_bug.cgi?id=270357). Browsers ignore the renamed links, and the loader reads them.
+        // (https://bugs.webkit.org/show_bug.cgi?id=270357). Browsers ignore the renamed links, which the loader reads.
         return html
           .replace('<title>', `${textLinks.join('')}<title>`)
           .replaceAll('"modulepreload" crossorigin', '"chunk"')

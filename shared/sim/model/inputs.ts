@@ -52,6 +52,8 @@ export type Input =
       n: number
       question: string
       answer: string
+      /** The index of the answer to the question after a crash. Recordings of version 1.0 have only its English text. */
+      option?: number
       confidence: number | null
     }
   | ({ kind: 'bet'; atMs: SimMs; seat: number } & PlacedBet)

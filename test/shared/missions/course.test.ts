@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
-import { missionRegistry, courseEntries } from '#shared/missions/registry.ts'
+import { courseEntries } from '#shared/missions/registry.ts'
 import { missionsIn } from './spanish-missions.ts'
 import { textsIn } from '#text/missions/names'
 import { firstMission } from '#shared/missions/index.ts'

@@ -1,10 +1,10 @@
+import { useMemo } from 'preact/hooks'
 import { Button, Icon, Dialog, TallyChart } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { CrashPrediction } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { texts as all } from '#text/replay'
-import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.moments
@@ -13,7 +13,7 @@ export interface MomentsDialogProps {
   bookmarks: readonly Bookmark[]
   questions: readonly RecordedQuestion[]
   /** Returns the students' crash predictions. Called only once, because it has to seek through the round. */
-  getCrashPredictions: () => Promise<readonly CrashPrediction[]>
+  getCrashPredictions: () => readonly CrashPrediction[]
   nowMs: SimMs
   errorText: string
   onToggle: () => void
@@ -36,7 +36,7 @@ export function MomentsDialog({
   onSeek,
   onClose,
 }: MomentsDialogProps) {
-  const predictions = useLoaded(getCrashPredictions, []) ?? []
+  const predictions = useMemo(getCrashPredictions, [])
   return (
     <Dialog name="moments" title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>

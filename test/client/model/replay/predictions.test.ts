@@ -21,7 +21,8 @@ const crash: Input = {
   params: { nodes: ['A'] },
   durationMs: 10_000,
 }
-const prediction = (atMs: number, answer: string, confidence: number): Input => ({
+const prediction = (atMs: number, answer: string, confidence: number, option?: number): Input => ({
+  ...(option !== undefined && { option }),
   kind: 'prediction',
   atMs,
   seat: 0,
@@ -31,19 +32,19 @@ const prediction = (atMs: number, answer: string, confidence: number): Input => 
   confidence,
 })
 
-async function replayWith(inputs: readonly Input[], mission: Mission = election) {
+function replayWith(inputs: readonly Input[], mission: Mission = election) {
   const replayed = replay(
     play(election, { seed: 2, level: 'L2', strategy: 'idle', minutes: 1, chaos: false, extraInputs: inputs }).recording,
   )
   return {
-    predictions: await crashPredictions({ replayed, mission, cursor: createReplayCursor(replayed) }),
+    predictions: crashPredictions({ replayed, mission, cursor: createReplayCursor(replayed) }),
     questions: recordedQuestions(replayed.recording),
   }
 }
 
 describe('crashPredictions', () => {
-  test("grades the last answer against the node's state, and is not listed as a class question", async () => {
-    const { predictions, questions } = await replayWith([
+  test("grades the last answer against the node's state, and is not listed as a class question", () => {
+    const { predictions, questions } = replayWith([
       crash,
       prediction(22_000, 'Term', 50),
       prediction(23_000, 'Timeout', 95),
@@ -52,20 +53,20 @@ describe('crashPredictions', () => {
       { atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', isCorrect: true, confidencePercent: 95 },
     ])
     expect(questions).toEqual([])
-    expect((await replayWith([crash, prediction(22_000, 'Term', 50)])).predictions).toMatchObject([
+    expect(replayWith([crash, prediction(22_000, 'Term', 50)]).predictions).toMatchObject([
       { answer: 'Term', isCorrect: false },
     ])
   })
 
-  test('translates the answer, and leaves an unknown answer as it is and ungraded', async () => {
+  test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
     expect(
-      (await replayWith([crash, prediction(22_000, 'Term', 50)], spanishMissions['election'])).predictions,
+      replayWith([crash, prediction(22_000, 'Term', 50, 0)], spanishMissions['election']).predictions,
     ).toMatchObject([{ answer: 'Mandato', isCorrect: false }])
-    expect((await replayWith([crash, prediction(22_000, 'Lease', 50)])).predictions).toMatchObject([
+    expect(replayWith([crash, prediction(22_000, 'Lease', 50)]).predictions).toMatchObject([
       { answer: 'Lease', isCorrect: null },
     ])
     // There is no question before a crash.
-    expect((await replayWith([prediction(10_000, 'Term', 50)])).predictions).toMatchObject([
+    expect(replayWith([prediction(10_000, 'Term', 50)]).predictions).toMatchObject([
       { asks: null, answer: 'Term', isCorrect: null },
     ])
   })
@@ -84,7 +85,7 @@ describe('crashPredictions', () => {
     expect([await answer(2), await answer(3)]).toMatchObject([{ ok: true }, { ok: false }])
     link.close()
     expect(link.inputs.filter(({ kind }) => kind === 'prediction')).toMatchObject([
-      { seat: 0, n: FIRST_CRASH_QUESTION_NUMBER, answer: 'Timeout', confidence: 95 },
+      { seat: 0, n: FIRST_CRASH_QUESTION_NUMBER, answer: 'Timeout', option: 2, confidence: 95 },
     ])
   })
 })
