@@ -43,6 +43,9 @@ const IMPURE_GLOBALS = 'Date setTimeout setInterval setImmediate queueMicrotask 
 const IMPURE_MATH =
   'random log log2 log10 log1p exp expm1 pow sin sinh cos cosh tan tanh asin acos atan atan2 sqrt cbrt hypot'
 
+/** The layers of `PURE` that deal only in codes and values. */
+const WITHOUT_TEXT = PURE.filter(directory => directory !== 'shared/missions')
+
 /** The parts of the server that the demo class runs in a Web Worker. They reach Node only through `#platform`. */
 const PORTABLE = ['server/demo', 'server/class', 'server/round']
 
@@ -74,13 +77,19 @@ const boundaries: Boundary[] = [
   { from: 'client', to: 'server' },
 ]
 
+interface ImportPattern {
+  regex: string
+  message: string
+  allowTypeImports?: boolean
+}
+
 const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`)
 
 /**
  * Builds the import rule for the files `depth` levels below `directory`. The linter matches imports as they are
  * written, and the relative path to a forbidden layer depends on the depth of the importing file.
  */
-function restrictImports(directory: string, depth: number): OxlintOverride {
+function restrictImports(directory: string, depth: number, ...extra: ImportPattern[]): OxlintOverride {
   const patterns = boundaries
     .filter(({ from }) => isWithin(directory, from))
     .map(({ from, to }) => {
@@ -105,6 +114,8 @@ function restrictImports(directory: string, depth: number): OxlintOverride {
         : '/missions/index\\.ts$',
       message: 'This loads every mission. Take the mission as an argument, or load one from the registry.',
     })
+  if (WITHOUT_TEXT.some(layer => isWithin(directory, layer)))
+    patterns.push({ regex: '^#text/', message: 'This layer has no text. Return a code with values.' })
   if (PURE.some(pure => isWithin(directory, pure)))
     patterns.push({
       regex: '^([^.#]|#[^t])',
@@ -119,7 +130,7 @@ function restrictImports(directory: string, depth: number): OxlintOverride {
     })
   return {
     files: [`${directory}/${'*/'.repeat(depth)}*`],
-    rules: { 'no-restricted-imports': ['error', { patterns }] },
+    rules: { 'no-restricted-imports': ['error', { patterns: [...patterns, ...extra] }] },
   }
 }
 
@@ -129,6 +140,18 @@ const directories = [...new Set([...boundaries.map(({ from }) => from), ...PURE]
 const importRules = directories.flatMap(directory =>
   Array.from({ length: DEPTH_MAX + 1 }, (_, depth) => restrictImports(directory, depth)),
 )
+
+const NO_SCREENS = { regex: '^#text/|/play/', message: "Only a mission's index.ts may import play/ or a catalogue." }
+const TEXT_AS_ARGUMENT = { regex: '^#text/', allowTypeImports: true, message: 'Take the text as an argument.' }
+
+/** A mission has its algorithm at the top and what people see under play/. Its index.ts joins the two with the text. */
+const missionLayoutRules: OxlintOverride[] = [
+  restrictImports('shared/missions', 1, NO_SCREENS),
+  restrictImports('shared/missions', 2, NO_SCREENS),
+  { ...restrictImports('shared/missions', 1), files: ['shared/missions/*/index.ts'] },
+  { ...restrictImports('shared/missions', 1, TEXT_AS_ARGUMENT), files: ['shared/missions/kit/*'] },
+  { ...restrictImports('shared/missions', 2, TEXT_AS_ARGUMENT), files: ['shared/missions/*/play/*'] },
+]
 
 const IMPURE = 'The deterministic core takes time and randomness as arguments, and uses only exact arithmetic.'
 
@@ -166,6 +189,7 @@ export default defineConfig({
   },
   overrides: [
     ...importRules,
+    ...missionLayoutRules,
     // A mission's whole algorithm belongs in one file.
     { files: ['shared/missions/*/protocol.ts'], rules: { 'max-lines': ['warn', { max: 1_000 }] } },
     {

@@ -5,8 +5,6 @@
 
 import { LANGUAGES } from '#text/languages'
 
-export { LANGUAGES }
-export type Language = string
 const LANGUAGE_KEY = 'netsplit-language'
 
 type Preference = string | null | undefined
@@ -43,11 +41,11 @@ function getPreferences(): Preference[] {
   return [fromUrl, saved, ...browserLocales()]
 }
 
-export const language: Language = pickLanguage(getPreferences())
+export const language: string = pickLanguage(getPreferences())
 if (typeof document !== 'undefined') document.documentElement.lang = language
 
 /** Saves a language and reloads the page in it. */
-export function chooseLanguage(next: Language): void {
+export function chooseLanguage(next: string): void {
   try {
     localStorage.setItem(LANGUAGE_KEY, next)
   } catch {

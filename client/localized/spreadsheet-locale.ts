@@ -1,12 +1,11 @@
 import { browserLocales, language, pickLanguage } from '../boot/language.ts'
-import type { Language } from '../boot/language.ts'
 
 /**
  * Guesses the locale of the user's spreadsheet: the first browser locale that resolves to the page's language,
  * otherwise that language. A Mexican user gets decimal points, and a German user who reads English gets decimal commas.
  */
 export function spreadsheetLocale(
-  pageLanguage: Language = language,
+  pageLanguage: string = language,
   preferred: readonly string[] = browserLocales(),
 ): string {
   // Keep only language and region: some browsers pass on a system locale such as `en-US@posix`, which `Intl` rejects.

@@ -12,7 +12,8 @@ export function shortfallKeyOf({
   const key = shortfall ?? 'none'
   if (safety.brokenAssumption === undefined) return key
   if (key === 'wrong-move' || key === 'wasteful-move') return 'assumption-wrong-move'
-  return key === 'none' || key === 'objective' ? `assumption-${key}` : key
+  if (key === 'objective') return 'assumption-objective'
+  return key === 'none' ? 'assumption-none' : key
 }
 
 /** Summarises a round's safety, e.g. `1 cause, 3 violations`. */

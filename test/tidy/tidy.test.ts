@@ -1,8 +1,10 @@
 // Source rules that no linter has. Layers, cycles and purity are in oxlint.config.ts, and unused code is knip's job.
 import { describe, expect, test } from 'vitest'
+import { readLocales } from '#server/tools/text/locales.ts'
 import { readFiles } from './sources.ts'
 import type { SourceFile } from './sources.ts'
 import { findUntranslatedText } from './untranslated-text.ts'
+import { findUnusedMessages } from './unused-messages.ts'
 
 const COLUMNS_MAX = 120
 const files = readFiles('{server,client,shared,test}/**/*.{ts,tsx,mjs,html,css}')
@@ -62,13 +64,32 @@ describe('text in pages', () => {
   })
 
   test('never depends on a test of the language', () => {
-    const pages = files.filter(({ path }) => path.startsWith('client/'))
+    const pages = files.filter(({ path }) => !/^(test|server\/tools\/text)\//.test(path))
     expect(pages.filter(({ text }) => /\blang(uage)? [!=]== '/.test(text)).map(({ path }) => path)).toEqual([])
   })
 
   test('allows the product name, units and node names', () => {
     const text = `export const A = ({ t }) => <b class="big red" aria-label={t.close} title="Netsplit">{t.left} 5 ms, p99 A {'B'}</b>`
     expect(findUntranslatedText({ path: 'client/a.tsx', text })).toEqual([])
+  })
+})
+
+describe('the messages of the catalogues', () => {
+  test('are all used', () => {
+    const sources = files.filter(({ path }) => /^(?!test\/).*\.tsx?$/.test(path))
+    expect(findUnusedMessages(readLocales().catalogues, sources)).toEqual([])
+  })
+
+  test('count as used if an importer names them or any code has their key, but not if a comment does', () => {
+    const catalogues = [
+      { name: 'join', english: { title: '', hint: '', errors: { 'class-full': '', 'class-gone': '' } } },
+      { name: 'old', english: {} },
+    ]
+    const sources = [
+      { path: 'client/a.ts', text: "import { texts } from '#text/join'\ntexts.title, texts.errors[code] // hint" },
+      { path: 'server/b.ts', text: "refuse('class-full', other.hint)" },
+    ]
+    expect(findUnusedMessages(catalogues, sources)).toEqual(['join: hint', 'join: errors.class-gone', 'old'])
   })
 })
 

@@ -8,8 +8,8 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { preload } from '../../link/loader/lazy-import.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '#text/join'
-import { chooseLanguage, language, LANGUAGES } from '../../boot/language.ts'
-import type { Language } from '../../boot/language.ts'
+import { chooseLanguage, language } from '../../boot/language.ts'
+import { LANGUAGES } from '#text/languages'
 import { OpenClassForm } from './open-class-form.tsx'
 import { StudentForm } from './student-form.tsx'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
@@ -47,7 +47,7 @@ export function DeferredPicture() {
 export function LanguageButtons() {
   return (
     <>
-      {(Object.keys(LANGUAGES) as Language[])
+      {Object.keys(LANGUAGES)
         .filter(lang => lang !== language)
         .map(lang => (
           <button type="button" class="link" lang={lang} onClick={() => chooseLanguage(lang)}>

@@ -6,8 +6,8 @@ import { formatClassCode, Wordmark } from '../../components/index.ts'
 import { ClassRetentionPanel } from '../../components/class/class-retention.tsx'
 import { fetchRetentionPolicy } from '../../link/api/retention.ts'
 import { removeSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
-import { chooseLanguage, language, LANGUAGES } from '../../boot/language.ts'
-import type { Language } from '../../boot/language.ts'
+import { chooseLanguage, language } from '../../boot/language.ts'
+import { LANGUAGES } from '#text/languages'
 import { texts as common } from '#text/common'
 import { texts } from '#text/privacy'
 import { isClassCode } from '#shared/classroom/class-code.ts'
@@ -35,7 +35,7 @@ export function PrivacyPage() {
           <Wordmark sizePx={28} />
         </a>
         <div class="topbar-right">
-          {(Object.keys(LANGUAGES) as Language[])
+          {Object.keys(LANGUAGES)
             .filter(locale => locale !== language)
             .map(locale => (
               <button key={locale} type="button" class="link" lang={locale} onClick={() => chooseLanguage(locale)}>
