@@ -37,7 +37,8 @@ export interface DecisionScene<S extends MissionTypes> extends WithOptional<
   Omit<CauseScene<S>, 'sentence' | 'evidence'>,
   'title'
 > {
-  evidence: WithOptional<Omit<NonNullable<CauseScene['evidence']>, 'isCorrect'>, 'text'>
+  /** Leave it out if only a later picture shows what was wrong. */
+  evidence?: WithOptional<Omit<NonNullable<CauseScene['evidence']>, 'isCorrect'>, 'text'>
 }
 
 /** A mission's part of a cause's explanation. The legend defaults to the mistake's. */
@@ -100,17 +101,19 @@ export function withMistakeText<S extends MissionTypes>(
       if (headline === undefined || advice === undefined) return null
       const pictures = play.explainCause(cause)
       if (pictures === null) return null
-      const { title, evidence } = pictures.decision
+      const { title, evidence, ...scene } = pictures.decision
       return {
         ...pictures,
         legend: pictures.legend ?? text.legend ?? anyMistake.legend,
         mistake: headline,
         advice: advice.replaceAll('**', ''),
         decision: {
-          ...pictures.decision,
+          ...scene,
           title: title ?? text.title ?? anyMistake.title(cause),
           sentence,
-          evidence: { ...evidence, text: evidence.text ?? text.evidence ?? anyMistake.evidence, isCorrect: false },
+          ...(evidence && {
+            evidence: { ...evidence, text: evidence.text ?? text.evidence ?? anyMistake.evidence, isCorrect: false },
+          }),
         },
       }
     },
