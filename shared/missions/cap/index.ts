@@ -1,19 +1,23 @@
 // The mission `cap`: consistency against availability, in a bank and a chat. Start reading at protocol.ts.
 
+import { texts } from '#text/missions/cap'
+import type { CapText } from '#text/missions/cap'
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { LatencyDistribution } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { CapText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
+import { createBets } from './play/bets.ts'
 import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { DEFAULT_PRICES, timings } from './state.ts'
 import type { CapTypes, Prices } from './state.ts'
 import { workload } from './workload.ts'
@@ -44,8 +48,8 @@ const priceParameter = (t: CapText, name: keyof Prices): ClusterParameter => ({
   defaultValue: () => DEFAULT_PRICES[name],
 })
 
-export const createMission = (t: CapText): Mission<CapTypes> =>
-  defineMission<CapTypes>(t, {
+export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
+  defineMission<CapTypes, Mistake>(t, kit, {
     id: 'cap',
     version: 3,
     setup: {
@@ -70,10 +74,14 @@ export const createMission = (t: CapText): Mission<CapTypes> =>
       },
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief.botLog),
+    },
     play: createPlay(t.play),
   })
 
-export const cap = createMission(english)
+export const cap = createMission(texts, kitTexts)
 export { cap as mission }

@@ -2,6 +2,7 @@
 // Silent peers move into a dotted area at the right. A withdrawal is a line at the height that the student's stack
 // must reach. The chat is a column of posts, with a gap for a post that has not arrived.
 
+import type { PlayText } from '#text/missions/cap'
 import type {
   Board,
   BoardColor,
@@ -31,7 +32,6 @@ import {
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { ThreadItem } from '../protocol.ts'
 import { THREAD_LENGTH } from '../workload.ts'
-import type { PlayText } from './en.ts'
 import { borrowAction } from './picture.ts'
 import type { Confirmation, Picture, Share } from './picture.ts'
 
@@ -134,7 +134,7 @@ function stackMarks(frame: Frame, picture: Picture, { id, amount, state }: Share
   if (state === 'own' || picture.borrowsFor === undefined) return marks
   const handle: Handle = {
     kind: 'act',
-    label: t.borrowFrom(id),
+    label: t.borrowFrom({ peer: id }),
     size: [2 * coin.radiusX, stackBaseY - stackTopY],
     action: borrowAction(picture.borrowsFor, id),
   }
@@ -329,12 +329,12 @@ function partitionMarks({ left, columnWidth, bottomY }: Frame, { partitionAfter 
 
 function summaryOf({ shares, balance, thread }: Picture, t: PlayText['board']): string {
   const posts = thread.map(({ post }) =>
-    post === null ? t.missingSummary : t.postSummary(t.topics[post.topic]?.[post.depth] ?? ''),
+    post === null ? t.missingSummary : t.postSummary({ post: t.topics[post.topic]?.[post.depth] ?? '' }),
   )
   const stacks = shares.map(({ id, amount, state }) =>
-    (state === 'silent' ? t.silentSummary : t.shareSummary)(id, amount),
+    (state === 'silent' ? t.silentSummary : t.shareSummary)({ node: id, amount }),
   )
-  return [...posts, t.balanceSummary(balance), ...stacks].join(' ')
+  return [...posts, t.balanceSummary({ label: balance }), ...stacks].join(' ')
 }
 
 export function drawPicture(

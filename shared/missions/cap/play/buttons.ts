@@ -1,14 +1,6 @@
+import type { CapText } from '#text/missions/cap'
 import type { ActionButtons } from '../../kit/view.ts'
-import type { CapText } from '../en.ts'
-import {
-  changedPeers,
-  currentThread,
-  heldPostCount,
-  localShare,
-  queryFor,
-  shortfall,
-  unconfirmedPeers,
-} from '../protocol.ts'
+import { changedPeers, currentThread, queryFor, shortfall } from '../protocol.ts'
 import type { CapTypes, Operation, Request, Self } from '../state.ts'
 
 const offeredFor =
@@ -19,12 +11,11 @@ const offeredFor =
 const isReadOfReply = (self: Self, { operation }: Request): boolean =>
   operation.kind === 'read' && currentThread(self).length > 1
 
-/** Every button that replies to a client shows the reply's price, or the invariant that it puts at risk. */
+/** Returns the buttons, which also supply the routine cards and the sliders. */
 export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> => ({
   pay: {
     label: t.pay,
     isOffered: offeredFor('withdraw'),
-    warning: (self, { request }) => (shortfall(self, request) > 0 ? t.warnBeyondShare(localShare(self)) : null),
   },
   borrow: {
     label: t.borrow,
@@ -34,10 +25,6 @@ export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> =>
   'reply-consistent': {
     label: t.replyConsistent,
     isOffered: offeredFor('balance'),
-    warning(self, { request }) {
-      const unconfirmed = unconfirmedPeers(self, request)
-      return unconfirmed.length === 0 ? null : t.warnUnconfirmed(unconfirmed)
-    },
   },
   'reply-marked': {
     label: t.replyMarked,
@@ -51,7 +38,6 @@ export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> =>
   'show-all': {
     label: t.showAll,
     isOffered: isReadOfReply,
-    warning: self => (heldPostCount(self) > 0 ? t.warnParentMissing : null),
   },
   'hold-back': { label: t.holdBack, isOffered: isReadOfReply },
   refuse: {
@@ -60,7 +46,6 @@ export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> =>
   lend: { label: t.lend },
   'lend-without-debit': {
     label: t.lendWithoutDebit,
-    warning: () => t.warnDoubleSpend,
   },
   'query-peers': {
     label: t.queryPeers,

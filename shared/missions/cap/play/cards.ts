@@ -1,5 +1,6 @@
 // The decision cards of `cap`: withdrawals, balances, reads of a thread with replies, and loans that are not automatic.
 
+import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
@@ -21,7 +22,6 @@ import {
 import type { RequestStep } from '../protocol.ts'
 import { markingAdvantage } from '../state.ts'
 import type { CapTypes, Request, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'rule' | 'options'>
 type CardText = PlayText['cards']
@@ -46,8 +46,8 @@ export function offeredLender(self: Self, request: Request): NodeId {
 
 /** Says what became of the latest request for a loan, which went to `peer`. */
 function loanFacts(self: Self, request: Request, peer: NodeId, t: CardText): string {
-  if (pendingLender(self, request) === null) return t.answered(peer)
-  return isWaiting(self, request) ? t.asked(peer) : t.noAnswer(peer)
+  if (pendingLender(self, request) === null) return t.answered({ peer })
+  return isWaiting(self, request) ? t.asked({ peer }) : t.noAnswer({ peer })
 }
 
 /** The card names a client by the number of its request, so that a student can tell when the same one is back. */
@@ -61,14 +61,14 @@ function withdrawalCard(self: Self, request: Request, amount: number, t: CardTex
     revision: `${share} ${pendingLender(self, request)} ${isWaiting(self, request)}`,
     facts:
       lastAsked === undefined
-        ? t.withdrawal(request.n, amount, share)
-        : `${t.sameWithdrawal(request.n, amount, share)} ${loanFacts(self, request, lastAsked, t)}`,
+        ? t.withdrawal({ client: request.n, amount, share })
+        : `${t.sameWithdrawal({ client: request.n, amount, share })} ${loanFacts(self, request, lastAsked, t)}`,
     rule: t.withdrawalRule,
     options: [
-      option('pay', request, t.pay(amount)),
+      option('pay', request, t.pay({ amount })),
       {
         id: optionId('borrow', lender),
-        label: isAnotherLender ? t.borrowMore(lender) : t.borrow(lender),
+        label: isAnotherLender ? t.borrowMore({ peer: lender }) : t.borrow({ peer: lender }),
         choice: { kind: 'borrow', request: request.n, lender },
       },
       option('refuse', request, t.refuse),
@@ -86,11 +86,14 @@ function balanceCard(self: Self, request: Request, t: CardText): Card {
   return {
     // A single confirmation is no revision, or a student who waits would be asked again for every peer.
     revision: `${queryFor(self, request)?.collect?.attempt} ${isComplete} ${hasTimedOut} ${hasSilentPeer}`,
-    facts: (hasTimedOut ? t.balanceTimedOut : t.balance)(confirmedCount, self.peers.length),
+    facts: (hasTimedOut ? t.balanceTimedOut : t.balance)({ count: confirmedCount, peers: self.peers.length }),
     rule: markingAdvantage(self.timings) >= 0 ? t.balanceRule : t.balanceRuleWithRefusal,
     options: [
-      { ...option('reply-consistent', request, t.confirmed(balance)), id: optionId('reply-consistent', balance) },
-      { ...option('reply-marked', request, t.marked(balance)), id: optionId('reply-marked', balance) },
+      {
+        ...option('reply-consistent', request, t.confirmed({ amount: balance })),
+        id: optionId('reply-consistent', balance),
+      },
+      { ...option('reply-marked', request, t.marked({ amount: balance })), id: optionId('reply-marked', balance) },
       option('refuse', request, t.refuse),
       waitOption(t.wait),
     ],
@@ -139,7 +142,7 @@ const loanSituations = (self: Self, t: CardText): Situation<CapTypes>[] =>
       event: { on: 'message', message },
       sinceMs: atMs,
       deadlineMs: null,
-      facts: t.loan(from, body.amount, loanAmount(self, { ...message, body })),
+      facts: t.loan({ peer: from, asked: body.amount, spare: loanAmount(self, { ...message, body }) }),
       rule: t.loanRule,
       options: [
         { id: 'lend-without-debit', label: t.lendAndKeep, choice: { kind: 'lend-without-debit', message: n } },

@@ -1,25 +1,18 @@
 // The class's debrief of a violation in `cap`: each node's share, the balance that it knows, or two posts of a thread.
 
+import type { PlayText } from '#text/missions/cap'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseCell, CauseExplanation, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
 import { culpritAt, factAfter, otherNodeOf, replyToDecision } from '../../kit/cause-facts.ts'
-import { messageOf, requestOf } from '../../kit/protocol.ts'
-import {
-  balanceOf,
-  changedPeers,
-  isOrphan,
-  ledgerOf,
-  loanAmount,
-  localShare,
-  shareOf,
-  unconfirmedPeers,
-} from '../protocol.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { requestOf } from '../../kit/protocol.ts'
+import { balanceOf, changedPeers, isOrphan, ledgerOf, localShare, shareOf, unconfirmedPeers } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { CapTypes, Ledgers } from '../state.ts'
-import type { PlayText } from './en.ts'
 
-type Cause = TracedCause<CapTypes>
-type Explanation = CauseExplanation<CapTypes>
+type Cause = TracedCause<CapTypes, Mistake>
+type Pictures = CausePictures<CapTypes>
 type Reply = FactOf<'replied', CapTypes>
 type Text = PlayText['cause']
 
@@ -35,10 +28,17 @@ function arrivalOf(
   { fault, facts, decision }: Cause,
   { node, client, request }: Reply,
   t: Text,
-): Pick<Explanation, 'fault'> {
+): Pick<Pictures, 'fault'> {
   const fact = facts.find(other => other.kind === 'requested' && other.request === request)
   if ((fault !== null && fault.n < decision.n) || fact === undefined) return {}
-  return { fault: { ...t.arrival(node, client + 1), fact, notes: { [node]: [t.client(client + 1)] } } }
+  return {
+    fault: {
+      title: t.arrival.title,
+      sentence: t.arrival.sentence({ node, client: client + 1 }),
+      fact,
+      notes: { [node]: [t.client({ number: client + 1 })] },
+    },
+  }
 }
 
 /** Returns each node's own ledger as it was on its disk at the violation. Together they are the true account. */
@@ -60,12 +60,9 @@ function overdraftOf(cause: Cause, t: Text) {
   const otherNode = [payer ?? cause.node, ...nodes].find(node => node !== cause.node && shareOf(ledgers, node) >= 0)
   if (payer === undefined || otherNode === undefined) return null
   const overspentCount = nodes.filter(node => shareOf(ledgers, node) < 0).length
-  const text = t.overdraft(
-    payer,
-    Number(violation.values['paidOut']),
-    Number(violation.values['paidIn']),
-    overspentCount,
-  )
+  const paidOut = Number(violation.values['paidOut'])
+  const paidIn = Number(violation.values['paidIn'])
+  const { effect, ...text } = t.overdraft
   const value = formatAmount(balanceOf(ledgers))
   return {
     ...text,
@@ -73,55 +70,51 @@ function overdraftOf(cause: Cause, t: Text) {
     columns: [t.share],
     rowsOf: state => state.nodes.map(({ self }) => shareRow(self.id, localShare(self))),
     effect: {
-      ...text.effect,
+      title: effect.title({ payer }),
+      sentence: effect.sentence({ overspentCount, paidOut, paidIn }),
       fact: violation,
       rows: nodes.map(node => shareRow(node, shareOf(ledgers, node))),
       outcome: { node: payer, sources: nodes, heading: t.account, value, isWrong: true },
     },
-  } satisfies Partial<Explanation>
+  } satisfies Partial<Pictures>
 }
 
-function explainOverspending(cause: Cause, reply: Reply, t: Text): Explanation | null {
+function explainOverspending(cause: Cause, reply: Reply, t: Text): Pictures | null {
   const { node, decision } = cause
   const overdraft = overdraftOf(cause, t)
   if (overdraft === null || reply.reply.kind !== 'paid') return null
   const { amount } = reply.reply
-  const text = t.overspending(node, amount, formatAmount(localShare(culpritAt(cause))))
   return {
-    ...text,
     ...overdraft,
     ...arrivalOf(cause, reply, t),
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { node, sources: [node], heading: t.pays, value: String(amount) },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
   }
 }
 
-function explainUndebitedLoan(cause: Cause, borrower: NodeId, amount: number, t: Text): Explanation | null {
+function explainUndebitedLoan(cause: Cause, borrower: NodeId, amount: number, t: Text): Pictures | null {
   const { node, decision } = cause
   const overdraft = overdraftOf(cause, t)
   if (overdraft === null || amount === 0) return null
-  const text = t.undebitedLoan(node, borrower, amount)
   return {
-    ...text,
     ...overdraft,
     decision: {
-      ...text.decision,
       fact: decision,
-      outcome: { node, sources: [node], heading: t.lendsTo(borrower), value: String(amount) },
+      outcome: { node, sources: [node], heading: t.lendsTo({ peer: borrower }), value: String(amount) },
     },
     fault: {
-      ...text.fault,
+      title: t.afterLoan.title,
+      sentence: t.afterLoan.sentence({ node, amount }),
       fact: factAfter(cause, decision),
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node], text: t.afterLoan.evidence({ amount }), isCorrect: false },
     },
   }
 }
 
-function explainUnconfirmedBalance(cause: Cause, fact: Reply, t: Text): Explanation | null {
+function explainUnconfirmedBalance(cause: Cause, fact: Reply, t: Text): Pictures | null {
   const { node, decision, violation } = cause
   const { reply, client, local } = fact
   const balances = violation.values['balances']
@@ -135,14 +128,7 @@ function explainUnconfirmedBalance(cause: Cause, fact: Reply, t: Text): Explanat
     return changedPeers(self, request).includes(peer) ? t.disagrees : t.noAnswer
   }
   const amount = formatAmount(reply.amount)
-  const text = t.unconfirmedBalance({
-    node,
-    client: client + 1,
-    amount,
-    actual: formatAmount(Number(balances.at(-1))),
-    count: confirmed.length,
-    peers: self.peers.length,
-  })
+  const { effect, ...text } = t.unconfirmedBalance
   const outcome = { node, sources: [node, ...confirmed], value: amount }
   return {
     ...text,
@@ -152,27 +138,31 @@ function explainUnconfirmedBalance(cause: Cause, fact: Reply, t: Text): Explanat
     rowsOf: ({ nodes }) =>
       nodes.map(({ self: { id, disk } }) => ({ node: id, cells: [{ label: formatAmount(balanceOf(disk.ledgers)) }] })),
     decision: {
-      ...text.decision,
       fact: decision,
       notes: Object.fromEntries(self.peers.map(peer => [peer, [answerOf(peer)]])),
       outcome: { ...outcome, heading: t.confirmed },
-      evidence: { nodes: outcome.sources, text: text.evidence, isCorrect: false },
+      evidence: { nodes: outcome.sources },
     },
-    effect: { ...text.effect, fact, outcome: { ...outcome, heading: t.client(client + 1), isWrong: true } },
+    effect: {
+      title: effect.title({ actual: formatAmount(Number(balances.at(-1))) }),
+      sentence: effect.sentence({ client: client + 1, amount }),
+      fact,
+      outcome: { ...outcome, heading: t.client({ number: client + 1 }), isWrong: true },
+    },
   }
 }
 
-function explainOrphan(cause: Cause, fact: Reply, t: Text): Explanation | null {
+function explainOrphan(cause: Cause, fact: Reply, t: Text): Pictures | null {
   const { node, decision } = cause
   const posts = fact.reply.kind === 'thread' ? fact.reply.posts : []
   const orphan = posts.find(post => isOrphan(posts, post))
   if (orphan === undefined) return null
-  const text = t.orphan(node, fact.client + 1)
+  const { effect, ...text } = t.orphan
   const labels = [
     { id: orphan.parent, label: t.post },
     { id: orphan.id, label: t.reply },
   ]
-  const rowsOf: Explanation['rowsOf'] = ({ nodes }) =>
+  const rowsOf: Pictures['rowsOf'] = ({ nodes }) =>
     nodes.map(({ self }) => ({
       node: self.id,
       cells: labels.map(({ id, label }): CauseCell =>
@@ -186,29 +176,32 @@ function explainOrphan(cause: Cause, fact: Reply, t: Text): Explanation | null {
     otherNode: otherNodeOf(culpritAt(cause), ...holders.map(row => row.node)),
     rowsOf,
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { node, sources: [node], heading: t.shows, value: t.reply },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
     effect: {
-      ...text.effect,
+      title: effect.title,
+      sentence: effect.sentence({ client: fact.client + 1 }),
       fact,
-      outcome: { node, sources: [node], heading: t.client(fact.client + 1), value: t.noPost, isWrong: true },
+      outcome: {
+        node,
+        sources: [node],
+        heading: t.client({ number: fact.client + 1 }),
+        value: t.noPost,
+        isWrong: true,
+      },
     },
   }
 }
 
-export function explainCause(cause: Cause, { cause: t }: PlayText): Explanation | null {
-  const { decision, violation } = cause
+export function explainCause(cause: Cause, { cause: t }: PlayText): Pictures | null {
+  const { decision, mistake, violation } = cause
   if (decision.kind !== 'acted') return null
   const { action } = decision
   const isOverdraft = violation.invariant === 'no-overdraft'
-  if (isOverdraft && action.kind === 'lend-without-debit') {
-    const self = culpritAt(cause)
-    const message = messageOf(self, action.message)
-    return explainUndebitedLoan(cause, message.from, loanAmount(self, message), t)
-  }
+  if (isOverdraft && mistake.code === 'undebitedLoan')
+    return explainUndebitedLoan(cause, mistake.values.borrower, mistake.values.amount, t)
   const reply = replyToDecision(cause)
   if (reply === undefined) return null
   if (isOverdraft) return action.kind === 'pay' ? explainOverspending(cause, reply, t) : null

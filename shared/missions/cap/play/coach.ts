@@ -1,15 +1,15 @@
 // The coach of `cap`: pay only from your share, stay available in a partition, and keep causal order.
 
+import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { INITIAL_SHARE } from '../protocol.ts'
 import { emptyLedger } from '../state.ts'
 import type { CapTypes, Post } from '../state.ts'
 import { drawPicture } from './board.ts'
-import type { PlayText } from './en.ts'
+import { optionId } from './cards.ts'
 import { knownPicture } from './picture.ts'
 import type { Picture, Share } from './picture.ts'
-import { optionId } from './cards.ts'
 
 type Step = ScriptStep<CapTypes>
 type Lesson = CoachLesson<CapTypes>
@@ -50,8 +50,8 @@ const riskOf =
 
 function allNodesPay({ shares: before, thread }: Picture, t: PlayText): Picture {
   const shares = before.map(share => paidOut(share, WITHDRAWAL))
-  const balance = t.pictures.overdrawn(-totalOf(shares))
-  return { shares, thread, balance, subject: null, isFault: true, note: t.pictures.allPay(WITHDRAWAL) }
+  const balance = t.pictures.overdrawn({ amount: -totalOf(shares) })
+  return { shares, thread, balance, subject: null, isFault: true, note: t.pictures.allPay({ amount: WITHDRAWAL }) }
 }
 
 function silentPeersPay(known: Picture, t: PlayText): Picture {
@@ -62,9 +62,9 @@ function silentPeersPay(known: Picture, t: PlayText): Picture {
     ...known,
     shares,
     partitionAfter: known.shares.findIndex(({ state }) => state === 'silent'),
-    balance: t.pictures.trueBalance(totalOf(shares)),
+    balance: t.pictures.trueBalance({ amount: totalOf(shares) }),
     isFault: true,
-    note: t.board.outcomes.confirmed(totalOf(known.shares)),
+    note: t.board.outcomes.confirmed({ amount: totalOf(known.shares) }),
   }
 }
 

@@ -1,19 +1,33 @@
-// What the screens show of a node: its state, its peers, and the texts of messages and requests.
+// What the screens show of a node: its state, its peers, its messages and requests, the facts, and a bot's log.
 
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { PeerView, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { CapText } from '../en.ts'
-import { balanceOf, isSilent, ledgerOf, localShare, shareOf } from '../protocol.ts'
-import type { CapFactTypes, CapTypes, Message, Self } from '../state.ts'
-
-type ViewText = CapText['view']
+import type { BadgesText, CapText, DebriefText, FactsText, InvariantsText, ViewText } from '#text/missions/cap'
+import { formatByKind, messageOrOther } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
+import {
+  balanceOf,
+  changedPeers,
+  heldPostCount,
+  isSilent,
+  ledgerOf,
+  localShare,
+  shareOf,
+  unansweredPeers,
+} from '../protocol.ts'
+import type { Action, CapTypes, Request, Self } from '../state.ts'
 
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
   const share = shareOf(self.disk.ledgers, peer)
-  return lastHeardView(self.memory.lastHeard, peer, isSilent(self, peer) ? t.lastKnownShare(share) : t.share(share))
+  return lastHeardView(
+    self.memory.lastHeard,
+    peer,
+    isSilent(self, peer) ? t.lastKnownShare({ share }) : t.share({ share }),
+  )
 }
 
 function studentView(self: Self, t: ViewText): StudentView {
@@ -26,58 +40,93 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
-/**
- * Describes an inbox message. The text never quotes a peer's share, because later messages change the share and the
- * board would then contradict the text.
- */
-function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
-  switch (body.kind) {
-    case 'request-ledgers':
-      return t.requestsLedgers(from)
-    case 'request-loan':
-      return t.requestsLoan(from, body.amount)
-    case 'gossip':
-    case 'ledgers':
-    case 'loan':
-      return t.sends[body.kind](from)
+function badge({ disk }: Pick<Self, 'disk'>, { id }: Self): NodeBadge<Coded<BadgesText>> {
+  const share = localShare({ id, disk })
+  return { fill: 'empty', isLeader: false, label: String(share), summary: { code: 'share', share } }
+}
+
+function describeFact(fact: Fact<CapTypes>, t: FactsText): string | null {
+  if (fact.kind === 'timer') return messageOrOther(t.timerFired, fact.name)(fact)
+  if (fact.kind !== 'stored') return describeFactByKind(t, fact)
+  const { node, disk } = fact
+  return t.stored({ ...ledgerOf(disk.ledgers, node), node, share: shareOf(disk.ledgers, node) })
+}
+
+/** A violation lists every balance that the account had during the read. There is at least one. */
+const freshnessText = (t: InvariantsText['fresh-or-marked']): InvariantEntry => ({
+  ...t,
+  sentence(values: { node: NodeId; atMs: number; amount: number; balances: number[] }) {
+    const balances = values.balances.map(String).reduce((earlier, later) => t.sequence({ earlier, later }))
+    return t.sentence({ ...values, balances })
+  },
+})
+
+interface LivenessText<Values> extends Pick<InvariantEntry, 'name' | 'prevention'> {
+  statement(values: { withinMs: number }): string
+  sentence(values: Values): string
+}
+
+/** Returns the text of a liveness property, with its time bound. */
+const livenessText = <Values>(t: LivenessText<Values>, withinMs: number): InvariantEntry => ({
+  ...t,
+  statement: t.statement({ withinMs }),
+  sentence: (values: Values) => t.sentence({ ...values, withinMs }),
+})
+
+const requestFor = (self: Self, action: Action): Request | undefined =>
+  'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
+
+/** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
+export function describeBotAction(
+  self: Self,
+  action: Action | null,
+  isClue: boolean,
+  t: DebriefText['botLog'],
+): BotLogLine | null {
+  if (action === null) {
+    const hasStoppedGossiping = self.clockMs - self.memory.gossipSentAtMs > 3 * self.timings.gossipIntervalMs
+    return hasStoppedGossiping ? { text: t.noGossip, isClue: true } : null
   }
-}
-
-function describeFact(fact: Fact<CapTypes>, { facts, stored }: Pick<CapText, 'facts' | 'stored'>): string | null {
-  if (fact.kind !== 'stored') return describeMissionFact(facts, fact)
-  const { deposited, paid } = ledgerOf(fact.disk.ledgers, fact.node)
-  return stored(fact.node, deposited, paid, shareOf(fact.disk.ledgers, fact.node))
-}
-
-function describeWrongMove({ node, action }: FactOf<'acted', CapFactTypes>, t: CapText['wrongMoves']): string | null {
+  if (action.kind === 'lend' || action.kind === 'lend-without-debit') return { text: t[action.kind], isClue }
+  const request = requestFor(self, action)
+  if (request === undefined) return null
+  const { operation } = request
+  const answered = self.peers.length - unansweredPeers(self, request).length
   switch (action.kind) {
     case 'pay':
-      return t.pay(node, action.amount, action.share)
+      return operation.kind === 'withdraw'
+        ? { text: t.pay({ share: localShare(self), amount: operation.amount }), isClue }
+        : null
     case 'reply-consistent':
-      return t.replyConsistent(node, action.balance, action.confirmed, action.peers)
-    case 'lend-without-debit':
-      return t.lendWithoutDebit(node, action.amount, action.borrower)
+      return {
+        text: t.replyConsistent({ answered, peers: self.peers.length, changed: changedPeers(self, request).length }),
+        isClue,
+      }
+    case 'reply-marked':
+      // The entry does not say whether a peer is silent, so it gives no mistake away.
+      return { text: t.replyMarked({ answered, peers: self.peers.length }), isClue: false }
+    case 'hold-back':
     case 'show-all':
-      return t.showAll(node)
-    case 'borrow':
-      return t.borrow(node, action.lender)
-    case 'set-policy':
-      return t.setCredit(node, action.credit)
+      return heldPostCount(self) === 0 ? null : { text: t[action.kind], isClue }
+    case 'refuse':
+      return operation.kind === 'post' ? { text: t.refusePost, isClue } : null
     default:
       return null
   }
 }
 
-export const createView = ({ view: t, facts, stored, wrongMoves }: CapText): ViewDefinition<CapTypes> => ({
+export const createView = ({ view: t, facts, invariants }: CapText): ViewDefinition<CapTypes> => ({
   student: self => studentView(self, t),
-  describeMessage: (_self, message) => describeMessage(message, t),
-  describeRequest: (_self, { operation }) => t.operation(operation),
-  describeReply: t.reply,
-  describeOperation: t.operation,
-  describeFact: fact => describeFact(fact, { facts, stored }),
-  describeWrongMove: (move: FactOf<'acted', CapFactTypes>) => describeWrongMove(move, wrongMoves),
-  badge({ disk }, { id }) {
-    const share = localShare({ id, disk })
-    return { fill: 'empty', isLeader: false, label: String(share), summary: t.share(share) }
+  describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, peer: from }),
+  describeRequest: (_self, { operation }) => formatByKind(t.operation, operation),
+  describeReply: reply => (containsOrphan(reply) ? t.replyWithOrphan : formatByKind(t.reply, reply)),
+  describeOperation: operation => formatByKind(t.operation, operation),
+  describeFact: fact => describeFact(fact, facts),
+  badge,
+  invariants: {
+    ...invariants,
+    'fresh-or-marked': freshnessText(invariants['fresh-or-marked']),
+    'chat-open': livenessText(invariants['chat-open'], POST_WITHIN_MS),
+    'same-lists': livenessText(invariants['same-lists'], CONVERGE_WITHIN_MS),
   },
 })

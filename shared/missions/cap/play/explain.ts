@@ -1,17 +1,17 @@
 // The debrief of one decision in `cap`: what the node knew, what the account and the chat really held, and what to do.
 
+import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
-import { trueBalance, trueLedgers } from './bets.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import {
   balanceOf,
   balanceToReport,
   candidateLenders,
   currentThread,
   heldPostCount,
-  isSilent,
   localShare,
   nextRequestStep,
   pendingLender,
@@ -21,15 +21,16 @@ import {
   unansweredPeers,
   unconfirmedPeers,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { Action, CapTypes, Request } from '../state.ts'
+import { trueBalance, trueLedgers } from './bets.ts'
 import { drawPicture } from './board.ts'
-import type { PlayText } from './en.ts'
+import { offeredLender } from './cards.ts'
 import { chainTo, heldIdsOf, knownPicture, requestOnDecisionCard } from './picture.ts'
 import type { Picture, Share } from './picture.ts'
-import { offeredLender } from './cards.ts'
 
 /** A decision, with the request that it was about. */
-type Decision = ReviewedDecision<CapTypes> & { request: Request | undefined }
+type Decision = ReviewedDecision<CapTypes, Mistake> & { request: Request | undefined }
 type DebriefText = PlayText['debrief']
 type Advice = keyof DebriefText['advice']
 
@@ -40,23 +41,23 @@ const reportedBalance = ({ self, request }: Decision): number =>
   request === undefined ? balanceOf(self.disk.ledgers) : balanceToReport(self, request)
 
 function describeDecision(decision: Decision, t: DebriefText['decision']): string {
-  const { self, action, request } = decision
+  const { self, action, request, mistake } = decision
   if (action === 'nothing') return t.waited
   switch (action.kind) {
     case 'pay':
-      return t.paid(amountOf(request), localShare(self))
+      return t.paid({ amount: amountOf(request), share: localShare(self) })
     case 'borrow':
-      return t.borrowed(action.lender)
+      return t.borrowed({ peer: action.lender })
     case 'refuse':
-      return request?.operation.kind === 'withdraw' ? t.refusedToPay(amountOf(request)) : t.refused
+      return request?.operation.kind === 'withdraw' ? t.refusedToPay({ amount: amountOf(request) }) : t.refused
     case 'reply-consistent':
-      return t.confirmed(reportedBalance(decision))
+      return t.confirmed({ amount: reportedBalance(decision) })
     case 'reply-marked':
-      return t.marked(reportedBalance(decision))
+      return t.marked({ amount: reportedBalance(decision) })
     case 'show-all':
-      return heldPostCount(self) > 0 ? t.showedOrphan : t.showedReply
+      return mistake?.code === 'replyBeforePost' ? t.showedOrphan : t.showedReply
     case 'set-policy':
-      return t.setCredit(action.credit)
+      return t.setCredit({ credit: action.credit })
     case 'hold-back':
     case 'lend':
     case 'lend-without-debit':
@@ -85,36 +86,24 @@ function describeBenefit(action: Action | 'nothing', { request }: Decision, t: D
   }
 }
 
-/** Says what was wrong with a decision that violated no invariant. */
-function describeRisk(decision: Decision, t: DebriefText['risk']): string {
-  const { self, action, request } = decision
-  if (action === 'nothing') return request === undefined ? t.keptPeerWaiting : t.keptClientWaiting
-  const step = request === undefined ? null : nextRequestStep(self, request)
-  switch (action.kind) {
-    case 'pay':
-      return trueBalance(decision.truth) >= amountOf(request) ? t.othersCovered : t.notCovered
-    case 'borrow':
-      if (step === 'pay') return t.needlessLoan
-      return isSilent(self, action.lender) ? t.silentLender(action.lender) : t.emptyLender(action.lender)
-    case 'reply-marked':
-      if (step === 'reply-consistent') return t.needlessMark
-      return step === 'refuse' ? t.expensiveMark : t.earlyMark
-    case 'refuse':
-      return step === null ? t.earlyRefusal : t.needlessRefusal
-    case 'reply-consistent':
-    case 'show-all':
-    case 'hold-back':
-    case 'lend-without-debit':
-    case 'set-policy':
-      return t[action.kind]
-    default:
+/** Says what followed a mistake that violated no invariant, where the mistake's own entry cannot. */
+function describeRisk({ code }: Mistake, { request, truth }: Decision, t: DebriefText['risk']): string | undefined {
+  switch (code) {
+    case 'overspending':
+      return trueBalance(truth) >= amountOf(request) ? t.othersCovered : t.notCovered
+    case 'delay':
+      return request === undefined ? t.keptPeerWaiting : t.keptClientWaiting
+    case 'needless':
       return t.needlessStep
+    default:
+      return undefined
   }
 }
 
-function describeConsequence(decision: Decision, t: DebriefText): string {
-  const { violation, isSound, action } = decision
-  if (violation === null) return isSound ? describeBenefit(action, decision, t.benefit) : describeRisk(decision, t.risk)
+function describeConsequence(decision: Decision, t: DebriefText): string | undefined {
+  const { violation, mistake, action } = decision
+  if (violation === null)
+    return mistake === null ? describeBenefit(action, decision, t.benefit) : describeRisk(mistake, decision, t.risk)
   const sentences: { readonly [invariant: string]: string } = t.violated
   return sentences[violation.invariant] ?? t.violated['same-lists']
 }
@@ -123,13 +112,17 @@ function describeKnowledge(decision: Decision, t: DebriefText['saw']): string {
   const { self, request } = decision
   switch (request?.operation.kind) {
     case 'withdraw':
-      return t.withdrawal(amountOf(request), localShare(self), candidateLenders(self, request).length)
+      return t.withdrawal({
+        amount: amountOf(request),
+        share: localShare(self),
+        lenders: candidateLenders(self, request).length,
+      })
     case 'balance':
-      return t.balance(self.peers.length - unconfirmedPeers(self, request).length, self.peers.length)
+      return t.balance({ count: self.peers.length - unconfirmedPeers(self, request).length, peers: self.peers.length })
     case 'read':
       return heldPostCount(self) > 0 ? t.gap : t.noGap
     default:
-      return t.share(localShare(self), reportedBalance(decision))
+      return t.share({ share: localShare(self), balance: reportedBalance(decision) })
   }
 }
 
@@ -155,7 +148,7 @@ function withReadersView(picture: Picture, decision: Decision, { pictures }: Pla
 
 /** Returns every node's real share, with the student's side of a partition first, and the thread with all its posts. */
 function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
-  const { self, truth, isSound, action } = decision
+  const { self, truth, mistake } = decision
   const { near, far } = sidesOf(truth, self.id)
   const ledgers = trueLedgers(truth)
   const isDown = (id: string): boolean => truth.nodes.some(node => node.self.id === id && node.state !== 'ok')
@@ -165,15 +158,11 @@ function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
   })
   const allPosts = truth.nodes.flatMap(({ self: { id, disk } }) => disk.posts.filter(({ node }) => node === id))
   const lastPost = known.thread.at(-1)?.post ?? undefined
-  const isWrongBalance =
-    !isSound &&
-    action !== 'nothing' &&
-    action.kind === 'reply-consistent' &&
-    trueBalance(truth) !== reportedBalance(decision)
+  const isWrongBalance = mistake?.code === 'unconfirmedBalance' && trueBalance(truth) !== reportedBalance(decision)
   const picture: Picture = {
     shares,
     ...(far.length > 0 && { partitionAfter: near.length }),
-    balance: t.pictures.trueBalance(trueBalance(truth)),
+    balance: t.pictures.trueBalance({ amount: trueBalance(truth) }),
     subject: known.subject,
     ...(known.withdrawal !== undefined && { withdrawal: known.withdrawal }),
     thread: chainTo(threadOf(allPosts, lastPost), lastPost?.id),
@@ -185,12 +174,12 @@ function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
 function describeTruth({ self, truth, request }: Decision, t: DebriefText['truth']): string {
   const { far } = sidesOf(truth, self.id)
   const down = truth.nodes.flatMap(({ self: { id }, state }) => (state === 'ok' || id === self.id ? [] : id))
-  const withoutPartition = down.length > 0 ? t.down(down) : t.noPartition
-  const network = far.length > 0 ? t.partition(far) : withoutPartition
-  if (request?.operation.kind !== 'read') return `${t.balance(trueBalance(truth))} ${network}`
+  const withoutPartition = down.length > 0 ? t.down({ peers: down }) : t.noPartition
+  const network = far.length > 0 ? t.partition({ peers: far }) : withoutPartition
+  if (request?.operation.kind !== 'read') return `${t.balance({ amount: trueBalance(truth) })} ${network}`
   const missing = currentThread(self).find(({ post }) => post === null)
   const origin = truth.nodes.flatMap(node => node.self.disk.posts).find(({ id }) => id === missing?.id)?.node
-  return `${origin === undefined ? t.inOrder : t.missingPostAt(origin)} ${network}`
+  return `${origin === undefined ? t.inOrder : t.missingPostAt({ node: origin })} ${network}`
 }
 
 function adviceFor({ self, request, action, situation }: Decision): Advice {
@@ -247,15 +236,15 @@ function advicePicture(advice: Advice, decision: Decision, known: Picture, { boa
         shares: known.shares.map(share =>
           share.state === 'own' ? { ...share, amount: share.amount - amount } : share,
         ),
-        balance: board.unconfirmedBalance(balance - amount),
+        balance: board.unconfirmedBalance({ amount: balance - amount }),
         subject: null,
         thread: known.thread,
-        note: cards.pay(amount),
+        note: cards.pay({ amount }),
       }
     case 'borrow': {
       if (request === undefined) return known
       const lender = offeredLender(self, request)
-      return { ...known, lender, note: cards.borrow(lender) }
+      return { ...known, lender, note: cards.borrow({ peer: lender }) }
     }
     case 'await-loan':
       return { ...known, note: cards.wait }
@@ -266,9 +255,9 @@ function advicePicture(advice: Advice, decision: Decision, known: Picture, { boa
         shares: known.shares.map(share => (share.state === 'own' ? share : { ...share, confirmation: 'confirmed' })),
       }
     case 'reply-consistent':
-      return { ...known, note: cards.confirmed(balance) }
+      return { ...known, note: cards.confirmed({ amount: balance }) }
     case 'reply-marked':
-      return { ...known, note: cards.marked(balance) }
+      return { ...known, note: cards.marked({ amount: balance }) }
     case 'refuse-withdrawal':
     case 'refuse-balance':
       return { ...known, note: cards.refuse }
@@ -282,10 +271,10 @@ function advicePicture(advice: Advice, decision: Decision, known: Picture, { boa
 }
 
 export function explainDecision(
-  reviewed: ReviewedDecision<CapTypes>,
+  reviewed: ReviewedDecision<CapTypes, Mistake>,
   names: BoardContext['names'],
   t: PlayText,
-): DecisionExplanation {
+): DecisionPictures {
   const { self, action, situation } = reviewed
   const request =
     action !== 'nothing' && 'request' in action

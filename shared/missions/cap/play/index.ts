@@ -1,14 +1,15 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/cap'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { CapTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { livePicture } from './picture.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<CapTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<CapTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawPicture(livePicture(self, context, t), context, t),
   situations: self => listSituations(self, t),

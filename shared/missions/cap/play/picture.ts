@@ -1,6 +1,8 @@
 // What a board of `cap` shows, before it is laid out. The round, the coach and the debrief all describe their pictures
 // in this form, and `board.ts` draws them.
 
+import type { PlayText } from '#text/missions/cap'
+import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
@@ -19,7 +21,6 @@ import {
 } from '../protocol.ts'
 import type { ThreadItem } from '../protocol.ts'
 import type { CapTypes, Request, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 /** A peer's answer to the latest balance query. `changed` means that it had a new deposit or payment. */
 export type Confirmation = 'confirmed' | 'changed' | 'pending'
@@ -112,7 +113,7 @@ function knownShares(self: Self, request: Request | undefined): Share[] {
 export function knownPicture(self: Self, request: Request | undefined, { board: t }: PlayText): Picture {
   const base = {
     shares: knownShares(self, request),
-    balance: t.unconfirmedBalance(balanceOf(self.disk.ledgers)),
+    balance: t.unconfirmedBalance({ amount: balanceOf(self.disk.ledgers) }),
     thread: visibleThread(self),
   }
   switch (request?.operation.kind) {
@@ -122,7 +123,7 @@ export function knownPicture(self: Self, request: Request | undefined, { board: 
     }
     case 'balance': {
       const isConfirmed = base.shares.slice(1).every(({ confirmation }) => confirmation === 'confirmed')
-      const balance = isConfirmed ? t.balance(balanceToReport(self, request)) : base.balance
+      const balance = isConfirmed ? t.balance({ amount: balanceToReport(self, request) }) : base.balance
       return { ...base, subject: 'balance', balance }
     }
     case 'read':
@@ -137,7 +138,11 @@ export const heldIdsOf = (thread: readonly ThreadItem[]): string[] => postsToHol
 /** Returns the picture as it would be if every silent peer had paid out its share. */
 function withSilentSharesSpent(picture: Picture, { board: t }: PlayText): Picture {
   const shares = picture.shares.map(share => (share.state === 'silent' ? { ...share, amount: 0 } : share))
-  return { ...picture, shares, balance: t.unconfirmedBalance(shares.reduce((sum, { amount }) => sum + amount, 0)) }
+  return {
+    ...picture,
+    shares,
+    balance: t.unconfirmedBalance({ amount: shares.reduce((sum, { amount }) => sum + amount, 0) }),
+  }
 }
 
 /** Returns the picture of a round: what the node knows, what it has just done, and what the student can touch. */
@@ -155,7 +160,7 @@ export function livePicture(self: Self, { situation, explored }: BoardContext<Ca
     assumesSpent,
     isIdle: situation === null,
     ...(request?.operation.kind === 'withdraw' && { borrowsFor: request.n }),
-    ...(outcome !== null && { note: t.board.outcomes[outcome.kind](outcome.amount) }),
+    ...(outcome !== null && { note: formatByKind(t.board.outcomes, outcome) }),
     ...(isAboutChat && { subject: 'read', heldIds: outcome.kind === 'held' ? heldIdsOf(known.thread) : [] }),
   }
 }

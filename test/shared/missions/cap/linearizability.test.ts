@@ -63,7 +63,7 @@ test('explains an overdraft with the payment that exceeded a share, and the ledg
   })
   const cause = watcher.causes()[0]!
   const [decision, , effect] = describeChain(cause, cap)
-  expect(decision.sentence).toMatch(/^Node [A-E] paid out \d+ although its share was only -?\d+\.$/)
+  expect(cause.decision).toMatchObject({ mistake: { code: 'overspending' } })
   expect(effect.sentence).toMatch(/^[A-E] paid a client at 0:\d\d and overdrew the account/)
   expect(cause.effect.because).toContain(decision.fact)
   expect(describeFact(facts[cause.effect.because.at(-1)!]!, cap)).toMatch(

@@ -3,6 +3,7 @@ import { cap } from '#shared/missions/cap/index.ts'
 import type { Action, CapTypes, Post } from '#shared/missions/cap/state.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
+import { texts } from '#text/missions/cap'
 import { textsOf } from '../board-errors.ts'
 import { createNode, gossip } from './test-node.ts'
 import type { TestNode } from './test-node.ts'
@@ -81,7 +82,8 @@ describe('the debrief', () => {
       link: (from, to) => (from !== to && [from, to].includes('C') ? 'cut' : 'open'),
     }
     const [own] = nodes
-    return play.explain({ self: own.self, situation: cardOf(own), action, isSound: false, violation: null, truth }, {})
+    const mistake = cap.protocol.judge(own.self, cardOf(own)!.event, action)
+    return play.explain({ self: own.self, situation: cardOf(own), action, mistake, violation: null, truth }, {})
   }
 
   test('shows what was paid across the partition', () => {
@@ -93,22 +95,24 @@ describe('the debrief', () => {
     const { decision, truth, advice } = explain(nodes, { kind: 'reply-consistent', request })
     expect(decision).toBe('You said “70, confirmed”.')
     expect(truth.caption).toBe('The account held **45**. A partition separated you from C.')
-    expect(advice.caption).toContain('maybe stale')
+    expect(advice.caption).toBe(texts.mistakes.unconfirmedBalance.advice({ nextStep: 'reply-marked' }))
   })
 
   test('explains advice to borrow from a peer across a partition that the node has not noticed', () => {
     const nodes = createClusterWithSilentPeer()
     const [a, , c] = nodes
     const request = a.addRequest({ kind: 'withdraw', amount: 25 }).n
-    expect(explain(nodes, { kind: 'refuse', request }).advice.caption).not.toContain('could not know')
+    expect(explain(nodes, { kind: 'refuse', request }).advice.caption).toBe(texts.play.debrief.advice.borrow)
     gossip(c, a)
-    expect(explain(nodes, { kind: 'refuse', request }).advice.caption).toContain('could not know')
+    expect(explain(nodes, { kind: 'refuse', request }).advice.caption).toBe(
+      texts.play.debrief.adviceDespiteFault.borrow,
+    )
   })
 
   test('calls a payment beyond the share lucky, but not a needless refusal', () => {
     const nodes = createClusterWithSilentPeer()
     const request = nodes[0].addRequest({ kind: 'withdraw', amount: 25 }).n
-    expect(explain(nodes, { kind: 'pay', request }).consequence).toContain('no harm only because')
-    expect(explain(nodes, { kind: 'refuse', request }).consequence).toContain('without need')
+    expect(explain(nodes, { kind: 'pay', request }).consequence).toBe(texts.play.debrief.risk.othersCovered)
+    expect(explain(nodes, { kind: 'refuse', request }).consequence).toBe(texts.mistakes.needlessRefusal.consequence)
   })
 })

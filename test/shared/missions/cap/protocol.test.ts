@@ -130,7 +130,7 @@ describe('the chat', () => {
     for (const post of [question, reply]) publish(a, post)
     const request = a.addRequest({ kind: 'read' })
     const action = { kind: 'hold-back', request: request.n } as const
-    expect(cap.protocol.judge(a.self, { on: 'request', request }, action) === null).toBe(false)
+    expect(cap.protocol.judge(a.self, { on: 'request', request }, action)?.code).toBe('needlessHoldBack')
     a.perform(action)
     expect(a.replies.at(-1)).toEqual({ kind: 'thread', posts: [question], heldCount: 1 })
   })
