@@ -1,18 +1,22 @@
 // The mission `exactly-once`: retries, idempotency keys and a bounded queue. Start reading at protocol.ts.
 
+import { texts } from '#text/missions/exactly-once'
+import type { ExactlyOnceText } from '#text/missions/exactly-once'
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { ExactlyOnceText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
+import { createBets } from './play/bets.ts'
 import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { ExactlyOnceTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -75,8 +79,8 @@ const faultPlan: readonly MissionStep[] = [
   },
 ]
 
-export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
-  defineMission<ExactlyOnceTypes>(t, {
+export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<ExactlyOnceTypes> =>
+  defineMission<ExactlyOnceTypes, Mistake>(t, kit, {
     id: 'exactly-once',
     version: 3,
     setup: {
@@ -94,10 +98,14 @@ export const createMission = (t: ExactlyOnceText): Mission<ExactlyOnceTypes> =>
     },
     scoring: { invariants, metrics, couldCause },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief.botLog),
+    },
   })
 
-export const exactlyOnce = createMission(english)
+export const exactlyOnce = createMission(texts, kitTexts)
 export { exactlyOnce as mission }

@@ -1,6 +1,7 @@
 // The board of the bank. Charges come from the tills and move right through the queue. The one at its head either goes
 // into the ledger, which has a column for each client, or is confirmed as a duplicate.
 
+import type { PlayText } from '#text/missions/exactly-once'
 import { cloneJson } from '../../../sim/model/json.ts'
 import type { Board, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -19,7 +20,6 @@ import {
 import { awaitsAdmission, readyCharge, similarEntry, waitingCount } from '../protocol.ts'
 import { CLIENT_COUNT_MAX, QUEUE_CAPACITY } from '../state.ts'
 import type { Action, Charge, ExactlyOnceTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { bankBuilding, ENTRY_PAINT } from './stories.ts'
 import type { Frame } from './stories.ts'
 
@@ -62,7 +62,7 @@ function chargeShapes(
   return [
     centredRect(width, height, paint, size.isCompact ? 4 : 8),
     text([0, -(size.fontPxMin + gap) / 2], key, strong(keyPx, ink)),
-    text([0, (keyPx + gap) / 2], t.money(amount), { sizePx: size.fontPxMin, color: ink }),
+    text([0, (keyPx + gap) / 2], t.money({ amount }), { sizePx: size.fontPxMin, color: ink }),
   ]
 }
 
@@ -87,7 +87,7 @@ function queueMarks(self: Self, keys: readonly string[], frame: Frame, options: 
   const { queue, titlePx } = layoutOf(frame)
   const slotAt = (position: number): Point => [queue.firstX + (QUEUE_CAPACITY - position) * queue.step, queue.y]
   const slot = centredRect(queue.width, queue.height, { stroke: 'ink-3', dash: 'dashed' }, 8)
-  const title = t.board.queue(waitingCount(self), self.disk.queueCapacity)
+  const title = t.board.queue({ waiting: waitingCount(self), capacity: self.disk.queueCapacity })
   const titleFont = { ...strong(titlePx, options.fault === 'queue' ? 'fault' : 'ink'), anchor: 'start' } as const
   // The first charge beyond the capacity stands at the entrance, and the title counts the others.
   const waiting = self.memory.queue.slice(1, QUEUE_CAPACITY + 2).map((charge, index) => {
@@ -137,7 +137,7 @@ function headMarks(self: Self, key: string, frame: Frame, t: PlayText): BoardMar
   if (charge === undefined) return [place]
   const handle: Handle = {
     kind: 'drag',
-    label: t.board.headCharge(charge.key),
+    label: t.board.headCharge({ key: charge.key }),
     size: [head.width, head.height],
     targets: [
       { key: 'ledger', label: t.cards.book, action: { kind: 'book' } },
@@ -213,7 +213,7 @@ function captionMarks(self: Self, frame: Frame, options: BankOptions, t: PlayTex
   const [charge] = self.memory.queue
   // While a charge awaits a decision, the response to an earlier one would seem to be about it.
   const response = readyCharge(self) === undefined ? self.memory.recentResponses.at(-1) : undefined
-  const note = options.note ?? (response && t.board.responses[response.outcome](response.key))
+  const note = options.note ?? (response && t.board.responses[response.outcome](response))
   const title = tag(t.board.ledger, strong(titlePx))
   const marks = [mark('ledger title', [ledger.left + (isCompact ? 62 : 100), ledger.titleY], title)]
   if (note !== undefined) {
@@ -262,7 +262,11 @@ export function drawQueueAndLedger(self: Self, frame: Frame, options: BankOption
   const [head] = self.memory.queue
   const similar = head === undefined ? undefined : similarEntry(self, head)
   return {
-    summary: t.board.bankSummary(waitingCount(self), head?.key ?? null, similar?.key ?? null),
+    summary: t.board.bankSummary({
+      waiting: waitingCount(self),
+      key: head?.key ?? null,
+      similarKey: similar?.key ?? null,
+    }),
     marks: [
       ...nodeMarks(self, frame, t),
       ...ledgerMarks(self, keys, frame, options, t),

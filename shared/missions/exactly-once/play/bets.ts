@@ -1,15 +1,12 @@
-// Compares what a node knew with the global state, for the debrief and for bets. Also writes the bot log.
+// Compares what a node knew with the global state, for the debrief and for bets.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { DebriefText } from '#text/missions/exactly-once'
 import { fail } from '../../../sim/model/assert.ts'
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
 import { settleYesNoBet } from '../../kit/debrief.ts'
-import { requestOf } from '../../kit/protocol.ts'
-import type { DebriefText } from '../en.ts'
-import { isAllowed, isBank, purchaseId, similarEntry, unconfirmedPayments, waitingCount } from '../protocol.ts'
-import type { Action, Charge, ExactlyOnceTypes, Self } from '../state.ts'
+import { isBank, purchaseId, unconfirmedPayments } from '../protocol.ts'
+import type { Charge, ExactlyOnceTypes } from '../state.ts'
 
 type Global = GlobalState<ExactlyOnceTypes>
 
@@ -51,8 +48,6 @@ const unconfirmedBookings = (global: Global): { purchase: string; till: NodeId; 
       .filter(({ purchase }) => isBooked(global, purchase)),
   )
 
-// Surprises
-
 // Bets
 
 const purchaseFromValues = ([client = 0, purchaseNumber = 0]: readonly number[]): string =>
@@ -62,13 +57,13 @@ const purchaseFromValues = ([client = 0, purchaseNumber = 0]: readonly number[])
 const answerForCount = (count: number): number => (count === 0 ? 0 : count <= 2 ? 1 : 2)
 
 /** The first two bets are for a till, and the other two for the bank. */
-const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ExactlyOnceTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ExactlyOnceTypes> } => ({
   story: {
     values(self) {
       const operation = unconfirmedPayments(self)[0]?.request.operation
       return operation === undefined ? null : [operation.client, operation.purchaseNumber]
     },
-    question: values => bets.status(purchaseFromValues(values)),
+    question: values => bets.status({ purchase: purchaseFromValues(values) }),
     answers: STATUSES.map(status => bets.statuses[status]),
     settle(global, _self, values) {
       const status = statusAtBank(global, purchaseFromValues(values))
@@ -81,7 +76,7 @@ const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet
     answers: bets.howMany,
     settle(global) {
       const { length } = bankQueue(global)
-      return { answerIndex: answerForCount(length), actual: actual.queueLength(length) }
+      return { answerIndex: answerForCount(length), actual: actual.queueLength({ count: length }) }
     },
   },
   unheard: {
@@ -90,10 +85,7 @@ const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet
     answers: bets.noYes,
     settle(global) {
       const [first] = unconfirmedBookings(global)
-      return settleYesNoBet(
-        first !== undefined,
-        first === undefined ? actual.noTillWaiting : actual.tillWaiting(first.till),
-      )
+      return settleYesNoBet(first !== undefined, first === undefined ? actual.noTillWaiting : actual.tillWaiting(first))
     },
   },
   clients: {
@@ -102,37 +94,7 @@ const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet
     answers: bets.howMany,
     settle({ nodes }) {
       const count = nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self.requests)).length
-      return { answerIndex: answerForCount(count), actual: actual.clients(count) }
+      return { answerIndex: answerForCount(count), actual: actual.clients({ count }) }
     },
   },
-})
-
-// Bot log
-
-function describeDecision(self: Self, action: Action, t: DebriefText['botLog']): string | null {
-  const [head] = self.memory.queue
-  if (action.kind === 'enqueue' || action.kind === 'reject')
-    return waitingCount(self) === 0 ? null : t[action.kind](waitingCount(self))
-  if (action.kind === 'book' || action.kind === 'ack-duplicate')
-    return head === undefined ? null : t[action.kind](head.key, similarEntry(self, head)?.key ?? null)
-  if (!('request' in action)) return null
-  const attempts = self.memory.attempts[action.request]
-  const purchase = purchaseId(requestOf(self, action.request).operation)
-  const situation =
-    attempts === undefined
-      ? t.requested(purchase)
-      : attempts.confirmedKey === null
-        ? t.waited(purchase, formatSecondsWithUnit(self.clockMs - attempts.timerStartedAtMs, 'whole'))
-        : t.confirmed(purchase)
-  return `${situation} ${t.actions[action.kind]}`
-}
-
-function botLogLine(self: Self, action: Action, t: DebriefText['botLog']): BotLogLine | null {
-  const text = describeDecision(self, action, t)
-  return text === null ? null : { text, isClue: !isAllowed(self, action) }
-}
-
-export const createDebrief = (t: DebriefText): MissionDebrief<ExactlyOnceTypes> => ({
-  bets: createBets(t),
-  botLog: (self, action) => (action === null ? null : botLogLine(self, action, t.botLog)),
 })

@@ -1,8 +1,7 @@
+import type { ExactlyOnceText } from '#text/missions/exactly-once'
 import type { PendingRequest } from '../../../sim/model/types.ts'
 import type { ActionButtons } from '../../kit/view.ts'
-import type { ExactlyOnceText } from '../en.ts'
-import { awaitsAdmission, readyCharge, waitingCount } from '../protocol.ts'
-import { QUEUE_CAPACITY } from '../state.ts'
+import { awaitsAdmission, readyCharge } from '../protocol.ts'
 import type { ExactlyOnceTypes, Self } from '../state.ts'
 
 const hasSentCharge = (self: Self, { n }: PendingRequest): boolean => self.memory.attempts[n] !== undefined
@@ -18,8 +17,6 @@ export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<Exac
   'reply-paid': {
     label: t.paid,
     isOffered: hasSentCharge,
-    warning: (self, { request }) =>
-      !hasSentCharge(self, request) || awaitsConfirmation(self, request) ? t.warnUnconfirmed : null,
   },
   retry: {
     label: t.retry,
@@ -43,7 +40,6 @@ export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<Exac
   enqueue: {
     label: t.enqueue,
     isOffered: awaitsAdmission,
-    warning: self => (waitingCount(self) >= QUEUE_CAPACITY ? t.warnQueueFull(QUEUE_CAPACITY) : null),
   },
   reject: {
     label: t.reject,

@@ -1,7 +1,7 @@
 // The decision cards of `exactly-once`. A till has one for each payment. The bank has one for the charge at the head of
 // its queue, and one for each charge that it has yet to queue or reject.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
@@ -17,7 +17,6 @@ import {
 } from '../protocol.ts'
 import type { Payment } from '../protocol.ts'
 import type { Charge, ExactlyOnceTypes, Message, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Situation<ExactlyOnceTypes>
 type Option = DecisionOption<ExactlyOnceTypes>
@@ -46,12 +45,12 @@ function hasJustSent(self: Self, payment: Payment): boolean {
 function paymentFacts(self: Self, payment: Payment, t: CardText): string {
   const { request, attempts } = payment
   const key = attempts.keys.at(-1) ?? purchaseId(request.operation)
-  if (attempts.confirmedKey !== null) return t.booked(attempts.confirmedKey)
-  if (isLastChance(self, payment)) return t.leaving(key)
+  if (attempts.confirmedKey !== null) return t.booked({ key: attempts.confirmedKey })
+  if (isLastChance(self, payment)) return t.leaving({ key })
   // The time is rounded down, so that it equals the timeout only once that has expired.
-  const elapsed = formatSecondsWithUnit(Math.floor((self.clockMs - attempts.timerStartedAtMs) / 1_000) * 1_000)
-  const timeout = formatSecondsWithUnit(retryTimeoutMs(self.disk, attempts))
-  return attempts.isRejected ? t.busy(elapsed, timeout) : t.silence(key, elapsed, timeout)
+  const elapsedMs = Math.floor((self.clockMs - attempts.timerStartedAtMs) / 1_000) * 1_000
+  const timeoutMs = retryTimeoutMs(self.disk, attempts)
+  return attempts.isRejected ? t.busy({ elapsedMs, timeoutMs }) : t.silence({ key, elapsedMs, timeoutMs })
 }
 
 /** The card asks what to tell the client. From the first timeout until a confirmation, it asks how to retry. */
@@ -90,7 +89,7 @@ function headCard({ memory }: Self, { key, client, amount }: Charge, t: PlayText
     event: { on: 'timer', name: 'service', dueMs },
     sinceMs: dueMs,
     deadlineMs: null,
-    facts: t.cards.charge(client, t.money(amount), key),
+    facts: t.cards.charge({ client, amount: t.money({ amount }), key }),
     rule: t.cards.bookRule,
     options: [option(t.cards.book, { kind: 'book' }), option(t.cards.ackDuplicate, { kind: 'ack-duplicate' })],
   }
@@ -102,8 +101,8 @@ const admissionCard = (self: Self, message: InboxMessage<Message>, t: CardText):
   event: { on: 'message', message },
   sinceMs: message.atMs,
   deadlineMs: null,
-  facts: t.arrival(message.from, message.body.key, waitingCount(self)),
-  rule: t.admissionRule(self.disk.queueCapacity),
+  facts: t.arrival({ till: message.from, key: message.body.key, waiting: waitingCount(self) }),
+  rule: t.admissionRule({ capacity: self.disk.queueCapacity }),
   options: [
     option(t.enqueue, { kind: 'enqueue', message: message.n }),
     option(t.reject, { kind: 'reject', message: message.n }),

@@ -1,22 +1,22 @@
 // The class's debrief of a violation in `exactly-once`: the keys that the tills sent for one purchase and the bank's
 // ledger entries for it, or the bank's queue.
 
+import type { PlayText } from '#text/missions/exactly-once'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseCell, CauseExplanation, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { culpritAt, factAfter, otherNodeOf } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
 import { requestOf } from '../../kit/protocol.ts'
 import { confirmedKeys, freshKey, isBank, pendingPayments, purchaseId, waitingCount } from '../protocol.ts'
-import { QUEUE_CAPACITY } from '../state.ts'
+import type { Mistake } from '../protocol.ts'
 import type { Action, ExactlyOnceTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
-type Cause = TracedCause<ExactlyOnceTypes>
-type Explanation = CauseExplanation<ExactlyOnceTypes>
+type Cause = TracedCause<ExactlyOnceTypes, Mistake>
+type Pictures = CausePictures<ExactlyOnceTypes>
 type Text = PlayText['cause']
 
 /** A wrong move about one purchase, and how its picture labels it. */
 interface Move {
-  mistake: keyof Text['mistakes']
   purchase: string
   client: number
   heading: string
@@ -29,25 +29,38 @@ const KEYS_MAX = 2
 function moveOf(self: Self, action: Action, t: Text): Move | null {
   const [head] = self.memory.queue
   if (head !== undefined && (action.kind === 'book' || action.kind === 'ack-duplicate')) {
-    const charge = { purchase: head.purchase, client: head.client, value: head.key }
-    return action.kind === 'book'
-      ? { ...charge, mistake: 'bookedTwice', heading: t.charges }
-      : { ...charge, mistake: 'notBooked', heading: t.onlyConfirms }
+    const heading = action.kind === 'book' ? t.charges : t.onlyConfirms
+    return { purchase: head.purchase, client: head.client, heading, value: head.key }
   }
   if (!('request' in action)) return null
   const request = requestOf(self, action.request)
   const payment = { purchase: purchaseId(request.operation), client: request.operation.client }
-  if (action.kind === 'charge-with-new-key')
-    return { ...payment, mistake: 'newKey', heading: t.sendsKey, value: freshKey(self, request) }
-  if (action.kind === 'reply-paid') return { ...payment, mistake: 'earlyPaid', heading: t.says, value: t.paid }
-  if (action.kind !== 'reply-not-charged') return null
-  return { ...payment, mistake: 'notCharged', heading: t.says, value: t.notCharged }
+  switch (action.kind) {
+    case 'charge':
+    case 'retry':
+      return {
+        ...payment,
+        heading: t.sendsKey,
+        value: self.memory.attempts[request.n]?.keys.at(-1) ?? payment.purchase,
+      }
+    case 'charge-with-new-key':
+      return { ...payment, heading: t.sendsKey, value: freshKey(self, request) }
+    case 'reply-paid':
+      return { ...payment, heading: t.says, value: t.paid }
+    case 'reply-not-charged':
+      return { ...payment, heading: t.says, value: t.notCharged }
+  }
+}
+
+function symptomOf({ violation }: Cause): keyof Text['symptoms'] {
+  if (violation.invariant === 'no-double-charge') return 'doubleCharge'
+  return violation.invariant === 'no-lost-payment' ? 'lostPayment' : 'hiddenCharge'
 }
 
 function ledgerCells({ disk }: Self, purchase: string, t: PlayText): CauseCell[] {
   const entries = disk.ledger.filter(entry => entry.purchase === purchase)
   if (entries.length === 0) return [{ label: t.cause.noEntry }]
-  return entries.map(({ key, amount }) => ({ label: key, note: t.money(amount), fill: 'solid' }))
+  return entries.map(({ key, amount }) => ({ label: key, note: t.money({ amount }), fill: 'solid' }))
 }
 
 function attemptCells(self: Self, purchase: string, t: Text): CauseCell[] {
@@ -65,31 +78,34 @@ function attemptCells(self: Self, purchase: string, t: Text): CauseCell[] {
 
 const roleCell = (self: Self, t: Text): CauseCell => ({ label: isBank(self) ? t.bank : t.till, fill: 'muted' })
 
-function effectOf(cause: Cause, { mistake, client }: Move, bank: NodeId, t: Text): CauseScene<ExactlyOnceTypes> {
-  const { violation, witness } = cause
-  const outcome = { heading: t.client(client), isWrong: true }
+function effectOf(cause: Cause, { client }: Move, bank: NodeId, t: Text): CauseScene<ExactlyOnceTypes> {
+  const { mistake, violation, witness } = cause
+  const outcome = { heading: t.client({ number: client }), isWrong: true }
   const reply = witness.find(fact => fact.kind === 'replied')
   if (violation.invariant === 'no-lost-payment' && reply !== undefined) {
     const { node } = reply
     return {
-      ...t.unpaid(node, client),
+      title: t.unpaid.title({ till: node }),
+      sentence: t.unpaid.sentence({ client }),
       fact: reply,
       outcome: { ...outcome, node, sources: [node], value: t.paid },
-      ...(mistake === 'notBooked' && { evidence: { nodes: [node], text: t.hadConfirmation(node), isCorrect: true } }),
+      ...(mistake.code === 'falseDuplicate' && {
+        evidence: { nodes: [node], text: t.hadConfirmation({ till: node }), isCorrect: true },
+      }),
     }
   }
   const isDouble = violation.invariant === 'no-double-charge'
   return {
-    ...(isDouble ? t.chargedTwice(bank, client) : t.chargedAnyway(client)),
+    title: isDouble ? t.chargedTwice.title({ bank }) : t.chargedAnyway.title,
+    sentence: (isDouble ? t.chargedTwice : t.chargedAnyway).sentence({ client }),
     fact: violation,
     outcome: { ...outcome, node: bank, sources: [bank], value: isDouble ? t.paidTwice : t.charged },
   }
 }
 
-function explainPurchase(cause: Cause, move: Move, t: PlayText): Explanation {
-  const { node, decision, facts, stateAt } = cause
-  const { mistake, purchase, heading, value } = move
-  const text = t.cause.mistakes[mistake](node, purchase)
+function explainPurchase(cause: Cause, move: Move, t: PlayText): Pictures {
+  const { node, decision, mistake, facts, stateAt } = cause
+  const { purchase, heading, value } = move
   const bank = stateAt(decision).nodes.find(({ self }) => isBank(self))?.self.id ?? node
   const charges = facts
     .slice(0, cause.violation.n)
@@ -100,7 +116,7 @@ function explainPurchase(cause: Cause, move: Move, t: PlayText): Explanation {
   const candidates = [bank, charge?.node, ...culpritAt(cause).peers].filter(
     id => !charges.some(fact => fact.node === id && fact.body.key !== purchase),
   )
-  const rowsOf: Explanation['rowsOf'] = ({ nodes }) =>
+  const rowsOf: Pictures['rowsOf'] = ({ nodes }) =>
     nodes.map(({ self, state }) => {
       const attempts = state === 'crashed' ? [] : attemptCells(self, purchase, t.cause)
       const cells = isBank(self) ? ledgerCells(self, purchase, t) : attempts
@@ -108,59 +124,56 @@ function explainPurchase(cause: Cause, move: Move, t: PlayText): Explanation {
       return { node: self.id, cells: [roleCell(self, t.cause), ...keys] }
     })
   // A duplicated message matters only to a bank that charges it again.
-  const isFaultRelevant = cause.fault !== null && (cause.fault.type !== 'duplicate' || mistake === 'bookedTwice')
+  const isFaultRelevant =
+    cause.fault !== null && (cause.fault.type !== 'duplicate' || mistake.code === 'missedDuplicate')
   return {
-    ...text,
+    ...t.cause.symptoms[symptomOf(cause)],
     otherNode: otherNodeOf(culpritAt(cause), ...candidates),
     rowsOf,
     ...(!isFaultRelevant &&
       charge !== undefined && {
         fault: {
-          ...t.cause.charge(charge.node, charge.body.key),
+          title: t.cause.charge.title({ till: charge.node }),
+          sentence: t.cause.charge.sentence({ till: charge.node, key: charge.body.key }),
           fact: charge,
-          notes: { [charge.node]: [t.cause.sends(charge.body.key)] },
+          notes: { [charge.node]: [t.cause.sends({ key: charge.body.key })] },
         },
       }),
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { node, sources: [node], heading, value },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
     effect: effectOf(cause, move, bank, t.cause),
   }
 }
 
 /** Pictures a queue that is too long, because the bank accepted a charge too many or had raised its capacity. */
-function explainLongQueue(cause: Cause, capacity: number | null, t: Text): Explanation {
+function explainLongQueue(cause: Cause, capacity: number | null, t: Text): Pictures {
   const { node, decision, violation } = cause
-  const text =
-    capacity === null
-      ? t.fullQueue(node, waitingCount(culpritAt(cause)), QUEUE_CAPACITY)
-      : t.raisedCapacity(node, capacity, QUEUE_CAPACITY)
   const outcome =
     capacity === null ? { heading: t.queues, value: t.oneMore } : { heading: t.capacity, value: String(capacity) }
   return {
-    ...t.longQueue(QUEUE_CAPACITY),
-    ...text,
+    ...t.symptoms.longQueue,
     otherNode: otherNodeOf(culpritAt(cause)),
     rowsOf: ({ nodes }) =>
       nodes.map(({ self, state }) => {
         const hasQueue = isBank(self) && state !== 'crashed'
-        const queue: CauseCell = hasQueue ? { label: t.waiting(waitingCount(self)), fill: 'solid' } : { label: '' }
+        const queue: CauseCell = hasQueue
+          ? { label: t.waiting({ count: waitingCount(self) }), fill: 'solid' }
+          : { label: '' }
         return { node: self.id, cells: [roleCell(self, t), queue] }
       }),
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { ...outcome, node, sources: [node] },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
     effect: { ...t.queueAfterwards, fact: factAfter(cause, capacity === null ? decision : violation) },
   }
 }
 
-export function explainCause(cause: Cause, t: PlayText): Explanation | null {
+export function explainCause(cause: Cause, t: PlayText): Pictures | null {
   const { decision, violation } = cause
   if (decision.kind !== 'acted') return null
   const { action } = decision

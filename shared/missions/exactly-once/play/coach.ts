@@ -1,13 +1,13 @@
 // The coach of `exactly-once`. A till learns to confirm a payment, to retry with the same key, and to wait. The bank
 // learns to book a new key, to recognise a duplicate, and to shed load.
 
+import type { PlayText } from '#text/missions/exactly-once'
 import { fail } from '../../../sim/model/assert.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { freshKey } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { Charge, ExactlyOnceTypes, Item } from '../state.ts'
 import { drawOutcome } from './bank-board.ts'
-import type { PlayText } from './en.ts'
 import type { Story } from './stories.ts'
 import { afterCharge, drawPurchase, entriesOf, silenceStories, withDoubleChargeMarked } from './till-board.ts'
 

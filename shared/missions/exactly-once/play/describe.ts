@@ -1,14 +1,24 @@
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { ExactlyOnceText } from '../en.ts'
-import { confirmedKeys, isBank, pendingPayments, purchaseId } from '../protocol.ts'
-import { ITEM_PRICES } from '../state.ts'
-import type { ExactlyOnceFactTypes, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
+// Puts a node's state, its messages, the facts and a bot's decisions into words.
 
-type ViewText = ExactlyOnceText['view']
+import type {
+  BadgesText,
+  DebriefText,
+  ExactlyOnceText,
+  FactsText,
+  InvariantsText,
+  ViewText,
+} from '#text/missions/exactly-once'
+import { messageOrOther } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { requestOf } from '../../kit/protocol.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { confirmedKeys, isBank, pendingPayments, purchaseId, similarEntry, waitingCount } from '../protocol.ts'
+import { ITEM_PRICES } from '../state.ts'
+import type { Action, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 
 const studentView = (self: Self, t: ViewText): StudentView => ({
   statePanel: [],
@@ -32,20 +42,20 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
   const { key } = body
   switch (body.kind) {
     case 'charge':
-      return t.charge(from, body.amount, key)
+      return t.charge({ till: from, amount: body.amount, key })
     case 'booked':
-      if (isDoubleCharge(self, key)) return t.bookedTwice(from, key)
-      return t.booked(from, key)
+      if (isDoubleCharge(self, key)) return t.bookedTwice({ bank: from, key })
+      return t.booked({ bank: from, key })
     case 'busy':
-      return t.busy(from, key)
+      return t.busy({ bank: from, key })
   }
 }
 
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
-function badge(memory: Partial<ExactlyOnceTypes['memory']>, self: Self, t: ViewText): NodeBadge {
-  if (!isBank(self)) return { fill: 'empty', isLeader: false, label: '', summary: t.peerRole.till }
+function badge(memory: Partial<ExactlyOnceTypes['memory']>, self: Self): NodeBadge<Coded<BadgesText>> {
+  if (!isBank(self)) return { fill: 'empty', isLeader: false, label: '', summary: { code: 'till' } }
   const queueLength = memory.queue?.length ?? 0
-  return { fill: 'full', isLeader: false, label: String(queueLength), summary: t.bankBadge(queueLength) }
+  return { fill: 'full', isLeader: false, label: String(queueLength), summary: { code: 'bank', queueLength } }
 }
 
 /** Describes a fact together with what the bank's ledger held, or returns null if the ledger is irrelevant to it. */
@@ -58,28 +68,73 @@ function describeEvidence(
     const { ledger } = fact.disk
     const purchase = violation?.values['purchase'] ?? ledger.at(-1)?.purchase
     const keys = ledger.filter(entry => entry.purchase === purchase).map(({ key }) => key)
-    return keys.length === 0 ? null : t.ledger(fact.node, String(purchase), keys)
+    return keys.length === 0
+      ? null
+      : t.ledger({ bank: fact.node, purchase: String(purchase), keys, keyCount: keys.length })
   }
   if (violation?.invariant !== 'no-lost-payment') return null
-  if (fact.kind === 'sent' && fact.body.kind === 'booked') return t.falseBooked(fact.node, fact.to, fact.body.key)
-  return fact.kind === 'replied' && fact.reply.kind === 'paid' ? t.falsePaid(fact.node, purchaseId(fact.reply)) : null
+  if (fact.kind === 'sent' && fact.body.kind === 'booked')
+    return t.falseBooked({ bank: fact.node, till: fact.to, key: fact.body.key })
+  return fact.kind === 'replied' && fact.reply.kind === 'paid'
+    ? t.falsePaid({ till: fact.node, purchase: purchaseId(fact.reply) })
+    : null
+}
+
+const describeFact = (fact: Fact<ExactlyOnceTypes>, t: FactsText): string | null =>
+  fact.kind === 'timer' ? messageOrOther(t.timerFired, fact.name)(fact) : describeFactByKind(t, fact)
+
+const lostPaymentText = (t: InvariantsText['no-lost-payment']): InvariantEntry => ({
+  ...t,
+  sentence: (values: { purchase: string; till: NodeId; atMs: number; atFault: NodeId }) =>
+    t.sentence({ ...values, isBankAtFault: values.atFault !== values.till }),
+})
+
+function describeDecision(self: Self, action: Action, t: DebriefText['botLog']): string | null {
+  const [head] = self.memory.queue
+  if (action.kind === 'enqueue' || action.kind === 'reject')
+    return waitingCount(self) === 0 ? null : t[action.kind]({ waiting: waitingCount(self) })
+  if (action.kind === 'book' || action.kind === 'ack-duplicate')
+    return head === undefined
+      ? null
+      : t[action.kind]({ key: head.key, similarKey: similarEntry(self, head)?.key ?? null })
+  if (!('request' in action)) return null
+  const attempts = self.memory.attempts[action.request]
+  const purchase = purchaseId(requestOf(self, action.request).operation)
+  const situation =
+    attempts === undefined
+      ? t.requested({ purchase })
+      : attempts.confirmedKey === null
+        ? t.waited({ purchase, elapsedMs: self.clockMs - attempts.timerStartedAtMs })
+        : t.confirmed({ purchase })
+  return `${situation} ${t.actions[action.kind]}`
+}
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  isClue: boolean,
+  t: DebriefText['botLog'],
+): BotLogLine | null {
+  const text = describeDecision(self, action, t)
+  return text === null ? null : { text, isClue }
 }
 
 export function createView({
   view: t,
   facts,
   evidence,
-  describeWrongMove,
+  invariants,
 }: ExactlyOnceText): ViewDefinition<ExactlyOnceTypes> {
-  const command = ({ item }: Operation): string => t.command(t.items[item], ITEM_PRICES[item])
+  const command = ({ item }: Operation): string => t.command({ item: t.items[item], amount: ITEM_PRICES[item] })
   return {
     student: self => studentView(self, t),
     describeMessage: (self, message) => describeMessage(self, message, t),
     describeRequest: (_self, request) => command(request.operation),
-    describeReply: reply => t.replies[reply.kind](purchaseId(reply)),
+    describeReply: reply => t.replies[reply.kind]({ purchase: purchaseId(reply) }),
     describeOperation: operation => `${command(operation)} (${purchaseId(operation)})`,
-    describeFact: (fact, violation) => describeEvidence(fact, violation, evidence) ?? describeMissionFact(facts, fact),
-    describeWrongMove: ({ node, action }: FactOf<'acted', ExactlyOnceFactTypes>) => describeWrongMove(node, action),
-    badge: ({ memory }, self) => badge(memory, self, t),
+    describeFact: (fact, violation) => describeEvidence(fact, violation, evidence) ?? describeFact(fact, facts),
+    badge: ({ memory }, self) => badge(memory, self),
+    invariants: { ...invariants, 'no-lost-payment': lostPaymentText(invariants['no-lost-payment']) },
   }
 }

@@ -1,23 +1,25 @@
 // The debrief of one decision in `exactly-once`: what the node knew, which story was true, and what to do.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/exactly-once'
+import { formatByKind, formatText } from '../../../i18n/message.ts'
 import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
-import { bankOf, bankQueue, statusAtBank } from './bets.ts'
-import { bankId, freshKey, hasKey, isBank, purchaseId, retryAtMs, waitingCount } from '../protocol.ts'
+import { bankId, freshKey, hasKey, isBank, nextStepOf, purchaseId, waitingCount } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { BACKOFF_MULTIPLIER, QUEUE_CAPACITY } from '../state.ts'
-import type { Charge, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
+import type { Action, Charge, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 import { drawOutcome, drawQueueAndLedger } from './bank-board.ts'
-import type { PlayText } from './en.ts'
+import { bankOf, bankQueue, statusAtBank } from './bets.ts'
 import { drawStories } from './stories.ts'
 import type { Entry, Frame, Story, StoryPicture } from './stories.ts'
 import { afterCharge, castOf, drawPayment, drawPurchase, withDoubleChargeMarked } from './till-board.ts'
 
-type Decision = ReviewedDecision<ExactlyOnceTypes>
+type Decision = ReviewedDecision<ExactlyOnceTypes, Mistake>
 type Request = PendingRequest<Operation>
-type Panels = Pick<DecisionExplanation, 'saw' | 'truth' | 'advice'>
+type Panels = Pick<DecisionPictures, 'saw' | 'truth' | 'advice'>
 type Consequence = keyof PlayText['debrief']['consequences']
 
 function faultsBetween({ self, truth }: Decision, till: NodeId): NonNullable<StoryPicture['faults']> {
@@ -42,15 +44,15 @@ function duplicateCount({ truth }: Decision): number {
 
 /** Draws the bank's queue as it really was. */
 function loadPanel(decision: Decision, frame: Frame, t: PlayText): DebriefPanel {
-  const { self, action, truth, isSound } = decision
+  const { self, action, truth, mistake } = decision
   const { length } = bankQueue(truth)
-  const work = formatSecondsWithUnit(length * self.timings.serviceTimeMs)
-  const caption = t.debrief.load(length, work, duplicateCount(decision))
+  const workMs = length * self.timings.serviceTimeMs
+  const caption = t.debrief.load({ workMs, duplicates: duplicateCount(decision), count: length })
   if (!isBank(self)) {
     const stories: Story[] = [{ kind: length === 0 ? 'idle' : 'queued', entries: null }]
     const picture = {
       ...castOf(self),
-      headline: t.pictures.queueLength(length),
+      headline: t.pictures.queueLength({ count: length }),
       amount: 0,
       stories,
       faults: faultsBetween(decision, self.id),
@@ -58,7 +60,7 @@ function loadPanel(decision: Decision, frame: Frame, t: PlayText): DebriefPanel 
     return { board: drawStories(picture, frame, t), caption }
   }
   if (action === 'nothing') return { board: drawQueueAndLedger(self, frame, {}, t), caption }
-  const isOverloaded = action.kind === 'enqueue' && !isSound
+  const isOverloaded = mistake?.code === 'queueOverflow'
   const options = isOverloaded ? ({ note: t.pictures.overload, fault: 'queue' } as const) : {}
   return { board: drawOutcome(self, action, frame, options, t), caption }
 }
@@ -83,31 +85,23 @@ function trueStory(decision: Decision, request: Request): Story {
   return withDoubleChargeMarked(afterCharge(story, freshKey(self, request)))
 }
 
-/** Returns the step that a correct till takes next. */
-function nextStepOf(self: Self, { n }: Request): 'charge' | 'reply-paid' | 'retry' | 'wait' {
-  const attempts = self.memory.attempts[n]
-  if (attempts === undefined) return 'charge'
-  if (attempts.confirmedKey !== null) return 'reply-paid'
-  return self.clockMs >= retryAtMs(self, attempts) ? 'retry' : 'wait'
-}
-
 function describeKnowledge(self: Self, { n }: Request, { saw }: PlayText['debrief']): string {
   const attempts = self.memory.attempts[n]
   if (attempts === undefined) return saw.unsent
-  if (attempts.confirmedKey !== null) return saw.booked(attempts.confirmedKey)
-  const elapsed = formatSecondsWithUnit(self.clockMs - attempts.timerStartedAtMs, 'whole')
-  return attempts.isRejected ? saw.busy(elapsed) : saw.silence(elapsed)
+  if (attempts.confirmedKey !== null) return saw.booked({ key: attempts.confirmedKey })
+  const elapsedMs = self.clockMs - attempts.timerStartedAtMs
+  return attempts.isRejected ? saw.busy({ elapsedMs }) : saw.silence({ elapsedMs })
 }
 
 function paymentPanels(decision: Decision, request: Request, frame: Frame, t: PlayText): Panels {
-  const { self, truth, isSound } = decision
+  const { self, truth, mistake } = decision
   const purchase = purchaseId(request.operation)
   const story = trueStory(decision, request)
   const faults = faultsBetween(decision, self.id)
   const isPaidTwice = story.entries?.some(({ state }) => state === 'faulty') === true
   const headline = isPaidTwice ? t.board.paidTwice : t.pictures.trueStory
   // A retry is allowed a little before the timeout.
-  const step = isSound && kindOf(decision.action) === 'retry' ? 'retry' : nextStepOf(self, request)
+  const step = mistake === null && kindOf(decision.action) === 'retry' ? 'retry' : nextStepOf(self, request.n)
   const key = self.memory.attempts[request.n]?.keys.at(-1) ?? purchase
   const served: Story = { kind: 'booked', entries: [{ key, state: 'booked' }] }
   const status = t.debrief.status[statusAtBank(truth, purchase)]
@@ -136,38 +130,15 @@ function backoffPanels(decision: Decision, frame: Frame, t: PlayText): Panels {
     truth: loadPanel(decision, frame, t),
     advice: {
       board: drawPayment({ ...self, disk: { ...self.disk, ...backoff } }, request, frame, t),
-      caption: t.debrief.backoffAdvice(formatSecondsWithUnit(backoff.initialTimeoutMs)),
+      caption: t.debrief.backoffAdvice(backoff),
     },
-  }
-}
-
-function tillConsequence(decision: Decision, request: Request | undefined): Consequence {
-  const { self, truth, isSound } = decision
-  const isBooked = request !== undefined && statusAtBank(truth, purchaseId(request.operation)) === 'booked'
-  switch (kindOf(decision.action)) {
-    case 'charge-with-new-key':
-      return 'luckyNewKey'
-    case 'reply-paid':
-      if (isSound) return 'confirmedFirst'
-      return isBooked ? 'luckyPaid' : 'no-lost-payment'
-    case 'reply-not-charged':
-      return isBooked ? 'no-hidden-charge' : 'luckyNotCharged'
-    case 'charge':
-      return 'safeKey'
-    case 'retry':
-      if (isSound) return 'safeKey'
-      return request !== undefined && nextStepOf(self, request) === 'reply-paid' ? 'needlessRetry' : 'earlyRetry'
-    case 'set-backoff':
-      return isSound ? 'goodBackoff' : 'badBackoff'
-    default:
-      return isSound ? 'patient' : 'keptWaiting'
   }
 }
 
 // Bank
 
 function headPanels(decision: Decision, head: Charge, frame: Frame, t: PlayText): Panels {
-  const { self, truth, isSound } = decision
+  const { self, truth, mistake } = decision
   const { key, till, amount } = head
   const kind = kindOf(decision.action)
   const isDuplicate = hasKey(self.disk.ledger, key)
@@ -175,15 +146,15 @@ function headPanels(decision: Decision, head: Charge, frame: Frame, t: PlayText)
   const story = withDoubleChargeMarked({
     kind: earlier.length === 0 ? 'firstCharge' : 'repeated',
     entries: kind === 'book' ? [...earlier, { key, state: 'booked' }] : earlier,
-    isHarmful: kind === 'ack-duplicate' && !isSound && earlier.length === 0,
+    isHarmful: mistake?.code === 'falseDuplicate' && earlier.length === 0,
   })
   const headline = kind === 'book' && earlier.length > 0 ? t.board.paidTwice : t.pictures.trueStory
   const picture = { ...castOf(self, till), headline, amount, stories: [story], faults: faultsBetween(decision, till) }
   const repetition = isDuplicate ? t.debrief.purchase.sameKey : t.debrief.purchase.otherKey
   const right = isDuplicate ? 'ack-duplicate' : 'book'
-  const note = t.board.responses[isDuplicate ? 'duplicate' : 'booked'](key)
+  const note = t.board.responses[isDuplicate ? 'duplicate' : 'booked']({ key })
   return {
-    saw: { board: drawQueueAndLedger(self, frame, {}, t), caption: t.debrief.saw.head(key, isDuplicate) },
+    saw: { board: drawQueueAndLedger(self, frame, {}, t), caption: t.debrief.saw.head({ key, isDuplicate }) },
     truth: {
       board: drawStories(picture, frame, t),
       caption: earlier.length === 0 ? t.debrief.purchase.unpaid : repetition,
@@ -198,43 +169,71 @@ function queuePanels(
   frame: Frame,
   t: PlayText,
 ): Panels {
-  const { self, isSound } = decision
-  const mustReject = waitingCount(self) >= QUEUE_CAPACITY || (isSound && kindOf(decision.action) !== 'enqueue')
+  const { self, mistake } = decision
+  const mustReject = waitingCount(self) >= QUEUE_CAPACITY || (mistake === null && kindOf(decision.action) !== 'enqueue')
   const kind = mustReject ? 'reject' : 'enqueue'
   const right =
     message === undefined
       ? ({ kind: 'set-queue-capacity', queueCapacity: QUEUE_CAPACITY } as const)
       : ({ kind, message: message.n } as const)
-  const note = right.kind === 'reject' && message !== undefined && t.board.responses.rejected(message.body.key)
+  const note = right.kind === 'reject' && message !== undefined && t.board.responses.rejected({ key: message.body.key })
   return {
     saw: {
       board: drawQueueAndLedger(self, frame, { arrival: message?.n }, t),
-      caption: t.debrief.saw.queue(waitingCount(self), self.disk.queueCapacity),
+      caption: t.debrief.saw.queue({ waiting: waitingCount(self), capacity: self.disk.queueCapacity }),
     },
     truth: loadPanel(decision, frame, t),
     advice: {
       board: drawOutcome(self, right, frame, note === false ? {} : { note }, t),
-      caption: t.debrief.advice[right.kind],
+      caption: formatText(t.debrief.advice[right.kind], { capacity: QUEUE_CAPACITY }),
     },
   }
 }
 
-function bankConsequence(decision: Decision): Consequence {
-  const { isSound } = decision
-  switch (kindOf(decision.action)) {
-    case 'book':
-      return isSound ? 'newKeyBooked' : 'no-double-charge'
-    case 'ack-duplicate':
-      return isSound ? 'duplicateCaught' : 'luckyDuplicate'
-    case 'enqueue':
-      return isSound ? 'hadRoom' : 'short-line'
-    case 'reject':
-      return isSound ? 'shedLoad' : 'needlessRejection'
-    case 'set-queue-capacity':
-      return isSound ? 'goodCapacity' : 'badCapacity'
+// Both roles
+
+/** Why each action is right, when it is. */
+const BENEFITS: { readonly [Kind in Action['kind']]?: Consequence } = {
+  charge: 'safeKey',
+  retry: 'safeKey',
+  'reply-paid': 'confirmedFirst',
+  'set-backoff': 'goodBackoff',
+  book: 'newKeyBooked',
+  'ack-duplicate': 'duplicateCaught',
+  enqueue: 'hadRoom',
+  reject: 'shedLoad',
+  'set-queue-capacity': 'goodCapacity',
+}
+
+function benefitOf({ self, action }: Decision): Consequence | undefined {
+  if (action !== 'nothing') return BENEFITS[action.kind]
+  return isBank(self) ? 'shedLoad' : 'patient'
+}
+
+/** Returns what followed a mistake that violated no invariant, where the mistake's own entry cannot say. */
+function riskOf({ code }: Mistake, { truth }: Decision, request: Request | undefined): Consequence | undefined {
+  const isBooked = request !== undefined && statusAtBank(truth, purchaseId(request.operation)) === 'booked'
+  switch (code) {
+    case 'assumedSuccess':
+      return isBooked ? 'luckyPaid' : 'no-lost-payment'
+    case 'assumedFailure':
+      return isBooked ? 'no-hidden-charge' : 'luckyNotCharged'
+    case 'delay':
+      return 'keptWaiting'
     default:
-      return isSound ? 'shedLoad' : 'keptWaiting'
+      return undefined
   }
+}
+
+function describeConsequence(
+  decision: Decision,
+  request: Request | undefined,
+  { consequences }: PlayText['debrief'],
+): string | undefined {
+  const { mistake, violation } = decision
+  if (violation !== null) return Object.entries(consequences).find(([id]) => id === violation.invariant)?.[1]
+  const consequence = mistake === null ? benefitOf(decision) : riskOf(mistake, decision, request)
+  return consequence && consequences[consequence]
 }
 
 /** Returns the request or message that a decision is about: that of its action, or else that of its situation. */
@@ -250,31 +249,23 @@ function subjectOf({ self, action, situation }: Decision) {
   }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
-  const { self, action, violation } = decision
-  const { decisions, consequences } = t.debrief
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+  const { self, action } = decision
+  const { decisions } = t.debrief
   const frame: Frame = { size: COMPACT_BOARD, names }
   const { request, message } = subjectOf(decision)
   const [head] = self.memory.queue
-  const describeAction = (key: string): string => {
-    if (action === 'nothing') return decisions.nothing
-    if (action.kind === 'set-queue-capacity') return decisions.capacity(action.queueCapacity)
-    if (action.kind !== 'set-backoff') return decisions[action.kind](key)
-    return decisions.backoff(formatSecondsWithUnit(action.initialTimeoutMs), action.backoffMultiplier)
-  }
-  const explain = (key: string, harmless: Consequence, panels: Panels): DecisionExplanation => ({
-    decision: describeAction(key),
-    consequence:
-      Object.entries(consequences).find(([id]) => id === violation?.invariant)?.[1] ?? consequences[harmless],
+  const explain = (key: string, panels: Panels): DecisionPictures => ({
+    decision: action === 'nothing' ? decisions.nothing : formatByKind(decisions, { ...action, key }),
+    consequence: describeConsequence(decision, request, t.debrief),
     ...panels,
   })
   if (!isBank(self)) {
-    const consequence = tillConsequence(decision, request)
     return request === undefined
-      ? explain('', consequence, backoffPanels(decision, frame, t))
-      : explain(purchaseId(request.operation), consequence, paymentPanels(decision, request, frame, t))
+      ? explain('', backoffPanels(decision, frame, t))
+      : explain(purchaseId(request.operation), paymentPanels(decision, request, frame, t))
   }
   if (head !== undefined && message === undefined && kindOf(decision.action) !== 'set-queue-capacity')
-    return explain(head.key, bankConsequence(decision), headPanels(decision, head, frame, t))
-  return explain(message?.body.key ?? '', bankConsequence(decision), queuePanels(decision, message, frame, t))
+    return explain(head.key, headPanels(decision, head, frame, t))
+  return explain(message?.body.key ?? '', queuePanels(decision, message, frame, t))
 }

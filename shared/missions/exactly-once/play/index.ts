@@ -1,15 +1,16 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/exactly-once'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
 import { isBank } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { ExactlyOnceTypes } from '../state.ts'
 import { drawBank } from './bank-board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createBankLessons, createTillLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { drawTill } from './till-board.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<ExactlyOnceTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<ExactlyOnceTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => (isBank(self) ? drawBank(self, context, t) : drawTill(self, context, t)),
   situations: self => listSituations(self, t),

@@ -2,6 +2,7 @@
 // entries for the purchase and the total that the client pays. A till's board shows every story that fits what the
 // till has received. The coach and the debrief show single ones.
 
+import type { PlayText } from '#text/missions/exactly-once'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -18,7 +19,6 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
-import type { PlayText } from './en.ts'
 
 export type Frame = Pick<BoardContext, 'size' | 'names'>
 type StoryKind = keyof PlayText['board']['stories']
@@ -202,7 +202,11 @@ function ledgerShapes({ entries, isHarmful }: Story, amount: number, { rows, led
         text([x, top + entryHeight / 2], key, strong(keyPx, ink)),
       ]
     }),
-    text([totalX, 0], t.money(amount * entries.length), strong(totalPx, isHarmful === true ? 'fault' : 'ink')),
+    text(
+      [totalX, 0],
+      t.money({ amount: amount * entries.length }),
+      strong(totalPx, isHarmful === true ? 'fault' : 'ink'),
+    ),
   ]
 }
 
@@ -293,7 +297,7 @@ export function drawStories(picture: StoryPicture, frame: Frame, t: PlayText): B
   const describe = ({ kind, entries }: Story): string =>
     entries === null
       ? t.board.unknownLedger
-      : t.board.storySummary(t.board.stories[kind], t.money(amount * entries.length))
+      : t.board.storySummary({ story: t.board.stories[kind], total: t.money({ amount: amount * entries.length }) })
   return {
     summary: [picture.headline, ...stories.map(describe)].join(' '),
     marks: [

@@ -1,7 +1,7 @@
 // The board of a till: the purchase, every story that fits what the till has received, and its timeouts. The student
 // can try out what a retry with either key would do to each story.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/exactly-once'
 import type { PendingRequest } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, Point } from '../../../sim/model/view/board.ts'
@@ -10,7 +10,6 @@ import { centredRect, circle, client, mark, polygon, rect, strong, text } from '
 import { bankId, confirmedKeys, freshKey, purchaseId, retryTimeoutMs } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ChargeAttempts, ExactlyOnceTypes, Operation, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { drawStories, storyLayout } from './stories.ts'
 import type { Entry, Frame, Story, StoryPicture } from './stories.ts'
 
@@ -99,7 +98,7 @@ function purchaseMarks({ operation }: Request, frame: Frame, t: PlayText): Board
   const { rows, tillX } = storyLayout(frame)
   const y = rows.top + rows.height / 2
   const purchase = purchaseId(operation)
-  const price = t.money(ITEM_PRICES[operation.item])
+  const price = t.money({ amount: ITEM_PRICES[operation.item] })
   if (frame.size.isCompact)
     return [mark(`client ${purchase}`, [tillX, y - 56], [...client(26), text([0, 24], price, strong(13))])]
   const { x, width, height, toothCount } = RECEIPT
@@ -112,7 +111,7 @@ function purchaseMarks({ operation }: Request, frame: Frame, t: PlayText): Board
     text([0, -60], t.board.items[operation.item], strong(22, 'stage')),
     text([0, -18], price, strong(44, 'stage')),
     rect([-66, 22], 132, 40, { fill: 'accent' }, 6),
-    text([0, 42], t.board.key(purchase), strong(18, 'on-accent')),
+    text([0, 42], t.board.key({ key: purchase }), strong(18, 'on-accent')),
   ]
   return [mark(`client ${purchase}`, [x, y - 112], client(64)), mark(`receipt ${purchase}`, [x, y + 20], receipt)]
 }
@@ -133,7 +132,7 @@ function timeoutMarks(self: Self, attempts: ChargeAttempts, frame: Frame, t: Pla
   const last = timeoutsMs.length - 1
   const bars = timeoutsMs.map((timeoutMs, index) => {
     const width = timeoutMs * pxPerMs - 4
-    const label = index === last ? t.board.timeout(formatSecondsWithUnit(timeoutMs)) : formatSecondsWithUnit(timeoutMs)
+    const label = index === last ? t.board.timeout({ timeoutMs }) : t.board.earlierTimeout({ timeoutMs })
     const hasRoom = index === last || estimateTextWidth(label, fontPxMin) <= width
     const font = { sizePx: fontPxMin, anchor: 'start' } as const
     return mark(

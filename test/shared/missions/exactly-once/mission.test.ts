@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound, recordHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
@@ -228,20 +228,20 @@ describe('the root cause', () => {
     const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 1_000, strategyOf: () => misconception })
     const cause = watcher.causes()[0]!
     return {
-      decision: describeChain(cause, mission)[0].sentence,
+      decision: cause.decision,
       witness: cause.effect.because.map(n => describeFact(facts[n]!, mission, cause.effect)).join(' '),
     }
   }
 
   test('of a hidden charge is the reply "not charged"', () => {
     const { decision, witness } = firstCauseOf('silence-means-no')
-    expect(decision).toMatch(/^Node [A-E] replied “not charged” for purchase c\d-\d after 1 attempt,/)
+    expect(decision).toMatchObject({ mistake: { code: 'assumedFailure' }, move: { action: { attemptCount: 1 } } })
     expect(witness).toMatch(/ledger on disk has 1 entry for purchase c\d-\d/)
   })
 
   test('of a lost payment has a witness which says that the ledger lacks the confirmed key', () => {
     const { decision, witness } = firstCauseOf('same-amount')
-    expect(decision).toMatch(/as a duplicate, although that key was not in its ledger\.$/)
+    expect(decision).toMatchObject({ mistake: { code: 'falseDuplicate' } })
     expect(witness).toMatch(/is charged, but its ledger on disk has no such entry\./)
   })
 })

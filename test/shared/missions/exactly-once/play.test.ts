@@ -3,12 +3,13 @@ import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
+import { unsafe } from '#shared/sim/model/mistake.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
-import { textsOf } from '../board-errors.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
+import { textsOf } from '../board-errors.ts'
 
 const mission = missions['exactly-once']!
 const play = mission.play
@@ -83,7 +84,7 @@ describe('a till', () => {
           self,
           situation: null,
           action: { kind: 'charge-with-new-key', request: 1 },
-          isSound: false,
+          mistake: unsafe('newKey', { purchase: 'c2-1', isRetry: true }),
           violation,
           truth: { nodes: [self, bank].map(node => ({ self: node, state: 'ok' })), link: () => 'open' },
         },

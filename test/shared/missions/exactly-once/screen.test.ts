@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { isAllowed } from '#shared/missions/exactly-once/protocol.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -86,7 +85,9 @@ test.each([
   const message = { n: 1, from: 'B', atMs: 0, handled: false, body: { kind: 'charge', ...charge, key } } as const
   self.memory.queue = Array.from({ length: count + 1 }, () => charge)
   self.inbox = [message]
-  expect((['enqueue', 'reject'] as const).filter(kind => isAllowed(self, { kind, message: 1 }))).toEqual(allowed)
+  const judge = (kind: 'enqueue' | 'reject') =>
+    exactlyOnce.protocol.judge(self, { on: 'message', message }, { kind, message: 1 })
+  expect((['enqueue', 'reject'] as const).filter(kind => judge(kind) === null)).toEqual(allowed)
 })
 
 test('the default fault plan makes three tills in four time out within 40 s', () => {
