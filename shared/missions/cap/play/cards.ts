@@ -1,12 +1,14 @@
 // The decision cards of `cap`: withdrawals, balances, reads of a thread with replies, and loans that are not automatic.
 
-import type { PlayText } from '#text/missions/cap'
+import type { CapText, PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   balanceToReport,
   candidateLenders,
+  changedPeers,
   currentThread,
   isSilent,
   isWaiting,
@@ -16,12 +18,13 @@ import {
   pendingLender,
   queryFor,
   shareOf,
+  shortfall,
   unansweredPeers,
   unconfirmedPeers,
 } from '../protocol.ts'
 import type { RequestStep } from '../protocol.ts'
 import { markingAdvantage } from '../state.ts'
-import type { CapTypes, Request, Self } from '../state.ts'
+import type { CapTypes, Operation, Request, Self } from '../state.ts'
 
 type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'rule' | 'options'>
 type CardText = PlayText['cards']
@@ -155,3 +158,66 @@ export const listSituations = (self: Self, { cards }: PlayText): Situation<CapTy
   ...requestSituations(self, cards),
   ...loanSituations(self, cards),
 ]
+
+const offeredFor =
+  (kind: Operation['kind']) =>
+  (_self: Self, { operation }: Request): boolean =>
+    operation.kind === kind
+
+const isReadOfReply = (self: Self, { operation }: Request): boolean =>
+  operation.kind === 'read' && currentThread(self).length > 1
+
+/** Returns the buttons, which also supply the routine cards and the sliders. */
+export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> => ({
+  pay: {
+    label: t.pay,
+    isOffered: offeredFor('withdraw'),
+  },
+  borrow: {
+    label: t.borrow,
+    isOffered: (self, request) => shortfall(self, request) > 0,
+  },
+  deposit: { label: t.deposit, isOffered: offeredFor('deposit') },
+  'reply-consistent': {
+    label: t.replyConsistent,
+    isOffered: offeredFor('balance'),
+  },
+  'reply-marked': {
+    label: t.replyMarked,
+    isOffered: offeredFor('balance'),
+  },
+  post: { label: t.post, isOffered: offeredFor('post') },
+  'show-thread': {
+    label: t.show,
+    isOffered: (self, { operation }) => operation.kind === 'read' && currentThread(self).length <= 1,
+  },
+  'show-all': {
+    label: t.showAll,
+    isOffered: isReadOfReply,
+  },
+  'hold-back': { label: t.holdBack, isOffered: isReadOfReply },
+  refuse: {
+    label: t.refuse,
+  },
+  lend: { label: t.lend },
+  'lend-without-debit': {
+    label: t.lendWithoutDebit,
+  },
+  'query-peers': {
+    label: t.queryPeers,
+    isOffered: (self, request) =>
+      request.operation.kind === 'balance' &&
+      (queryFor(self, request) === undefined || changedPeers(self, request).length > 0),
+  },
+  'send-ledgers': { label: t.sendLedgers },
+  merge: { label: t.merge },
+  gossip: { label: t.gossip },
+  // A student sets the policy only with the sliders of help level L3. At lower levels the student decides for each
+  // request.
+  'set-policy': {
+    label: t.setPolicy,
+    fields: { balanceTimeoutMs: { label: t.balanceTimeoutField }, credit: { label: t.creditField } },
+    currentValues: self => ({ ...self.disk.policy }),
+    isNeverOffered: true,
+  },
+})

@@ -1,10 +1,11 @@
 // The decision cards of `exactly-once`. A till has one for each payment. The bank has one for the charge at the head of
 // its queue, and one for each charge that it has yet to queue or reject.
 
-import type { PlayText } from '#text/missions/exactly-once'
-import type { InboxMessage } from '../../../sim/model/types.ts'
+import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
+import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
   isLastChance,
@@ -121,3 +122,59 @@ export function listSituations(self: Self, t: PlayText): Card[] {
       .map(message => admissionCard(self, message, t.cards)),
   ]
 }
+
+const hasSentCharge = (self: Self, { n }: PendingRequest): boolean => self.memory.attempts[n] !== undefined
+const awaitsConfirmation = (self: Self, { n }: PendingRequest): boolean =>
+  self.memory.attempts[n]?.confirmedKey === null
+const hasReadyCharge = (self: Self): boolean => readyCharge(self) !== undefined
+
+/** Returns the buttons, which also supply the routine cards and the sliders. */
+export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<ExactlyOnceTypes> => ({
+  charge: {
+    label: t.charge,
+    isOffered: (self, request) => !hasSentCharge(self, request),
+  },
+  'reply-paid': {
+    label: t.paid,
+    isOffered: hasSentCharge,
+  },
+  retry: {
+    label: t.retry,
+    isOffered: awaitsConfirmation,
+  },
+  'charge-with-new-key': {
+    label: t.retryWithNewKey,
+    isOffered: awaitsConfirmation,
+  },
+  'reply-not-charged': {
+    label: t.unpaid,
+    isOffered: awaitsConfirmation,
+  },
+  // Shown only as sliders at help level L3. At lower levels the student decides when to retry.
+  'set-backoff': {
+    label: t.setBackoff,
+    fields: { initialTimeoutMs: { label: t.initialTimeoutField }, backoffMultiplier: { label: t.multiplierField } },
+    currentValues: ({ disk: { initialTimeoutMs, backoffMultiplier } }) => ({ initialTimeoutMs, backoffMultiplier }),
+    isNeverOffered: true,
+  },
+  enqueue: {
+    label: t.enqueue,
+    isOffered: awaitsAdmission,
+  },
+  reject: {
+    label: t.reject,
+    isOffered: awaitsAdmission,
+  },
+  book: {
+    label: t.book,
+    isOffered: hasReadyCharge,
+  },
+  'ack-duplicate': { label: t.ackDuplicate, isOffered: hasReadyCharge },
+  // Shown only as a slider at help level L3. At lower levels the student decides which charges to accept.
+  'set-queue-capacity': {
+    label: t.queueCapacity,
+    fields: { queueCapacity: { label: t.queueCapacity } },
+    currentValues: ({ disk: { queueCapacity } }) => ({ queueCapacity }),
+    isNeverOffered: true,
+  },
+})
