@@ -30,6 +30,8 @@ type WithOptional<T, Key extends keyof T> = Omit<T, Key> & { [K in Key]?: T[K] |
 /** A mission's part of a decision's debrief. The mistake's `consequence` and `advice` take precedence. */
 export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation, 'advice'>, 'consequence'> {
   advice: WithOptional<DebriefPanel, 'caption'>
+  /** Replaces the blamed mistake, if the pictures show another one that the node made. */
+  picturedMistake?: Mistake | null | undefined
 }
 
 /** The picture of the wrong move. Its title and the text of its evidence default to the mistake's. */
@@ -47,6 +49,8 @@ export interface CausePictures<S extends MissionTypes> extends WithOptional<
   'legend'
 > {
   decision: DecisionScene<S>
+  /** Replaces the blamed mistake, if the pictures show another one that the node made. */
+  picturedMistake?: Mistake
 }
 
 /** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
@@ -85,22 +89,27 @@ export function withMistakeText<S extends MissionTypes>(
     ...play,
     explain(decision, names) {
       const { self, mistake, violation } = decision
-      const { consequence, advice, ...pictures } = play.explain(decision, names)
-      const text = mistake && describeMistake(self.id, mistake)
+      const { consequence, advice, picturedMistake = mistake, ...pictures } = play.explain(decision, names)
+      const text = picturedMistake && describeMistake(self.id, picturedMistake)
       const isHarmless = mistake !== null && violation === null
       return {
         ...pictures,
         consequence: isHarmless
           ? (text?.consequence ?? consequence ?? anyMistake.consequence[mistake.severity])
-          : (consequence ?? fail('expected the consequence of a sound decision or a violation')),
+          : (consequence ??
+            text?.consequence ??
+            (violation === null
+              ? fail('expected the consequence of a sound decision')
+              : anyMistake.consequence.violation)),
         advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
       }
     },
     explainCause(cause) {
-      const { headline, advice, sentence, ...text } = describeMistake(cause.node, cause.mistake)
+      const explained = play.explainCause(cause)
+      if (explained === null) return null
+      const { picturedMistake = cause.mistake, ...pictures } = explained
+      const { headline, advice, sentence, ...text } = describeMistake(cause.node, picturedMistake)
       if (headline === undefined || advice === undefined) return null
-      const pictures = play.explainCause(cause)
-      if (pictures === null) return null
       const { title, evidence, ...scene } = pictures.decision
       return {
         ...pictures,

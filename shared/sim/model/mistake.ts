@@ -29,7 +29,7 @@ export interface MistakeDescription {
   headline?: string
   /** What to do instead, for the debrief and the projector. `**` marks bold text. Every unsafe mistake has it. */
   advice?: string
-  /** What the student's debrief says followed, if no invariant was violated. */
+  /** What the student's debrief says followed. After a violation, the mission's own account takes precedence. */
   consequence?: string
   /** The heading of the move's picture on the projector, without a verdict, such as "Node A votes". */
   title?: string
