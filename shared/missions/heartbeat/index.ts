@@ -5,20 +5,24 @@
 // students, and leave no room in a cluster of six or seven. So the crashes are short and hit the nodes in turn, and a
 // partition prolongs each silence while the restarted node's student is already playing again.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/heartbeat'
+import type { HeartbeatText } from '#text/missions/heartbeat'
 import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
 import { TURN_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { HeartbeatText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createDebrief } from './play/bets.ts'
 import { createButtons } from './play/buttons.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { HeartbeatTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -104,8 +108,8 @@ const randomLimits: RandomFaultLimits = {
   rate: { ...lastsUpTo(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
 }
 
-export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
-  defineMission<HeartbeatTypes>(t, {
+export const createMission = (t: HeartbeatText, kit: KitText): Mission<HeartbeatTypes> =>
+  defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
     version: 9,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
@@ -122,10 +126,11 @@ export const createMission = (t: HeartbeatText): Mission<HeartbeatTypes> =>
       couldExpose: (_fault, { invariant }) => invariant !== 'at-least-once',
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play, t.debrief.actual),
     debrief: createDebrief(t.debrief),
   })
 
-export const heartbeat = createMission(english)
+export const heartbeat = createMission(texts, kitTexts)
 export { heartbeat as mission }

@@ -1,18 +1,17 @@
 // The board of `heartbeat`: the peers' strips, a timeout that the student can drag, and below them its costs.
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
-import type { Board, BoardMark, BoardSize, Handle, Point } from '../../../sim/model/view/board.ts'
-import type { PartialAction } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, grip, mark, polyline, text } from '../../../sim/model/view/shapes.ts'
 import { MANUAL_TIMEOUT_MS_MAX, MANUAL_TIMEOUT_MS_MIN, refutationsFrom, timeoutMsFor } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
+import { isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
 import { axisYOf, chartXOf, drawCosts, longestTimeoutMs } from './costs.ts'
-import type { PlayText } from './en.ts'
 import { layoutOf } from './layout.ts'
 import type { Layout } from './layout.ts'
-import { isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
 import { drawStrips, timeoutLabelOf, timeoutLineOf } from './strips.ts'
 
 type Context = BoardContext<HeartbeatTypes>
@@ -71,8 +70,8 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
       [centredRect(11, 28, { fill: 'accent', stroke: 'accent-ink' }, 5)],
       {
         ...timeoutSlider(peer, timeoutMsFor(self, peer), { kind: 'set-timeout', peer }, layout),
-        label: t.board.timeoutFor(peer),
-        valueText: t.board.timeout(String(wholeSeconds(timeoutMsFor(self, peer)))),
+        label: t.board.timeoutFor({ peer }),
+        valueText: t.board.timeout({ seconds: String(wholeSeconds(timeoutMsFor(self, peer))) }),
         size: [28, layout.stripHeight],
       },
     )
@@ -92,9 +91,9 @@ function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): 
 function handleOf(self: Self, node: NodeId, t: PlayText): Handle | undefined {
   const act = (label: string, action: PartialAction): Handle => ({ kind: 'act', label, action, size: [44, 44] })
   if (node === self.id) return act(t.board.setInterval, { kind: 'set-interval' })
-  if (isOverdue(self, node)) return act(t.cards.suspect(node), { kind: 'suspect', peer: node })
+  if (isOverdue(self, node)) return act(t.cards.suspect({ peer: node }), { kind: 'suspect', peer: node })
   const heartbeat = refutationsFrom(self, node).at(-1)
-  return heartbeat && act(t.cards.trust(node), { kind: 'trust', message: heartbeat.n })
+  return heartbeat && act(t.cards.trust({ peer: node }), { kind: 'trust', message: heartbeat.n })
 }
 
 /** Draws the strips' title, unless the timeout line would cross it, and our own heartbeat interval. */
@@ -103,7 +102,7 @@ function drawCaptions(self: Self, layout: Layout, size: BoardSize, t: PlayText):
   const title = t.board.heartbeats
   const hasRoom = left + estimateTextWidth(title, labelPx) < layout.xOf(longestTimeoutMs(self))
   const font = { sizePx: labelPx, anchor: 'start' } as const
-  const interval = t.board.interval(wholeSeconds(self.disk.heartbeatIntervalMs))
+  const interval = t.board.interval({ seconds: wholeSeconds(self.disk.heartbeatIntervalMs) })
   return [
     ...(hasRoom ? [mark('title', [left, top - labelPx / 1.8], [text([0, 0], title, font)])] : []),
     ...(size.isCompact ? [] : [mark('interval', [nodeX + 28, ownY + 28], [text([0, 0], interval, font)])]),

@@ -1,20 +1,16 @@
+import type { HeartbeatText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ActionButtons } from '../../kit/view.ts'
-import type { HeartbeatText } from '../en.ts'
 import { hasFinishedJob, hasResult, needsWorker } from '../jobs.ts'
 import {
   estimateTimeoutMs,
   hasManualTimeout,
   peerState,
   refutesSuspicion,
-  silenceMs,
-  suspectAfterMs,
   suspects,
   timeoutMsFor,
 } from '../protocol.ts'
 import type { Action, HeartbeatTypes, Self } from '../state.ts'
-
-const toSeconds = (ms: number): number => Math.round(ms / 1_000)
 
 /** Returns the actions that replace the manual timeouts of `peers` with adaptive ones. */
 const resetToAdaptive = (self: Self, peers: readonly NodeId[]): Action[] =>
@@ -31,10 +27,6 @@ export const createButtons = (t: HeartbeatText['buttons']): ActionButtons<Heartb
   suspect: {
     label: t.suspect,
     isOffered: self => self.peers.some(peer => !suspects(self, peer)),
-    warning(self, { peer }) {
-      if (!self.peers.includes(peer) || silenceMs(self, peer) >= suspectAfterMs(self, peer)) return null
-      return t.warnTooSoon(peer, toSeconds(silenceMs(self, peer)))
-    },
   },
   'return-results': { label: t.returnResults, isOffered: hasFinishedJob },
   dispatch: {
@@ -45,7 +37,6 @@ export const createButtons = (t: HeartbeatText['buttons']): ActionButtons<Heartb
   reply: {
     label: t.reply,
     isOffered: (self, request) => hasResult(self, request) || needsWorker(self, request),
-    warning: (self, { request }) => (hasResult(self, request) ? null : t.warnNoResult),
   },
   trust: {
     label: t.trust,

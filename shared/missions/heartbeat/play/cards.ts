@@ -1,5 +1,6 @@
 // The decision cards of `heartbeat`: whether to suspect a silent peer, and whether to trust a suspect again.
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
@@ -18,7 +19,6 @@ import {
   waitUntilMs,
 } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Situation<HeartbeatTypes>
 
@@ -41,8 +41,8 @@ export function peerOf({ event }: Card): NodeId | null {
 function suspicionRule(self: Self, peer: NodeId, t: PlayText['cards']): string {
   const limitS = wholeSeconds(silenceLimitMs(self, peer))
   const timeoutS = wholeSeconds(timeoutMsFor(self, peer))
-  if (timeoutS === limitS) return t.suspectRule(limitS)
-  return timeoutS < limitS ? t.shortTimeoutRule(peer, limitS) : t.longTimeoutRule(limitS)
+  if (timeoutS === limitS) return t.suspectRule({ seconds: limitS })
+  return timeoutS < limitS ? t.shortTimeoutRule({ peer, seconds: limitS }) : t.longTimeoutRule({ seconds: limitS })
 }
 
 function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
@@ -56,10 +56,10 @@ function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
     event: { on: 'timer', name: timeoutTimer(peer), dueMs: startMs + timeoutMsFor(self, peer) },
     sinceMs: startMs + overdueAfterMs(self, peer),
     deadlineMs: startMs + self.timings.detectWithinMs,
-    facts: t.silent(peer, wholeSeconds(silenceMs(self, peer)), runningAt(self, peer).length),
+    facts: t.silent({ peer, seconds: wholeSeconds(silenceMs(self, peer)), clientCount: runningAt(self, peer).length }),
     rule: suspicionRule(self, peer, t),
     options: [
-      { id: 'suspect', label: t.suspect(peer), note: t.restartJobs, choice: { kind: 'suspect', peer } },
+      { id: 'suspect', label: t.suspect({ peer }), note: t.restartJobs, choice: { kind: 'suspect', peer } },
       { ...waitOption(t.wait), note: t.keepTrusting },
     ],
   }
@@ -91,11 +91,11 @@ function trustCards(self: Self, peer: NodeId, { cards: t }: PlayText): Card[] {
       deadlineMs: first.atMs + self.timings.trustWithinMs,
       facts:
         timeoutS === null
-          ? t.heardAgain(peer, wholeSeconds(first.atMs - suspectedAtMs))
-          : t.falseSuspicion(peer, timeoutS),
+          ? t.heardAgain({ peer, seconds: wholeSeconds(first.atMs - suspectedAtMs) })
+          : t.falseSuspicion({ peer, seconds: timeoutS }),
       rule: t.trustRule,
       options: [
-        { id: 'trust', label: t.trust(peer), note: t.sendJobs, choice: { kind: 'trust', message: latest.n } },
+        { id: 'trust', label: t.trust({ peer }), note: t.sendJobs, choice: { kind: 'trust', message: latest.n } },
         { ...waitOption(t.wait), note: t.keepSuspecting },
       ],
     },

@@ -1,18 +1,22 @@
 // The class's debrief of a violation in `heartbeat`: what every node believes about one peer, or where one job runs.
 
+import type { PlayText } from '#text/missions/heartbeat'
+import { formatText, linesOf } from '../../../i18n/message.ts'
+import type { TextMessage } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseCell, CauseExplanation, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalNodeState } from '../../../sim/model/view/screen.ts'
 import { culpritAt, factAfter, otherNodeOf, replyToDecision } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
 import { runningAt } from '../jobs.ts'
-import { silenceMs, suspects, timeoutTimer } from '../protocol.ts'
+import { judgeBelief, silenceMs, suspects, timeoutTimer } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { wholeSeconds } from './cards.ts'
 
-type Cause = TracedCause<HeartbeatTypes>
-type Explanation = CauseExplanation<HeartbeatTypes>
+type Cause = TracedCause<HeartbeatTypes, Mistake>
+type Explanation = CausePictures<HeartbeatTypes>
 type NodeState = GlobalNodeState<HeartbeatTypes>
 type Text = PlayText['cause']
 
@@ -24,15 +28,20 @@ function beliefsAbout(cause: Cause, peer: NodeId, t: Text): Pick<Explanation, 'o
     if (state === 'crashed') return [EMPTY]
     if (self.id === peer) return [{ label: t.up, fill: 'muted' }]
     const belief: CauseCell = suspects(self, peer) ? { label: t.suspected, fill: 'solid' } : { label: t.trusted }
-    const cells = [{ label: `${wholeSeconds(silenceMs(self, peer))} s` }, belief]
+    const cells = [{ label: t.duration({ seconds: wholeSeconds(silenceMs(self, peer)) }) }, belief]
     return self.id === cause.node ? cells : cells.map(({ label }) => ({ label, fill: 'muted' }))
   }
   return {
     otherNode: peer,
-    columns: t.columns(peer),
+    columns: [t.columns.silence({ peer }), t.columns.belief({ peer })],
     rowsOf: ({ nodes }) => nodes.map(node => ({ node: node.self.id, cells: cellsOf(node) })),
   }
 }
+
+const formatScene = <Values>(text: NoInfer<Record<'title' | 'sentence', TextMessage<Values>>>, values: Values) => ({
+  title: formatText(text.title, values),
+  sentence: formatText(text.sentence, values),
+})
 
 const suspicionOf = (node: NodeId, peer: NodeId, t: Text) => ({
   node,
@@ -50,28 +59,23 @@ function explainEarlySuspicion(cause: Cause, peer: NodeId, t: Text): Explanation
   const isHeartbeat = (fact: Fact<HeartbeatTypes>): boolean =>
     fact.kind === 'delivered' && fact.node === node && fact.from === peer && fact.body.kind === 'heartbeat'
   const next = facts.slice(sent.n).find(fact => isCrash(fact) || (fact.n > decision.n && isHeartbeat(fact)))
-  const self = culpritAt(cause)
-  const text = t.earlySuspicion({
-    node,
-    peer,
-    silenceS: wholeSeconds(silenceMs(self, peer)),
-    limitS: wholeSeconds(Number(violation.values['silenceMinMs'])),
-    jobCount: runningAt(self, peer).length,
-  })
+  const text = t.earlySuspicion
+  const values = { node, peer, jobCount: runningAt(culpritAt(cause), peer).length }
   return {
-    ...text,
+    symptom: text.symptom,
+    invariant: text.invariant,
+    legend: text.legend({ limitS: wholeSeconds(Number(violation.values['silenceMinMs'])) }),
     ...beliefsAbout(cause, peer, t),
-    fault: { ...text.fault, fact: sent, notes: { [peer]: t.heartbeatTo(node) } },
+    fault: { ...formatScene(text.fault, values), fact: sent, notes: { [peer]: linesOf(t.heartbeatTo({ node })) } },
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: suspicionOf(node, peer, t),
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
     effect:
       next?.kind === 'delivered'
-        ? { ...text.refuted, fact: next, notes: { [node]: t.heartbeatFrom(peer) } }
-        : { ...text.effect, fact: factAfter(cause, decision) },
+        ? { ...formatScene(text.refuted, values), fact: next, notes: { [node]: linesOf(t.heartbeatFrom({ peer })) } }
+        : { ...formatScene(text.effect, values), fact: factAfter(cause, decision) },
   }
 }
 
@@ -83,13 +87,20 @@ function explainMissedCrash(cause: Cause, peer: NodeId, t: Text): Explanation | 
     .findLast(fact => fact.kind === 'timer' && fact.node === node && fact.name === timeoutTimer(peer))
   if (crash === undefined || timeout === undefined) return null
   const fault = facts.find(({ kind, n }) => kind === 'fault-started' && crash.because.includes(n))
-  const text = t.missedCrash(node, peer, wholeSeconds(Number(violation.values['withinMs'])))
+  const text = t.missedCrash
+  const values = { node, peer, limitS: wholeSeconds(Number(violation.values['withinMs'])) }
   return {
-    ...text,
+    symptom: text.symptom,
+    invariant: text.invariant(values),
+    legend: text.legend(values),
     ...beliefsAbout(cause, peer, t),
-    fault: { ...text.fault, fact: fault ?? factAfter(cause, crash) },
-    decision: { ...text.decision, fact: timeout, notes: { [node]: t.timeoutExpires } },
-    effect: { ...text.effect, fact: violation, evidence: { nodes: [node], text: text.evidence, isCorrect: false } },
+    fault: { ...formatScene(text.fault, values), fact: fault ?? factAfter(cause, crash) },
+    decision: { fact: timeout, notes: { [node]: linesOf(t.timeoutExpires) } },
+    effect: {
+      ...formatScene(text.effect, values),
+      fact: violation,
+      evidence: { nodes: [node], text: text.evidence(values), isCorrect: false },
+    },
   }
 }
 
@@ -97,13 +108,20 @@ function explainLastingSuspicion(cause: Cause, peer: NodeId, t: Text): Explanati
   const { node, violation, witness } = cause
   const [suspicion, heartbeat] = witness
   if (suspicion === undefined || heartbeat === undefined) return null
-  const text = t.lastingSuspicion(node, peer, wholeSeconds(Number(violation.values['withinMs'])))
+  const text = t.lastingSuspicion
+  const values = { node, peer, limitS: wholeSeconds(Number(violation.values['withinMs'])) }
   return {
-    ...text,
+    symptom: text.symptom,
+    invariant: text.invariant(values),
+    legend: text.legend(values),
     ...beliefsAbout(cause, peer, t),
-    fault: { ...text.fault, fact: suspicion, outcome: suspicionOf(node, peer, t) },
-    decision: { ...text.decision, fact: heartbeat, notes: { [node]: t.heartbeatFrom(peer) } },
-    effect: { ...text.effect, fact: violation, evidence: { nodes: [node], text: text.evidence, isCorrect: false } },
+    fault: { ...formatScene(text.fault, values), fact: suspicion, outcome: suspicionOf(node, peer, t) },
+    decision: { fact: heartbeat, notes: { [node]: linesOf(t.heartbeatFrom({ peer })) } },
+    effect: {
+      ...formatScene(text.effect, values),
+      fact: violation,
+      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+    },
   }
 }
 
@@ -113,11 +131,17 @@ function jobCellOf({ self, state }: NodeState, job: number, t: Text): CauseCell 
   const work = memory.work.find(other => other.job === job)
   if (work !== undefined) {
     const elapsedMs = Math.min(timings.jobMs, timings.jobMs - (work.doneAtMs - clockMs))
-    return { label: t.runsJob, note: t.progress(wholeSeconds(elapsedMs), wholeSeconds(timings.jobMs)), fill: 'solid' }
+    return {
+      label: t.runsJob,
+      note: t.progress({ seconds: wholeSeconds(elapsedMs), total: wholeSeconds(timings.jobMs) }),
+      fill: 'solid',
+    }
   }
   if (!self.requests.some(({ operation }) => operation.job === job)) return EMPTY
   const assignment = memory.assignments.find(other => other.job === job)
-  return assignment === undefined ? { label: t.hasRequest } : { label: t.sentTo(assignment.worker), note: t.noResult }
+  return assignment === undefined
+    ? { label: t.hasRequest }
+    : { label: t.sentTo({ worker: assignment.worker }), note: t.noResult }
 }
 
 function explainEarlyReply(cause: Cause, t: Text): Explanation | null {
@@ -130,25 +154,26 @@ function explainEarlyReply(cause: Cause, t: Text): Explanation | null {
   const finish = facts
     .slice(0, result?.n ?? 0)
     .findLast((fact): fact is FactOf<'acted', HeartbeatTypes> => fact.kind === 'acted' && fact.node === result?.node)
-  const text = t.earlyReply(node, reply.client + 1)
-  const outcome = { node, sources: [node], heading: t.client(reply.client + 1), value: t.done, isWrong: true }
+  const text = t.earlyReply
+  const values = { node, client: reply.client + 1 }
+  const outcome = { node, sources: [node], heading: t.client({ number: values.client }), value: t.done, isWrong: true }
   return {
-    ...text,
+    symptom: text.symptom,
+    invariant: text.invariant,
     otherNode: otherNodeOf(culpritAt(cause), finish?.node),
-    columns: [t.job(job)],
+    columns: [t.job({ job })],
     rowsOf: ({ nodes }) => nodes.map(state => ({ node: state.self.id, cells: [jobCellOf(state, job, t)] })),
-    fault: { ...text.fault, fact: request },
+    fault: { ...formatScene(text.fault, values), fact: request },
     decision: {
-      ...text.decision,
       fact: decision,
       outcome,
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
     effect:
       finish === undefined
-        ? { ...text.effect, fact: reply }
+        ? { ...formatScene(text.effect, values), fact: reply }
         : {
-            ...t.finishes(finish.node, wholeSeconds(finish.atMs - reply.atMs)),
+            ...formatScene(t.finishes, { worker: finish.node, seconds: wholeSeconds(finish.atMs - reply.atMs) }),
             fact: finish,
             notes: { [finish.node]: [t.sendsResult] },
           },
@@ -161,7 +186,9 @@ export function explainCause(cause: Cause, { cause: t }: PlayText): Explanation 
   if (values['node'] !== cause.node) return null
   if (typeof peer !== 'string') return explainEarlyReply(cause, t)
   if (invariant === 'suspicion-earned') return explainEarlySuspicion(cause, peer, t)
-  return invariant === 'strong-completeness'
-    ? explainMissedCrash(cause, peer, t)
-    : explainLastingSuspicion(cause, peer, t)
+  const pictures =
+    invariant === 'strong-completeness' ? explainMissedCrash(cause, peer, t) : explainLastingSuspicion(cause, peer, t)
+  // A violation is blamed on the node's latest delay, which may have been about another peer.
+  const picturedMistake = judgeBelief(culpritAt(cause, cause.violation), peer)
+  return pictures && picturedMistake && { ...pictures, picturedMistake }
 }

@@ -1,6 +1,7 @@
 // Draws each client beside the peer that runs its job, above a bar for the time that the job has run. A suspicion moves
 // the clients to other peers, and empties their bars.
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
@@ -8,7 +9,6 @@ import { centredRect, client, mark, polyline, rect, strong, text } from '../../.
 import { assignmentOf } from '../jobs.ts'
 import { suspects } from '../protocol.ts'
 import type { Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import type { Layout, StripOptions } from './layout.ts'
 
 /** A job's progress is drawn in this many steps, so that its mark seldom changes. */

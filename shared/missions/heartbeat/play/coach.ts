@@ -1,10 +1,10 @@
 // The coach of `heartbeat`: wait for a late heartbeat, suspect a peer after the timeout, and trust it again.
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { suspectPeer } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { after } from './explain.ts'
 import { drawStill } from './strips.ts'
 

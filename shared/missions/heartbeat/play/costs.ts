@@ -1,15 +1,15 @@
 // The two costs of a timeout, below the strips: on the left what they have been so far, and on the right what they are
 // for the current timeout. The wide board also charts them for every timeout, on the strips' time axis.
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import { circle, mark, polygon, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { peerState, timeoutMsFor } from '../protocol.ts'
 import type { Self } from '../state.ts'
-import type { PlayText } from './en.ts'
-import type { Layout } from './layout.ts'
 import { wholeSeconds } from './cards.ts'
+import type { Layout } from './layout.ts'
 
 const CHART = { upperBase: 440, lowerBase: 500, height: 48, stepMs: 1_000 }
 const COMPACT = { headingY: 262, rowYs: [284, 307], rightX: 184 } as const
@@ -30,7 +30,7 @@ export const axisYOf = (layout: Layout, size: BoardSize): number => (size.isComp
 export const chartXOf = (self: Self, { xOf }: Layout): number =>
   xOf(Math.max(chartedMinMs(self), longestTimeoutMs(self)))
 
-function drawAxis(self: Self, layout: Layout, size: BoardSize): BoardMark {
+function drawAxis(self: Self, layout: Layout, size: BoardSize, t: PlayText['board']): BoardMark {
   const { xOf, labelPx } = layout
   const ticks = Array.from({ length: TICK_COUNT }, (_, n) => ((n + 1) * self.timings.detectWithinMs) / TICK_COUNT)
   const shapes = ticks.flatMap(ms => [
@@ -41,7 +41,7 @@ function drawAxis(self: Self, layout: Layout, size: BoardSize): BoardMark {
       ],
       { stroke: 'ink-3' },
     ),
-    text([xOf(ms), labelPx], `${wholeSeconds(ms)} s`, { sizePx: labelPx }),
+    text([xOf(ms), labelPx], t.duration({ seconds: wholeSeconds(ms) }), { sizePx: labelPx }),
   ])
   return mark('time axis', [0, axisYOf(layout, size)], shapes)
 }
@@ -103,14 +103,20 @@ export function drawCosts(self: Self, layout: Layout, size: BoardSize, { board: 
     ? { below: [], above: [heading('so far', leftX, t.soFar), heading('with timeout', rightX, t.withTimeout)] }
     : drawCharts(self, layout)
   return {
-    summary: `${t.describeTally(falseSuspicionCount, wholeSeconds(stalledMs))} ${t.describeCosts(lateCount, timeoutS)}`,
-    below: [...below, drawAxis(self, layout, size)],
+    summary: `${t.describeTally({ count: falseSuspicionCount, seconds: wholeSeconds(stalledMs) })} ${t.describeCosts({ count: lateCount, seconds: timeoutS })}`,
+    below: [...below, drawAxis(self, layout, size, t)],
     above: [
       ...above,
-      readout('false suspicions', leftX, 0, String(falseSuspicionCount), t.falseSuspicions(falseSuspicionCount)),
-      readout('stalled time', leftX, 1, `${wholeSeconds(stalledMs)} s`, t.stalled),
-      readout('late heartbeats', rightX, 0, String(lateCount), t.lateHeartbeats(lateCount)),
-      readout('detection time', rightX, 1, `${timeoutS} s`, t.toDetect),
+      readout(
+        'false suspicions',
+        leftX,
+        0,
+        String(falseSuspicionCount),
+        t.falseSuspicions({ count: falseSuspicionCount }),
+      ),
+      readout('stalled time', leftX, 1, t.duration({ seconds: wholeSeconds(stalledMs) }), t.stalled),
+      readout('late heartbeats', rightX, 0, String(lateCount), t.lateHeartbeats({ count: lateCount })),
+      readout('detection time', rightX, 1, t.duration({ seconds: timeoutS }), t.toDetect),
     ],
   }
 }

@@ -1,14 +1,15 @@
 // The debrief of one decision in `heartbeat`: the silence that the node saw, what caused it, and what to do.
 
+import type { DebriefText, PlayText } from '#text/missions/heartbeat'
 import { cloneJson } from '../../../sim/model/json.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { silenceCause } from './bets.ts'
-import type { DebriefText } from '../en.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
 import {
+  judgeBelief,
   longestWaitMs,
   refutationsFrom,
   silenceLimitMs,
@@ -19,19 +20,18 @@ import {
   timeoutMsFor,
   trustPeer,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
-import type { Cause, StripOptions } from './layout.ts'
+import { silenceCause } from './bets.ts'
 import { peerOf, wholeSeconds } from './cards.ts'
+import type { Cause, StripOptions } from './layout.ts'
 import { drawStill } from './strips.ts'
 
-type Decision = ReviewedDecision<HeartbeatTypes>
+type Decision = ReviewedDecision<HeartbeatTypes, Mistake>
 type Text = PlayText['debrief']
 
 /** What a decision was and what followed, with the advice and the state to which following it leads. */
-interface Account {
-  decision: string
-  consequence: string
+interface Account extends Pick<DecisionPictures, 'decision' | 'consequence' | 'picturedMistake'> {
   advice: string
   advised: Self
   /** Replaces the sentence about the peer's silence. */
@@ -54,7 +54,7 @@ export function after(self: Self, change: typeof suspectPeer, peer: NodeId): Sel
 const isRefuted = (self: Self, peer: NodeId): boolean => refutationsFrom(self, peer).length > 0
 
 /** Returns the peer that a decision was about or, if it names none, the one that most needed attention. */
-function subjectOf({ self, action, situation, violation }: Decision): NodeId {
+function subjectOf({ self, action, situation, mistake, violation }: Decision): NodeId {
   const candidates = [
     action !== 'nothing' && 'peer' in action && action.peer,
     action !== 'nothing' && action.kind === 'trust' && self.inbox.find(({ n }) => n === action.message)?.from,
@@ -62,6 +62,7 @@ function subjectOf({ self, action, situation, violation }: Decision): NodeId {
       'request' in action &&
       self.requests.flatMap(request => (request.n === action.request ? [assignmentOf(self, request)?.worker] : []))[0],
     violation?.values['peer'],
+    mistake !== null && 'peer' in mistake.values && mistake.values.peer,
     situation !== null && peerOf(situation),
     self.peers.find(peer => isRefuted(self, peer)),
     ...self.peers.filter(peer => !suspects(self, peer)).toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a)),
@@ -71,12 +72,16 @@ function subjectOf({ self, action, situation, violation }: Decision): NodeId {
 
 /** Returns what a correct node does about a peer. */
 function adviceAbout(self: Self, peer: NodeId, { advice }: Text): Pick<Account, 'advice' | 'advised' | 'waitS'> {
-  if (isRefuted(self, peer)) return { advice: advice.trust(peer), advised: after(self, trustPeer, peer) }
-  if (suspects(self, peer)) return { advice: advice.keepSuspecting(peer), advised: self }
+  if (isRefuted(self, peer)) return { advice: advice.trust({ peer }), advised: after(self, trustPeer, peer) }
+  if (suspects(self, peer)) return { advice: advice.keepSuspecting({ peer }), advised: self }
   if (silenceMs(self, peer) >= suspectAfterMs(self, peer))
-    return { advice: advice.suspect(peer), advised: after(self, suspectPeer, peer) }
+    return { advice: advice.suspect({ peer }), advised: after(self, suspectPeer, peer) }
   const limitS = wholeSeconds(silenceLimitMs(self, peer))
-  return { advice: advice.wait(limitS), advised: self, waitS: limitS - wholeSeconds(silenceMs(self, peer)) }
+  return {
+    advice: advice.wait({ seconds: limitS }),
+    advised: self,
+    waitS: limitS - wholeSeconds(silenceMs(self, peer)),
+  }
 }
 
 const isIsolated = ({ self, truth }: Decision): boolean => self.peers.every(peer => truth.link(peer, self.id) === 'cut')
@@ -88,7 +93,7 @@ const ADVISED_INCREASE_MS = 6_000
 const isSlow = (cause: Cause): boolean => cause === 'open' || cause === 'held'
 
 /** Every suspicion of a live peer has a cost. It is higher if the peer was only slow, and rises with the work lost. */
-export function costOf({ self, action, truth }: Decision): number {
+export function costOf({ self, action, truth }: ReviewedDecision<HeartbeatTypes>): number {
   if (action === 'nothing' || action.kind !== 'suspect') return 0
   const cause = silenceCause(truth, action.peer, self.id)
   if (cause === 'crashed') return 0
@@ -103,51 +108,57 @@ function withTimeouts(self: Self, peers: readonly NodeId[], timeoutMs: number): 
 
 function adviceAfterFalseSuspicion(self: Self, peer: NodeId, { advice }: Text): Pick<Account, 'advice' | 'advised'> {
   const timeoutMs = Math.max(silenceMs(self, peer), timeoutMsFor(self, peer)) + ADVISED_INCREASE_MS
-  if (timeoutMs > longestWaitMs(self)) return { advice: advice.suspect(peer), advised: after(self, suspectPeer, peer) }
+  if (timeoutMs > longestWaitMs(self))
+    return { advice: advice.suspect({ peer }), advised: after(self, suspectPeer, peer) }
   return { advice: advice.longerTimeout, advised: withTimeouts(self, self.peers, timeoutMs) }
 }
 
-function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string {
-  const { self, isSound, violation } = decision
-  if (suspects(self, peer)) return t.alreadySuspected
-  if (isSound && cause === 'crashed') return t.detectedCrash(peer)
+function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string | undefined {
+  const { self, mistake, violation } = decision
+  if (mistake?.severity === 'wasteful') return undefined
+  const isSound = mistake === null
+  if (isSound && cause === 'crashed') return t.detectedCrash({ peer })
   const jobCount = runningAt(self, peer).length
-  if (isSound && isSlow(cause)) return t.allowedButAlive(peer, jobCount)
-  if (isSound) return isIsolated(decision) ? t.wasIsolated(peer) : t.lookedCrashed(peer)
-  if (violation?.invariant === 'suspicion-earned') return t.normalGap(jobCount)
-  if (cause === 'crashed') return t.guessedCrash(peer)
-  return jobCount > 0 ? t.cancelledJobs(peer, jobCount) : t.noJobsToCancel(peer)
+  if (isSound && isSlow(cause)) return t.allowedButAlive({ peer, count: jobCount })
+  if (isSound) return isIsolated(decision) ? t.wasIsolated({ peer }) : t.lookedCrashed({ peer })
+  if (violation?.invariant === 'suspicion-earned') return t.normalGap({ count: jobCount })
+  if (cause === 'crashed') return t.guessedCrash({ peer })
+  return jobCount > 0 ? t.cancelledJobs({ peer, count: jobCount }) : t.noJobsToCancel({ peer })
 }
 
 function accountOfWait(decision: Decision, peer: NodeId, cause: Cause, t: Text): Account {
-  const { self, situation, isSound, violation } = decision
+  const { self, situation, mistake, violation } = decision
   const advice = adviceAbout(self, peer, t)
   if (situation !== null && peerOf(situation) === null)
     return { decision: t.skippedStep, consequence: t.stepWaited, advice: t.advice.routine, advised: self }
+  // A violation is blamed on the node's latest delay, which may have been about another peer.
+  const picturedMistake = violation === null ? mistake : judgeBelief(self, peer)
   if (suspects(self, peer)) {
-    const consequence = isRefuted(self, peer) ? t.gotNoJobs(peer) : t.noNewHeartbeat(peer)
-    return { decision: t.keptSuspecting(peer), consequence, ...advice }
+    const consequence = picturedMistake === null ? t.noNewHeartbeat({ peer }) : undefined
+    return { decision: t.keptSuspecting({ peer }), consequence, picturedMistake, ...advice }
   }
-  const waited = { decision: t.waited(peer, wholeSeconds(silenceMs(self, peer))), ...advice }
-  if (violation?.invariant === 'strong-completeness') return { ...waited, consequence: t.missedCrash(peer) }
-  if (isSound) return { ...waited, consequence: cause === 'crashed' ? t.couldNotKnow(peer) : t.keptWork(peer) }
-  return { ...waited, consequence: t.keptSendingJobs(peer, runningAt(self, peer).length) }
+  const seconds = wholeSeconds(silenceMs(self, peer))
+  const waited = { decision: t.waited({ peer, seconds }), picturedMistake, ...advice }
+  if (violation?.invariant === 'strong-completeness') return { ...waited, consequence: t.missedCrash({ peer }) }
+  if (mistake !== null) return waited
+  return { ...waited, consequence: cause === 'crashed' ? t.couldNotKnow({ peer }) : t.keptWork({ peer }) }
 }
 
 function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Account {
-  const { self, action, isSound, violation } = decision
+  const { self, action, mistake, violation } = decision
+  const isSound = mistake === null
   if (action === 'nothing') return accountOfWait(decision, peer, cause, t)
   switch (action.kind) {
     case 'suspect':
       return {
-        decision: t.suspected(peer, wholeSeconds(silenceMs(self, peer))),
+        decision: t.suspected({ peer, seconds: wholeSeconds(silenceMs(self, peer)) }),
         consequence: consequenceOfSuspicion(decision, peer, cause, t),
         ...(isSound && isSlow(cause) ? adviceAfterFalseSuspicion : adviceAbout)(self, peer, t),
       }
     case 'trust':
       return {
-        decision: t.trusted(peer),
-        consequence: suspects(self, peer) ? t.getsJobsAgain(peer) : t.alreadyTrusted,
+        decision: t.trusted({ peer }),
+        consequence: suspects(self, peer) ? t.getsJobsAgain({ peer }) : t.alreadyTrusted,
         ...adviceAbout(self, peer, t),
       }
     case 'set-timeout':
@@ -156,14 +167,14 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
       const timeoutMs = isSound ? action.timeoutMs : self.timings.initialTimeoutMs
       const changed = action.kind === 'set-all-timeouts' ? self.peers : [peer]
       return {
-        decision: t.setTimeout(wholeSeconds(action.timeoutMs)),
-        consequence: isSound ? t.tradeOff : t.timeoutTooShort(wholeSeconds(self.timings.normalGapMs)),
+        decision: t.setTimeout({ seconds: wholeSeconds(action.timeoutMs) }),
+        consequence: isSound ? t.tradeOff : undefined,
         advice: t.advice.timeout,
         advised: withTimeouts(self, changed, timeoutMs),
       }
     }
     case 'reply': {
-      const earlyConsequence = violation === null ? t.jobHappenedToFinish : t.jobNotFinished
+      const earlyConsequence = violation === null ? undefined : t.jobNotFinished
       return {
         decision: t.replied,
         consequence: isSound ? t.jobFinished : earlyConsequence,
@@ -175,7 +186,7 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
     }
     case 'set-interval':
       return {
-        decision: t.setInterval(wholeSeconds(action.intervalMs)),
+        decision: t.setInterval({ seconds: wholeSeconds(action.intervalMs) }),
         consequence: t.intervalEffect,
         advice: t.advice.interval,
         advised: self,
@@ -183,13 +194,18 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
     case 'heartbeat':
     case 'dispatch':
     case 'return-results':
-      return { decision: t.routine[action.kind], consequence: t.routineStep, advice: t.advice.routine, advised: self }
+      return {
+        decision: t.routine[action.kind],
+        consequence: isSound ? t.routineStep : undefined,
+        advice: t.advice.routine,
+        advised: self,
+      }
   }
 }
 
 function describeKnowledge(self: Self, peer: NodeId, { saw }: Text): string {
-  if (isRefuted(self, peer)) return saw.heartbeat(peer)
-  return saw.silence(peer, wholeSeconds(silenceMs(self, peer)), runningAt(self, peer).length)
+  if (isRefuted(self, peer)) return saw.heartbeat({ peer })
+  return saw.silence({ peer, seconds: wholeSeconds(silenceMs(self, peer)), count: runningAt(self, peer).length })
 }
 
 /** Explains a decision by the silence of the peer that it was about. `actual` describes the causes of a silence. */
@@ -198,7 +214,7 @@ export function explainDecision(
   names: BoardContext['names'],
   t: PlayText,
   actual: DebriefText['actual'],
-): DecisionExplanation {
+): DecisionPictures {
   const { self, truth } = reviewed
   const peer = subjectOf(reviewed)
   const cause = silenceCause(truth, peer, self.id)
@@ -209,12 +225,13 @@ export function explainDecision(
   )
   const options: StripOptions = { size: COMPACT_BOARD, names, focus: peer }
   const { decision, consequence, saw, advice, advised, waitS, ...account } = accountOf(reviewed, peer, cause, t.debrief)
-  const focusLabel = waitS === undefined ? undefined : t.board.waitFor(waitS)
+  const focusLabel = waitS === undefined ? undefined : t.board.waitFor({ seconds: waitS })
   return {
     decision,
     consequence,
+    picturedMistake: account.picturedMistake,
     saw: { board: drawStill(self, options, t), caption: saw ?? describeKnowledge(self, peer, t.debrief) },
-    truth: { board: drawStill(self, { ...options, causes }, t), caption: account.truth ?? actual[cause](peer) },
+    truth: { board: drawStill(self, { ...options, causes }, t), caption: account.truth ?? actual[cause]({ peer }) },
     advice: { board: drawStill(advised, { ...options, focusLabel }, t), caption: advice },
   }
 }

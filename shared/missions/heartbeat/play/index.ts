@@ -1,15 +1,15 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
-import type { DebriefText } from '../en.ts'
+import type { DebriefText, PlayText } from '#text/missions/heartbeat'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { costOf, explainDecision } from './explain.ts'
 
 /** Creates the student's screens. `actual` describes the causes of a silence. */
-export const createPlay = (t: PlayText, actual: DebriefText['actual']): MissionPlay<HeartbeatTypes> => ({
+export const createPlay = (t: PlayText, actual: DebriefText['actual']): PlayDefinition<HeartbeatTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),

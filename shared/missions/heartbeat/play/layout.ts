@@ -1,10 +1,10 @@
 // The geometry that the parts of the board share: one row for each peer, and a time axis that ends at "now".
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { nodeRadius } from '../../../sim/model/view/shapes.ts'
 import type { Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 /** What really kept a peer silent, or might have. Only the coach and the debrief show it. */
 export type Cause = keyof PlayText['causes']

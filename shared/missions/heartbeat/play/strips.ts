@@ -1,6 +1,7 @@
 // Draws one strip for each peer, on which its heartbeats move left from "now". The timeout is a line across the strips,
 // so a peer with no heartbeat to the right of it has timed out.
 
+import type { PlayText } from '#text/missions/heartbeat'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Point, Shape } from '../../../sim/model/view/board.ts'
@@ -19,11 +20,10 @@ import {
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { peerState, silenceMs, suspects, timeoutMsFor } from '../protocol.ts'
 import type { Self } from '../state.ts'
+import { wholeSeconds } from './cards.ts'
 import { drawClients } from './clients.ts'
-import type { PlayText } from './en.ts'
 import { layoutOf } from './layout.ts'
 import type { Cause, Layout, StripOptions } from './layout.ts'
-import { wholeSeconds } from './cards.ts'
 
 /** The sign on a heartbeat. Letters would overlap when heartbeats arrive close together. */
 const PULSE: Point[] = [
@@ -55,7 +55,13 @@ function pill(content: string, sizePx: number, fill: BoardColor, ink: BoardColor
 }
 
 /** Draws the heartbeats, and labels each gap between them that exceeds the timeout. */
-function drawHeartbeats(self: Self, peer: NodeId, layout: Layout, { size, causes }: StripOptions): BoardMark[] {
+function drawHeartbeats(
+  self: Self,
+  peer: NodeId,
+  layout: Layout,
+  { size, causes }: StripOptions,
+  t: PlayText,
+): BoardMark[] {
   const { spanMs, pxPerMs, labelPx, stripHeight } = layout
   const isVisible = (atMs: ClockMs): boolean => self.clockMs - atMs < spanMs - 1_000
   const placeOf = (atMs: ClockMs): Point => [layout.xOf(self.clockMs - atMs), layout.yOf(peer)]
@@ -68,7 +74,13 @@ function drawHeartbeats(self: Self, peer: NodeId, layout: Layout, { size, causes
       [x, y],
       [polyline(horizontal(-length, 0), { stroke: 'ask-line', strokeWidth: 3 })],
     )
-    const label = pill(`${Math.ceil(gapMs / 1_000)} s`, labelPx, 'ground', 'ask-line', 'ask-line')
+    const label = pill(
+      t.board.duration({ seconds: Math.ceil(gapMs / 1_000) }),
+      labelPx,
+      'ground',
+      'ask-line',
+      'ask-line',
+    )
     const hasRoom = length >= 4 * labelPx && causes?.[peer] === undefined
     return hasRoom ? [line, mark(`gap length ${peer} ${atMs}`, [x - length / 2, y], label)] : [line]
   })
@@ -118,7 +130,7 @@ function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: Str
     return place(options.focusLabel, pill(options.focusLabel, labelPx, 'accent', 'on-accent'))
   if (silenceMs(self, peer) < self.timings.normalGapMs) return []
   const seconds = wholeSeconds(silenceMs(self, peer))
-  const content = isFocus && !options.size.isCompact ? t.board.silentFor(seconds) : `${seconds} s`
+  const content = isFocus && !options.size.isCompact ? t.board.silentFor({ seconds }) : t.board.duration({ seconds })
   const isQuiet = suspects(self, peer) && !isFocus
   return place(content, isQuiet ? pill(content, labelPx, 'ground', 'ink-2') : pill(content, labelPx, 'ink', 'ground'))
 }
@@ -168,12 +180,12 @@ export function drawStrips(
   const { size, causes } = options
   const { now, top, bottom, labelPx } = layout
   const describe = (peer: NodeId): string =>
-    t.board.describePeer(
+    t.board.describePeer({
+      isSuspected: suspects(self, peer),
       peer,
-      suspects(self, peer),
-      wholeSeconds(silenceMs(self, peer)),
-      wholeSeconds(timeoutMsFor(self, peer)),
-    ) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${t.causes[causes[peer]]}.`)
+      silenceS: wholeSeconds(silenceMs(self, peer)),
+      timeoutS: wholeSeconds(timeoutMsFor(self, peer)),
+    }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${t.causes[causes[peer]]}.`)
   const nowLine: Point[] = [
     [0, 0],
     [0, bottom - top],
@@ -191,7 +203,7 @@ export function drawStrips(
         ],
       ),
       ...timeoutMarks,
-      ...self.peers.flatMap(peer => drawHeartbeats(self, peer, layout, options)),
+      ...self.peers.flatMap(peer => drawHeartbeats(self, peer, layout, options, t)),
       ...self.peers.flatMap(peer => drawSilenceLabel(self, peer, layout, options, t)),
       ...self.peers.flatMap(peer => drawPeer(self, peer, layout, options)),
       nodeMark(self.id, [layout.ownX, layout.ownY], options, {
@@ -207,7 +219,7 @@ export function drawStrips(
 /** Returns the label of the timeout line, which gives a range if the peers' timeouts differ. */
 export function timeoutLabelOf(self: Self, t: PlayText): string {
   const seconds = self.peers.map(peer => wholeSeconds(timeoutMsFor(self, peer)))
-  return t.board.timeout([...new Set([Math.min(...seconds), Math.max(...seconds)])].join('-'))
+  return t.board.timeout({ seconds: [...new Set([Math.min(...seconds), Math.max(...seconds)])].join('-') })
 }
 
 /** Draws the strips alone and without handles, for the coach and the debrief. */

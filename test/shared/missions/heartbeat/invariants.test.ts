@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts } from '#text/missions/heartbeat'
 import { createInvariantHarness as courtOf } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 
@@ -21,7 +22,13 @@ describe('strong-completeness', () => {
       {
         atMs: 50_000,
         witness: [crash],
-        sentence: 'B crashed at 0:10, and 40 s of silence later A still trusted it with its clients’ jobs.',
+        sentence: texts.invariants['strong-completeness'].sentence({
+          node: 'A',
+          peer: 'B',
+          crashedAtMs: 10_000,
+          heartbeatAtMs: null,
+          withinMs: 40_000,
+        }),
       },
     ])
   })
@@ -36,8 +43,13 @@ describe('strong-completeness', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [crash, heard],
-        sentence:
-          'B crashed at 0:10, its last heartbeat reached A at 0:14, and 40 s of silence later A still trusted it with its clients’ jobs.',
+        sentence: texts.invariants['strong-completeness'].sentence({
+          node: 'A',
+          peer: 'B',
+          crashedAtMs: 10_000,
+          heartbeatAtMs: 14_000,
+          withinMs: 40_000,
+        }),
       },
     ])
   })
@@ -91,7 +103,13 @@ describe('strong-completeness', () => {
     history.act(25_000, 'A', suspect('C'))
     history.advanceTo(60_000)
     expect(history.verdicts.map(({ sentence }) => sentence)).toEqual([
-      'C crashed at 0:10, and 40 s of silence later B still trusted it with its clients’ jobs.',
+      texts.invariants['strong-completeness'].sentence({
+        node: 'B',
+        peer: 'C',
+        crashedAtMs: 10_000,
+        heartbeatAtMs: null,
+        withinMs: 40_000,
+      }),
     ])
   })
 })
@@ -107,8 +125,12 @@ describe('accuracy-returns', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [suspicion, heard],
-        sentence:
-          'A suspected B at 0:20, then received its heartbeat, and 20 s later still suspected it and sent it no jobs.',
+        sentence: texts.invariants['accuracy-returns'].sentence({
+          node: 'A',
+          peer: 'B',
+          suspectedAtMs: 20_000,
+          withinMs: 20_000,
+        }),
       },
     ])
   })
@@ -184,7 +206,12 @@ describe('suspicion-earned', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [heard, suspicion],
-        sentence: 'A suspected B only 11.9 s after receiving its heartbeat. A gap of up to 12 s is normal.',
+        sentence: texts.invariants['suspicion-earned'].sentence({
+          node: 'A',
+          peer: 'B',
+          silenceMs: 11_900,
+          silenceMinMs: 12_000,
+        }),
       },
     ])
   })

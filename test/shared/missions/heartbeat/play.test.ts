@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
@@ -10,6 +11,7 @@ import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { BoardMark } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
+import { texts } from '#text/missions/heartbeat'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { answerCorrectly, playDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
@@ -19,6 +21,7 @@ import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['heartbeat']!
 const play = heartbeat.play
+const { cards: cardText, debrief: debriefText } = texts.play
 const PEERS = ['B', 'C', 'D', 'E']
 
 const after = (...steps: ScriptStep[]): Self => runScript(mission, createScriptedNode(mission), steps).self as Self
@@ -78,11 +81,13 @@ describe('the cards', () => {
   })
 
   test('warn about an early suspicion, but do not refuse it', () => {
-    const { warning, refusal } = mission.protocol.actions['suspect']!
+    const { refusal } = mission.protocol.actions['suspect']!
     const action = { kind: 'suspect', peer: 'B' }
-    expect(warning?.(after(...silenceOfB(5)), action)).toMatch(/^B has been silent for 5 s/)
+    expect(warningFor(mission, after(...silenceOfB(5)), action)).toContain(
+      texts.mistakes.earlySuspicion.warning({ peer: 'B', silenceMs: 5_000 }),
+    )
     expect(refusal?.(after(...silenceOfB(5)), action)).toBeNull()
-    expect(warning?.(after(...silenceOfB(20)), action)).toBeNull()
+    expect(warningFor(mission, after(...silenceOfB(20)), action)).toBeNull()
   })
 })
 
@@ -109,8 +114,8 @@ describe('the board', () => {
       [1, 14_000],
       [0, 14_000],
     ])
-    expect(play.situations(slow, 'L2')[0]?.facts).toBe('B is alive. A timeout of 17 s would have been enough.')
-    expect(play.situations(restarted, 'L2')[0]?.facts).toMatch(/^B’s heartbeat arrived/)
+    expect(play.situations(slow, 'L2')[0]?.facts).toBe(cardText.falseSuspicion({ peer: 'B', seconds: 17 }))
+    expect(play.situations(restarted, 'L2')[0]?.facts).toBe(cardText.heardAgain({ peer: 'B', seconds: 3 }))
   })
 
   test('moves the client of a suspected peer to its new worker', () => {
@@ -153,12 +158,12 @@ test('the debrief of a round without mistakes is about a false suspicion that a 
 
 describe('the debrief of a suspicion', () => {
   test.each([
-    [22, 'crashed', 'open', 'B had crashed, and you stopped sending it jobs.'],
-    [22, 'ok', 'held', 'Your timeout allowed that, but B was only slow, and you cancelled 1 job there.'],
-    [22, 'paused', 'open', 'B was alive, but its silence looked exactly like a crash.'],
-    [22, 'ok', 'cut', 'B was not gone. You were: a partition had isolated your node.'],
-    [15, 'crashed', 'open', 'It did no harm this time, because B happened to have crashed.'],
-    [15, 'ok', 'held', 'B was alive, and you cancelled 1 job there.'],
+    [22, 'crashed', 'open', 'detectedCrash'],
+    [22, 'ok', 'held', 'allowedButAlive'],
+    [22, 'paused', 'open', 'lookedCrashed'],
+    [22, 'ok', 'cut', 'wasIsolated'],
+    [15, 'crashed', 'open', 'guessedCrash'],
+    [15, 'ok', 'held', 'cancelledJobs'],
   ] as const)('after %i s, when the peer is %s and all links are %s', (silenceS, state, link, consequence) => {
     const self = after(...requests(1), ...silenceOfB(silenceS))
     const situation = play.situations(self, 'L2')[0]!
@@ -168,8 +173,8 @@ describe('the debrief of a suspicion', () => {
       syncedDisk: self.disk,
       state: id === 'B' ? state : ('ok' as const),
     }))
-    const isSound = heartbeat.protocol.judge(self, situation.event, action) === null
-    const decision = { self, situation, action, isSound, violation: null, truth: { nodes, link: () => link } }
-    expect(play.explain(decision, {}).consequence).toBe(consequence)
+    const mistake = heartbeat.protocol.judge(self, situation.event, action)
+    const decision = { self, situation, action, mistake, violation: null, truth: { nodes, link: () => link } }
+    expect(play.explain(decision, {}).consequence).toBe(debriefText[consequence]({ peer: 'B', count: 1 }))
   })
 })
