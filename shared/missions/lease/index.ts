@@ -1,19 +1,23 @@
 // The mission `lease`: a distributed lock with leases and fencing tokens. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/lease'
+import type { LeaseText } from '#text/missions/lease'
 import type { LockTracker, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { LeaseText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { createDebrief } from './play/bets.ts'
 import { createButtons } from './play/buttons.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { assignRoles, timings } from './state.ts'
 import type { LeaseTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -109,8 +113,8 @@ const lockTracker: LockTracker = {
   },
 }
 
-export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
-  defineMission<LeaseTypes>(t, {
+export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =>
+  defineMission<LeaseTypes, Mistake>(t, kit, {
     id: 'lease',
     version: 4,
     setup: {
@@ -136,10 +140,11 @@ export const createMission = (t: LeaseText): Mission<LeaseTypes> =>
       metrics,
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
     debrief: createDebrief(t.debrief),
   })
 
-export const lease = createMission(english)
+export const lease = createMission(texts, kitTexts)
 export { lease as mission }

@@ -1,7 +1,7 @@
 // Compares what a node believed with the global state, for the students' predictions (bets) and for the
 // surprises shown after a round. Also writes the bot log, in which a bot explains its decisions.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { DebriefText } from '#text/missions/lease'
 import { fail } from '../../../sim/model/assert.ts'
 import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
@@ -9,12 +9,9 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, BotLogLine, GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, settleYesNoBet } from '../../kit/debrief.ts'
 import { messageOf } from '../../kit/protocol.ts'
-import type { LeaseText } from '../en.ts'
-import { isAllowed } from '../protocol.ts'
 import { activeGrant, grantExpiresAtMs, isInDriftMargin, leaseRemainingMs } from '../queries.ts'
-import type { Action, LeaseTypes, LeaseStart, Self } from '../state.ts'
+import type { Action, LeaseStart, LeaseTypes, Self } from '../state.ts'
 
-type DebriefText = LeaseText['debrief']
 type Global = GlobalState<LeaseTypes>
 
 const serverOf = ({ nodes }: Global, role: 'lock' | 'file'): Self =>
@@ -39,27 +36,27 @@ const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: string]: 
       return grant === null ? null : [NODE_IDS.indexOf(grant.node)]
     },
     isAboutPeer: true,
-    question: ([seat]) => t.holderRunning(nodeAtSeat(seat)),
+    question: ([seat]) => t.holderRunning({ node: nodeAtSeat(seat) }),
     answers: t.noYes,
     settle({ nodes }, _self, [seat = 0]) {
       const state = nodes[seat]?.state ?? 'crashed'
-      return settleYesNoBet(state === 'ok', actual.state[state](nodeAtSeat(seat)))
+      return settleYesNoBet(state === 'ok', actual.state[state]({ node: nodeAtSeat(seat) }))
     },
   },
   newer: {
     values: self => (self.role === 'file' ? [self.disk.fence] : null),
-    question: ([token = 0]) => t.newerToken(token),
+    question: ([token = 0]) => t.newerToken({ token }),
     answers: t.noYes,
     settle(global, _self, [token = 0]) {
       const latestToken = serverOf(global, 'lock').disk.grant?.token ?? 0
-      return settleYesNoBet(latestToken > token, actual.latestToken(latestToken))
+      return settleYesNoBet(latestToken > token, actual.latestToken({ token: latestToken }))
     },
   },
   taken: {
     values: self => (self.role === 'worker' && self.memory.lease === null ? [] : null),
     question: () => t.lockHeld,
     answers: t.noYes,
-    settle: global => settleYesNoBet(actualHolder(global) !== null, actual.holder(actualHolder(global))),
+    settle: global => settleYesNoBet(actualHolder(global) !== null, actual.holder({ node: actualHolder(global) })),
   },
   believers: {
     values: () => [],
@@ -67,14 +64,10 @@ const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: string]: 
     answers: t.holderCounts,
     settle(global) {
       const count = selfDeclaredHolders(global).length
-      return { answerIndex: Math.min(count, 2), actual: actual.holderCount(count) }
+      return { answerIndex: Math.min(count, 2), actual: actual.holderCount({ count }) }
     },
   },
 })
-
-// Beliefs about peers
-
-// Surprises. Each function returns the most serious one that applies.
 
 // Bot log
 
@@ -96,8 +89,8 @@ function botLogText(self: Self, action: Action, t: DebriefText['botLog']): strin
     case 'begin-batch':
     case 'write':
     case 'release': {
-      const time = formatSecondsWithUnit(Math.abs(leaseRemainingMs(self)), 'whole')
-      return `${leaseRemainingMs(self) > 0 ? t.remaining(time) : t.expired(time)}${startNote} ${t.actions[action.kind]}`
+      const ms = Math.abs(leaseRemainingMs(self))
+      return `${leaseRemainingMs(self) > 0 ? t.remaining({ ms }) : t.expired({ ms })}${startNote} ${t.actions[action.kind]}`
     }
     case 'grant':
     case 'grant-next':
@@ -105,29 +98,28 @@ function botLogText(self: Self, action: Action, t: DebriefText['botLog']): strin
       if (isInDriftMargin(self)) return `${t.inDriftMargin} ${t.actions[action.kind]}`
       const grant = activeGrant(self)
       const status =
-        grant === null
-          ? t.lockFree
-          : t.lockHeld(grant.node, formatSecondsWithUnit(grantExpiresAtMs(grant) - self.clockMs, 'left'))
+        grant === null ? t.lockFree : t.lockHeld({ node: grant.node, ms: grantExpiresAtMs(grant) - self.clockMs })
       return `${status} ${t.actions[action.kind]}`
     }
     case 'accept-write':
     case 'reject':
-      return `${t.tokenArrives(accessOf(self, action).token, self.disk.fence)} ${t.actions[action.kind]}`
+      return `${t.tokenArrives({ token: accessOf(self, action).token, fence: self.disk.fence })} ${t.actions[action.kind]}`
     default:
       return null
   }
 }
 
-function botLog(self: Self, action: Action, t: DebriefText['botLog']): BotLogLine | null {
+function botLog(self: Self, action: Action, isMistake: boolean, t: DebriefText['botLog']): BotLogLine | null {
   const text = botLogText(self, action, t)
   if (text === null) return null
   return {
     text,
-    isClue: !isAllowed(self, action) || (mentionedLeaseStart(self, action) ?? 'acquire-sent') !== 'acquire-sent',
+    // A line about a sound move can still mention an earlier mistake.
+    isClue: isMistake || (mentionedLeaseStart(self, action) ?? 'acquire-sent') !== 'acquire-sent',
   }
 }
 
 export const createDebrief = (t: DebriefText): MissionDebrief<LeaseTypes> => ({
   bets: createBets(t),
-  botLog: (self, action) => (action === null ? null : botLog(self, action, t.botLog)),
+  botLog: (self, action, mistake) => action && botLog(self, action, mistake !== null, t.botLog),
 })

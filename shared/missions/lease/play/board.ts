@@ -2,7 +2,7 @@
 // file on the right. A worker's node moves from the bottom row into the queue, and from there into the ring.
 // `fence.ts` has the board of the file server.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/lease'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle, Paint, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -23,7 +23,6 @@ import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { activeWaiters, canAcquire, canWrite, isInPhase, isLockFree } from '../queries.ts'
 import { driftMarginMs, fileServerId, lockServiceId, nodesWithRole } from '../state.ts'
 import type { HeldLease, LeaseTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { drawFence, fencePictureOf } from './fence.ts'
 import { file, padlock, pill } from './icons.ts'
 import { countdownOf, drawRing, drawWait, holderPoint } from './ring.ts'
@@ -169,7 +168,7 @@ function drawWorkers(self: Self, { holder, queue }: LockView, context: Context, 
     if (position < 0) return nodeMark(id, [bench.xs[seat] ?? 0, bench.y], context, style)
     const node = nodeMark(id, slotOf(position), context, { ...style, nameSide: size.isCompact ? 'right' : 'left' })
     if (self.role !== 'lock' || position > 0) return node
-    const target = { key: 'countdown', label: t.grantTo(id), action: { kind: 'grant-next', to: id } }
+    const target = { key: 'countdown', label: t.grantTo({ node: id }), action: { kind: 'grant-next', to: id } }
     return { ...node, handle: { kind: 'drag', label: t.firstInQueue, size: [44, 44], targets: [target] } }
   })
   return [frame, ...slots, ...nodes]
@@ -232,7 +231,7 @@ function drawSetting(self: Self, context: Context, t: BoardText): BoardMark {
   const { kind, name, ...range } = SETTINGS[self.role === 'lock' ? 'lock' : 'worker']
   const [x, y] = layoutOf(context).setting
   const value = context.explored[name] ?? self.disk[name]
-  const label = t.settings[name](value)
+  const label = t.settings[name]({ ms: value })
   if (context.size.isCompact)
     return mark('setting', [x, y], pill(label, 13, 'accent'), { kind: 'act', label, size: [120, 44], action: { kind } })
   const { shapes, width } = grip(label, 18, 'ink')
@@ -243,7 +242,7 @@ function drawSetting(self: Self, context: Context, t: BoardText): BoardMark {
     size: [width, 44],
     name,
     value,
-    valueText: formatSecondsWithUnit(value, 'whole'),
+    valueText: t.duration({ ms: value }),
     ...range,
     pxPerStep: SETTING_PX_PER_STEP,
     sets: { action: { kind }, field: name },
@@ -254,7 +253,7 @@ function drawSetting(self: Self, context: Context, t: BoardText): BoardMark {
 function evidenceOf({ memory: { lease, previousLease } }: Self, { ring }: LockView, t: BoardText): string | null {
   if (ring?.pause !== undefined) return t.paused
   if (lease !== null || previousLease === null || previousLease.rejectedByFence === null) return null
-  return t.tokenRejected(previousLease.token, previousLease.rejectedByFence)
+  return t.tokenRejected({ token: previousLease.token, fence: previousLease.rejectedByFence })
 }
 
 function describeEmptyRing(self: Self, t: BoardText): string {
@@ -274,9 +273,11 @@ export function drawBoard(self: Self, context: Context, t: BoardText): Board {
   // The id of an ACQUIRE is the time of its first attempt.
   const { acquireId } = self.memory
   const sentences = [
-    ring === null ? emptyLabel : `${holder ?? ''} ${t.token(ring.token)}: ${countdownOf(ring, t).join(' ')}`.trim(),
+    ring === null
+      ? emptyLabel
+      : `${holder ?? ''} ${t.token({ token: ring.token })}: ${countdownOf(ring, t).join(' ')}`.trim(),
     ...(queue.length === 0 ? [] : [`${t.queue}: ${queue.map(id => id ?? '?').join(', ')}`]),
-    ...(isLockService ? [] : [t.workerSummary(self.requests.length, self.memory.lastSeenCount)]),
+    ...(isLockService ? [] : [t.workerSummary({ clients: self.requests.length, count: self.memory.lastSeenCount })]),
     ...(evidence === null ? [] : [evidence]),
   ]
   return {
@@ -284,7 +285,7 @@ export function drawBoard(self: Self, context: Context, t: BoardText): Board {
     marks: [
       ...(acquireId === null
         ? drawRing(ring, emptyLabel, context.size, t)
-        : drawWait(self.clockMs - acquireId, emptyLabel, context.size)),
+        : drawWait(self.clockMs - acquireId, emptyLabel, context.size, t)),
       ...drawServers(self, view, context, t),
       ...drawWorkers(self, view, context, t),
       ...drawClients(self, context),

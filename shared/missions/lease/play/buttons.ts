@@ -1,5 +1,5 @@
+import type { LeaseText } from '#text/missions/lease'
 import type { ActionButtons } from '../../kit/view.ts'
-import type { LeaseText } from '../en.ts'
 import {
   activeWaiters,
   canAcquire,
@@ -29,9 +29,8 @@ import type { LeaseTypes, Self } from '../state.ts'
 const batchCount = ({ memory }: Self): number | null => memory.lease?.batch?.count ?? null
 
 export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes> => ({
-  // A late write gets no warning, because checking the clock is the skill that students practise.
   write: {
-    label: self => t.write(batchCount(self) ?? 0),
+    label: self => t.write({ count: batchCount(self) ?? 0 }),
     isOffered: canWrite,
   },
   'begin-batch': {
@@ -41,11 +40,11 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
   'finish-batch': { label: t.finish, isOffered: canFinish },
   'send-write': { label: t.send, isOffered: canSend },
   acquire: {
-    label: self => (self.memory.lease === null ? t.acquire : t.reacquire(lockServiceId(self.roles))),
+    label: self => (self.memory.lease === null ? t.acquire : t.reacquire({ lock: lockServiceId(self.roles) })),
     isOffered: canAcquire,
   },
   'reply-without-lock': {
-    label: ({ memory }) => t.replyWithoutLock(memory.lastSeenCount + 1),
+    label: ({ memory }) => t.replyWithoutLock({ count: memory.lastSeenCount + 1 }),
     isOffered: canReplyWithoutLock,
   },
   release: {
@@ -94,7 +93,7 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
     isOffered: (self, message) => needsHandling(self, message) && isNewAcquire(self, message),
   },
   'grant-next': {
-    label: self => t.grantTo(activeWaiters(self)[0]?.node ?? ''),
+    label: self => t.grantTo({ node: activeWaiters(self)[0]?.node ?? '' }),
     isOffered: hasWaiters,
   },
   'resend-grant': {

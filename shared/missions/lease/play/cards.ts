@@ -1,6 +1,7 @@
 // The decision cards of `lease`. A worker has at most one, for its phase. The lock service has one for each ACQUIRE and
 // one for the head of its queue, and the file server one for each read and write.
 
+import type { PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
@@ -26,7 +27,6 @@ import {
 } from '../queries.ts'
 import { parseRole } from '../state.ts'
 import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Situation<LeaseTypes>
 type Option = DecisionOption<LeaseTypes>
@@ -58,7 +58,7 @@ const LEASE_START_OPTIONS: readonly LeaseStart[] = ['grant-received', 'acquire-s
 
 const grantCard = (message: ReceivedMessage<'granted'>, t: CardText): Card => ({
   ...onMessage(message),
-  facts: t.granted(message.from, message.body.token),
+  facts: t.granted({ node: message.from, token: message.body.token }),
   rule: t.startRule,
   options: LEASE_START_OPTIONS.map(start => ({
     id: start,
@@ -76,10 +76,10 @@ function cardsWithoutLease(self: Self, t: CardText): Card[] {
     .findLast(message => needsHandling(self, message) && isWantedGrant(self, message))
   if (grant !== undefined) return [grantCard(grant, t)]
   const common = { ...onTimer('idle', memory.idleOrReadyAtMs), deadlineMs: oldest.deadlineAtMs, rule: t.lockRule }
-  const replyNow = option(t.replyNow(memory.lastSeenCount + 1), { kind: 'reply-without-lock' })
+  const replyNow = option(t.replyNow({ count: memory.lastSeenCount + 1 }), { kind: 'reply-without-lock' })
   if (memory.acquireId === null) {
     const options = [option(t.acquire, { kind: 'acquire' }), replyNow]
-    return [{ ...common, key: 'idle', facts: t.idle(memory.lastSeenCount), options }]
+    return [{ ...common, key: 'idle', facts: t.idle({ count: memory.lastSeenCount }), options }]
   }
   // The id of an ACQUIRE is the time of its first attempt.
   const waitedMs = clockMs - memory.acquireId
@@ -90,7 +90,7 @@ function cardsWithoutLease(self: Self, t: CardText): Card[] {
       ...common,
       key: `acquiring ${memory.acquireId} ${reminder}`,
       sinceMs: memory.acquireId + FIRST_REMINDER_MS + reminder * REMINDER_INTERVAL_MS,
-      facts: t.acquiring(waitedMs, memory.lastSeenCount),
+      facts: t.acquiring({ waitedMs, count: memory.lastSeenCount }),
       options: [replyNow, waitOption(t.wait)],
     },
   ]
@@ -106,9 +106,13 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         ...onTimer('work-done', batch.startedAtMs + self.timings.workMs),
         key: `write ${token} ${batch.count}`,
         revision: String(leaseRemainingMs(self) > 0),
-        facts: t.finished(batch.count, batch.requests.length),
+        facts: t.finished({
+          countBefore: batch.count - batch.requests.length,
+          clients: batch.requests.length,
+          count: batch.count,
+        }),
         rule: t.writeRule,
-        options: [option(t.write(batch.count), { kind: 'write' }), giveUp],
+        options: [option(t.write({ count: batch.count }), { kind: 'write' }), giveUp],
       },
     ]
   if (isInPhase(self, 'ready'))
@@ -117,8 +121,8 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         ...onTimer('ready', self.memory.idleOrReadyAtMs),
         key: `ready ${token} ${self.memory.idleOrReadyAtMs}`,
         revision: String(hasRequests(self)),
-        facts: t.ready(self.requests.length),
-        rule: hasRequests(self) ? t.beginRule(self.disk.marginMs) : t.releaseRule,
+        facts: t.ready({ clients: self.requests.length }),
+        rule: hasRequests(self) ? t.beginRule({ marginMs: self.disk.marginMs }) : t.releaseRule,
         options: hasRequests(self) ? [option(t.begin, { kind: 'begin-batch' }), giveUp] : [release, waitOption(t.wait)],
       },
     ]
@@ -128,9 +132,9 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
     {
       ...onTimer('lease-expired', expiresAtMs),
       key: `expired ${token}`,
-      facts: isUnanswered ? t.unanswered(batch.count) : t.expired,
+      facts: isUnanswered ? t.unanswered({ count: batch.count }) : t.expired,
       rule: t.writeRule,
-      options: isUnanswered ? [option(t.resend(batch.count), { kind: 'retry' }), giveUp] : [giveUp],
+      options: isUnanswered ? [option(t.resend({ count: batch.count }), { kind: 'retry' }), giveUp] : [giveUp],
     },
   ]
 }
@@ -155,9 +159,12 @@ function queueCards(self: Self, t: CardText): Card[] {
       key: `queue ${nextToken(self)}`,
       revision: `${isInDriftMargin(self)} ${isLockFree(self)}`,
       sinceMs: Math.min(self.clockMs, grant === null ? Infinity : grant.grantedAtMs + LONG_HOLD_MS),
-      facts: grant?.releasedAtMs === null ? t.notReleased(grant.node, first.node) : t.firstInQueue(first.node),
+      facts:
+        grant?.releasedAtMs === null
+          ? t.notReleased({ holder: grant.node, next: first.node })
+          : t.firstInQueue({ node: first.node }),
       rule: t.regrantRule,
-      options: [option(t.grantTo(first.node), { kind: 'grant-next', to: first.node }), waitOption(t.wait)],
+      options: [option(t.grantTo({ node: first.node }), { kind: 'grant-next', to: first.node }), waitOption(t.wait)],
     },
   ]
 }
@@ -168,10 +175,10 @@ const lockCards = (self: Self, t: CardText): Card[] => [
     .filter(message => needsHandling(self, message) && isNewAcquire(self, message))
     .map(message => ({
       ...onMessage(message),
-      facts: t.asks(message.from),
+      facts: t.asks({ node: message.from }),
       rule: t.grantRule,
       options: [
-        option(t.grantTo(message.from), { kind: 'grant', message: message.n }),
+        option(t.grantTo({ node: message.from }), { kind: 'grant', message: message.n }),
         option(t.enqueue, { kind: 'enqueue', message: message.n }),
       ],
     })),
@@ -191,7 +198,10 @@ const fileCards = (self: Self, t: CardText): Card[] =>
     const { n, from, body } = access
     return {
       ...onMessage(access),
-      facts: body.kind === 'read' ? t.reads(from, body.token) : t.writes(from, body.count, body.token),
+      facts:
+        body.kind === 'read'
+          ? t.reads({ node: from, token: body.token })
+          : t.writes({ node: from, count: body.count, token: body.token }),
       rule: t.fenceRule,
       options: [option(t.accept, acceptActionOf(access)), option(t.reject, { kind: 'reject', message: n })],
     }

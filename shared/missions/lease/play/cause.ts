@@ -1,18 +1,21 @@
 // The class's debrief of a violation in `lease`: each worker's lease by its own clock, the lock service's latest grant,
 // and the file with its highest token.
 
-import { formatSeconds } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/lease'
+import { linesOf } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { CauseCell, CauseExplanation, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import { grantExpiresAtMs, isInDriftMargin, leaseRemainingMs, nextToken } from '../queries.ts'
 import { fileServerId, lockServiceId, parseRole } from '../state.ts'
 import type { ActionInFact, LeaseFactTypes, Self } from '../state.ts'
-import type { CauseText } from './cause-en.ts'
 
-type Cause = TracedCause<LeaseFactTypes>
+type Cause = TracedCause<LeaseFactTypes, Mistake>
+type CauseText = PlayText['cause']
 type Scene = CauseScene<LeaseFactTypes>
-type Explanation = CauseExplanation<LeaseFactTypes>
+type Explanation = CausePictures<LeaseFactTypes>
 type LeaseFact = Fact<LeaseFactTypes>
 type ActionOf<Kind> = Extract<ActionInFact, { kind: Kind }>
 
@@ -21,7 +24,6 @@ const STATE_COLUMN = 1
 /** What differs between the mistakes. */
 interface Story {
   symptom: keyof CauseText['symptoms']
-  text: ReturnType<CauseText['withoutLock']>
   decision: Omit<Scene, 'fact' | 'sentence'> | undefined
   context: Explanation['fault'] | undefined
   effect: Scene | undefined
@@ -29,21 +31,22 @@ interface Story {
   otherNode: string | null
 }
 
-const seconds = (ms: number): string => formatSeconds(ms, 'left')
-
 function stateCell(self: Self, t: CauseText): CauseCell {
   const { disk, memory, clockMs } = self
-  if (self.role === 'file') return { label: t.count(disk.count), note: t.highestToken(disk.fence) }
+  if (self.role === 'file')
+    return { label: t.count({ count: disk.count }), note: t.highestToken({ token: disk.fence }) }
   const leaseCell = (label: string, remainingMs: number, expired: string): CauseCell =>
-    remainingMs > 0 ? { label, note: t.left(seconds(remainingMs)), fill: 'solid' } : { label, note: expired }
+    remainingMs > 0 ? { label, note: t.left({ remainingMs }), fill: 'solid' } : { label, note: expired }
   if (self.role !== 'lock') {
     const { lease } = memory
-    return lease === null ? { label: t.noLease } : leaseCell(t.token(lease.token), leaseRemainingMs(self), t.expired)
+    return lease === null
+      ? { label: t.noLease }
+      : leaseCell(t.token({ token: lease.token }), leaseRemainingMs(self), t.expired)
   }
   if (disk.grant?.releasedAtMs !== null) return { label: t.free }
   const { node, token } = disk.grant
   const expired = isInDriftMargin(self) ? t.inDriftMargin : t.expired
-  return leaseCell(`${node}: ${t.token(token)}`, grantExpiresAtMs(disk.grant) - clockMs, expired)
+  return leaseCell(`${node}: ${t.token({ token })}`, grantExpiresAtMs(disk.grant) - clockMs, expired)
 }
 
 const outcomeOf = (node: string, heading: string, value: string) => ({ node, sources: [node], heading, value })
@@ -53,9 +56,9 @@ function replyScene(fact: LeaseFact | undefined, isWrong: boolean, t: CauseText)
   const { node, client, reply } = fact
   return {
     fact,
-    title: t.answers(node),
-    sentence: (isWrong ? t.toldAgain : t.told)(client + 1, reply.count),
-    outcome: { ...outcomeOf(node, t.client(client + 1), t.count(reply.count)), isWrong },
+    title: t.answers({ node }),
+    sentence: (isWrong ? t.toldAgain : t.told)({ client: client + 1, count: reply.count }),
+    outcome: { ...outcomeOf(node, t.client({ number: client + 1 }), t.count({ count: reply.count })), isWrong },
   }
 }
 
@@ -98,22 +101,30 @@ function staleWriteStory(
   const context: Scene | undefined = isInTime
     ? {
         fact: write,
-        title: t.writes(from),
-        sentence: t.wroteInTime(from, token),
-        outcome: outcomeOf(from, t.writesWith, t.token(token)),
-        evidence: { nodes: [from], column: STATE_COLUMN, text: t.hadLease(from), isCorrect: true },
+        title: t.writes({ node: from }),
+        sentence: t.wroteInTime({ node: from, token }),
+        outcome: outcomeOf(from, t.writesWith, t.token({ token })),
+        evidence: { nodes: [from], column: STATE_COLUMN, text: t.hadLease({ node: from }), isCorrect: true },
       }
-    : raised && { fact: raised, title: t.seesToken(node, fence), sentence: t.sawToken(node, fence) }
+    : raised && {
+        fact: raised,
+        title: t.seesToken({ node, token: fence }),
+        sentence: t.sawToken({ node, token: fence }),
+      }
   // If the pictures show several holders, the answer must say why, and the lock service is no fair alternative.
   const lock = lockServiceId(self.roles)
   const isOverlapping = [context?.fact ?? decision, decision].some(fact => hasOverlapAt(cause, fact))
   const bystander = isOverlapping ? self.peers.find(peer => peer !== lock && peer !== from) : lock
   return {
     symptom: isLost ? 'lostUpdate' : 'staleWrite',
-    text: t.staleToken(node, token, fence),
-    decision: { title: t.acceptsWrite(node), outcome: outcomeOf(node, t.writeOf(from), t.token(token)) },
-    context: context && isOverlapping ? { ...context, sentence: t.alsoOverlapped(lock) } : context,
-    effect: isLost ? lostUpdate : { fact: violation, title: t.acknowledges(node), sentence: t.acknowledgedStale(from) },
+    decision: {
+      title: t.acceptsWrite({ node }),
+      outcome: outcomeOf(node, t.writeOf({ node: from }), t.token({ token })),
+    },
+    context: context && isOverlapping ? { ...context, sentence: t.alsoOverlapped({ lock }) } : context,
+    effect: isLost
+      ? lostUpdate
+      : { fact: violation, title: t.acknowledges({ node }), sentence: t.acknowledgedStale({ node: from }) },
     otherNode: isInTime ? from : (bystander ?? from),
   }
 }
@@ -128,18 +139,17 @@ function lateWriteStory(cause: Cause, self: Self, t: CauseText): Story | undefin
     .slice(decision.n)
     .find(fact => fact.kind === 'delivered' && fact.body.kind === 'write' && fact.body.token === token)
   const file = fileServerId(self.roles)
-  const start = accepted && { fact: accepted, title: t.receivesGrant(node), sentence: t.received(node, token) }
+  const start = accepted && { fact: accepted, title: t.receivesGrant({ node }), sentence: t.received({ node, token }) }
   return {
     symptom: 'lateWrite',
-    text: t.expiredLease(node, seconds(Number(violation.values['lateByMs']))),
-    decision: { title: t.writes(node), outcome: outcomeOf(node, t.writesWith, t.token(token)) },
+    decision: { title: t.writes({ node }), outcome: outcomeOf(node, t.writesWith, t.token({ token })) },
     context:
       pause === undefined ? start : (facts.slice(0, pause.n).findLast(fact => fact.kind === 'fault-started') ?? start),
     effect: {
       fact: arrival ?? violation,
-      title: arrival === undefined ? t.writeLeaves : t.writeArrives(file),
+      title: arrival === undefined ? t.writeLeaves : t.writeArrives({ node: file }),
       sentence: t.onlyFenceProtects,
-      ...(arrival && { notes: { [file]: t.receivesToken(token) } }),
+      ...(arrival && { notes: { [file]: linesOf(t.receivesToken({ token })) } }),
     },
     otherNode: file,
   }
@@ -147,7 +157,7 @@ function lateWriteStory(cause: Cause, self: Self, t: CauseText): Story | undefin
 
 function wrongStartStory(cause: Cause, self: Self, action: ActionOf<'accept-grant'>, t: CauseText): Story | undefined {
   const { node, violation, witness, facts, decision } = cause
-  const { start, token, excessMs } = action
+  const { start, token } = action
   if (violation.invariant !== 'lease-kept' || violation.values['token'] !== token || start === 'acquire-sent')
     return undefined
   const grant = self.inbox.find(({ n }) => n === action.message)?.body
@@ -161,17 +171,16 @@ function wrongStartStory(cause: Cause, self: Self, action: ActionOf<'accept-gran
         grant?.kind === 'granted' &&
         fact.body.sentAtMs === grant.sentAtMs,
     )
-  const lateBy = seconds(Number(violation.values['lateByMs']))
+  const lateByMs = Number(violation.values['lateByMs'])
   return {
     symptom: 'lateWrite',
-    text: t.wrongStart(node, seconds(excessMs)),
-    decision: { title: t.receivesGrant(node), outcome: outcomeOf(node, t.countsFrom, t.starts[start]) },
-    context: acquire && { fact: acquire, title: t.asksForLock(node), sentence: t.leaseBegan(node) },
+    decision: { title: t.receivesGrant({ node }), outcome: outcomeOf(node, t.countsFrom, t.starts[start]) },
+    context: acquire && { fact: acquire, title: t.asksForLock({ node }), sentence: t.leaseBegan({ node }) },
     effect: {
       fact: witness.at(-1) ?? violation,
-      title: t.writes(node),
-      sentence: t.wroteLate(node, lateBy),
-      outcome: { ...outcomeOf(node, t.lateBy, `${lateBy} s`), isWrong: true },
+      title: t.writes({ node }),
+      sentence: t.wroteLate({ node, lateByMs }),
+      outcome: { ...outcomeOf(node, t.lateBy, t.lateness({ lateByMs })), isWrong: true },
     },
     otherNode: lockServiceId(self.roles),
   }
@@ -188,18 +197,17 @@ function earlyGrantStory(cause: Cause, self: Self, { to, holder }: ActionOf<'gra
   const isOverlapping = firstRead !== undefined && firstRead.atMs < violation.atMs + remainingMs
   return {
     symptom: 'overlap',
-    text: t.earlyGrant(node, to, holder),
-    decision: { title: t.grants(node), outcome: outcomeOf(node, t.grantsTo(to), t.token(token)) },
+    decision: { title: t.grants({ node }), outcome: outcomeOf(node, t.grantsTo({ node: to }), t.token({ token })) },
     context: earlier && {
       fact: earlier,
-      title: t.grants(node),
-      sentence: t.granted(node, holder, token - 1),
-      outcome: outcomeOf(node, t.grantsTo(holder), t.token(token - 1)),
+      title: t.grants({ node }),
+      sentence: t.granted({ node, to: holder, token: token - 1 }),
+      outcome: outcomeOf(node, t.grantsTo({ node: holder }), t.token({ token: token - 1 })),
     },
     effect: {
       fact: isOverlapping ? firstRead : violation,
-      title: isOverlapping ? t.usesLock(to) : t.grantInTransit,
-      sentence: t.overlapped(holder, seconds(remainingMs)),
+      title: isOverlapping ? t.usesLock({ node: to }) : t.grantInTransit,
+      sentence: t.overlapped({ holder, remainingMs }),
     },
     otherNode: to,
   } satisfies Story
@@ -214,9 +222,12 @@ function withoutLockStory(cause: Cause, t: CauseText): Story | undefined {
   const request = facts.find(fact => fact.kind === 'requested' && fact.request === own.request)
   return {
     symptom: 'lostUpdate',
-    text: t.withoutLock(node, own.reply.count),
     decision: replyScene(own, own.n > other.n, t),
-    context: request && { fact: request, title: t.requestArrives(node), sentence: t.requested(own.client + 1) },
+    context: request && {
+      fact: request,
+      title: t.requestArrives({ node }),
+      sentence: t.requested({ client: own.client + 1 }),
+    },
     effect: replyScene(other, other.n > own.n, t),
     otherNode: isWithoutLock(cause, other) ? null : other.node,
   }
@@ -247,10 +258,8 @@ export function explainCause(cause: Cause, t: CauseText): Explanation | null {
   if (decision.kind !== 'acted' || self === undefined) return null
   const story = storyOf(cause, self, decision.action, t)
   if (story?.decision === undefined || story.effect === undefined) return null
-  const { evidence, sentence, ...text } = story.text
   return {
     ...t.symptoms[story.symptom],
-    ...text,
     otherNode: otherNodeOf(self, story.otherNode, fileServerId(self.roles)),
     rowsOf: ({ nodes }) =>
       nodes.map(({ self: member, state }) => ({
@@ -263,8 +272,7 @@ export function explainCause(cause: Cause, t: CauseText): Explanation | null {
     decision: {
       ...story.decision,
       fact: decision,
-      sentence,
-      evidence: { nodes: [node], column: STATE_COLUMN, text: evidence, isCorrect: false },
+      evidence: { nodes: [node], column: STATE_COLUMN },
     },
     ...(story.context && { fault: story.context }),
     effect: story.effect,

@@ -2,12 +2,12 @@
 // fenced off after a pause that follows its check. The lock service queues a worker, waits for the drift margin, and
 // grants an expired lock. The file server accepts a higher token and an equal one, and rejects a stale write.
 
+import type { PlayText } from '#text/missions/lease'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { currentBatch } from '../queries.ts'
 import { fileServerId, lockServiceId, nodesWithRole } from '../state.ts'
 import type { LeaseTypes, Message, Role, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { drawFence, fencePictureOf, withDecision } from './fence.ts'
 import { drawTimeline } from './timeline.ts'
 import type { Bar, Timeline } from './timeline.ts'
@@ -85,9 +85,9 @@ const workerLessons = (t: PlayText): Lesson[] => [
     ...t.coach.waitForLock,
     drawRisk: riskOf(t, self => ({
       lanes: [
-        { id: self.id, content: t.pictures.answers(COUNT + 1) },
-        { id: rivalOf(self), note: t.pictures.answersToo(COUNT + 1), bars: [leaseFrom(-18_000, TOKEN)] },
-        { id: fileServerId(self.roles), content: t.pictures.file(COUNT + 1, TOKEN) },
+        { id: self.id, content: t.pictures.answers({ count: COUNT + 1 }) },
+        { id: rivalOf(self), note: t.pictures.answersToo({ count: COUNT + 1 }), bars: [leaseFrom(-18_000, TOKEN)] },
+        { id: fileServerId(self.roles), content: t.pictures.file({ count: COUNT + 1, fence: TOKEN }) },
       ],
       write: { from: rivalOf(self), count: COUNT + 1, atMs: 0, isFaulty: false },
     })),
@@ -101,7 +101,7 @@ const workerLessons = (t: PlayText): Lesson[] => [
       lanes: [
         { id: self.id, note: t.board.paused, bars: [leaseFrom(-49_000, TOKEN)] },
         { id: rivalOf(self), bars: [leaseFrom(-8_000, TOKEN + 1)] },
-        { id: fileServerId(self.roles), content: t.pictures.file(COUNT + 3, TOKEN + 1) },
+        { id: fileServerId(self.roles), content: t.pictures.file({ count: COUNT + 3, fence: TOKEN + 1 }) },
       ],
       write: { from: self.id, count: COUNT + 1, atMs: 0, isFaulty: true },
     })),

@@ -1,12 +1,14 @@
-import type { FactOf } from '../../../sim/model/facts.ts'
+// Puts a node's role, its messages and the facts into words, for the instructor and the replay.
+
+import type { BadgesText, FactsText, LeaseText, ViewText } from '#text/missions/lease'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { LeaseText } from '../en.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
 import { parseRole } from '../state.ts'
-import type { LeaseFactTypes, LeaseTypes, ReceivedMessage, Self } from '../state.ts'
-
-type ViewText = LeaseText['view']
+import type { LeaseTypes, Self } from '../state.ts'
 
 function studentView(self: Self, t: ViewText): StudentView {
   return {
@@ -17,38 +19,21 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
-function describeMessage({ from, body }: ReceivedMessage, t: ViewText['card']): string {
-  switch (body.kind) {
-    case 'acquire':
-      return t.acquire(from)
-    case 'queued':
-      return t.wait(from, body.position)
-    case 'granted':
-      return t.granted(from, body.token)
-    case 'release':
-      return t.release(from, body.token)
-    case 'read':
-      return t.read(from, body.token)
-    case 'write':
-      return t.write(from, body.count, body.token)
-    case 'read-reply':
-      return t.readReply(from, body.count)
-    case 'write-ack':
-      return t.stored(from, body.count)
-    case 'stale-token':
-      return t.staleToken(from, body.token, body.fence)
-  }
+function describeFact(fact: Fact<LeaseTypes>, t: FactsText): string | null {
+  if (fact.kind !== 'timer') return describeFactByKind(t, fact)
+  const sentences: { readonly [timer: string]: FactsText['timerFired']['idle'] } = { ...t.timerFired }
+  return sentences[fact.name]?.(fact) ?? null
 }
 
-export const createView = ({ view: t, facts, describeWrongMove }: LeaseText): ViewDefinition<LeaseTypes> => ({
+export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({
   student: self => studentView(self, t),
-  describeMessage: (_self, message) => describeMessage(message, t.card),
+  describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, from }),
   describeRequest: () => t.command,
-  describeReply: ({ count }) => t.reply(count),
+  describeReply: t.reply,
   describeOperation: () => t.command,
-  describeFact: fact => describeMissionFact(facts, fact),
-  describeWrongMove: ({ node, action }: FactOf<'acted', LeaseFactTypes>) => describeWrongMove(node, action),
-  badge({ disk, memory }, self): NodeBadge {
+  describeFact: fact => describeFact(fact, facts),
+  invariants,
+  badge({ disk, memory }, self): NodeBadge<Coded<BadgesText>> {
     const role = parseRole(self.role)
     // The memory of a crashed node is empty, so `lease` may be undefined.
     const token = { worker: memory.lease?.token, lock: disk.grant?.token, file: disk.fence }[role] ?? 0
@@ -56,7 +41,7 @@ export const createView = ({ view: t, facts, describeWrongMove }: LeaseText): Vi
       fill: role !== 'worker' ? 'third' : token === 0 ? 'empty' : 'full',
       isLeader: false,
       label: token === 0 ? '' : String(token),
-      summary: token === 0 ? t.role[role] : t.roleWithToken[role](token),
+      summary: { code: role, token },
     }
   },
 })

@@ -1,11 +1,15 @@
 // The debrief of one decision in `lease`: the node's own board, every lease on a common time axis, and what to do.
 
+import type { PlayText } from '#text/missions/lease'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeEvent, NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { remainingAtDecisionMs } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import {
   activeGrant,
   activeWaiters,
@@ -15,7 +19,6 @@ import {
   hasRequests,
   hasTimeForBatch,
   hasWaiters,
-  isInDriftMargin,
   isInPhase,
   leaseRemainingMs,
   lockFreeAtMs,
@@ -24,15 +27,14 @@ import {
 import { fileServerId, nodesWithRole, parseRole } from '../state.ts'
 import type { LeaseTypes, ReceivedMessage, Self } from '../state.ts'
 import { drawBoard } from './board.ts'
-import type { PlayText } from './en.ts'
 import { drawFence, fencePictureOf, withDecision } from './fence.ts'
 import { drawTimeline } from './timeline.ts'
 import type { Bar, Lane, Timeline } from './timeline.ts'
 
-type Decision = ReviewedDecision<LeaseTypes>
+type Decision = ReviewedDecision<LeaseTypes, Mistake>
 type Context = BoardContext<LeaseTypes>
 type DebriefText = PlayText['debrief']
-type Headline = readonly [decision: string, consequence: string]
+type Headline = Pick<DecisionPictures, 'decision' | 'consequence'>
 
 /** What the explanation of a decision depends on the role for. */
 interface RoleReview {
@@ -60,45 +62,58 @@ function barOf({ memory, clockMs }: Self): Bar | null {
   return { fromMs: toMs - lease.durationMs, toMs, token: lease.token }
 }
 
+/** Returns the consequence of a sound decision. That of a mistake comes from its catalogue entry. */
+const ifSound = ({ mistake }: Decision, consequence: string): string | undefined =>
+  mistake === null ? consequence : undefined
+
+const leaseStatus = (remainingMs: number) => ({ isValid: remainingMs > 0, remainingMs, expiredForMs: -remainingMs })
+
 // Worker
 
-/** The fact of a write says what remained when the student decided, which may have been before a pause. */
-const remainingAtDecisionMs = ({ self, action }: Decision): number =>
-  action !== 'nothing' && 'remainingMs' in action ? Number(action.remainingMs) : leaseRemainingMs(self)
-
 function writeHeadline(decision: Decision, t: DebriefText): Headline {
-  const remainingMs = remainingAtDecisionMs(decision)
-  if (decision.isSound) return t.wroteInTime(Math.max(0, remainingMs))
+  const { self, action, mistake } = decision
+  if (mistake?.code !== 'lateWrite') {
+    const remainingMs = remainingAtDecisionMs(self, action)
+    return { decision: t.wroteInTime({ remainingMs }), consequence: ifSound(decision, t.writeWasRight) }
+  }
   const { fence } = serverOf(decision, 'file').disk
-  const isFenced = fence > (decision.self.memory.lease?.token ?? 0)
-  return [t.wroteLate(-remainingMs), isFenced ? t.onlyTokenStops(fence) : t.noNewerToken]
+  const isFenced = fence > (self.memory.lease?.token ?? 0)
+  return { decision: t.wroteLate(mistake.values), consequence: isFenced ? t.onlyTokenStops({ fence }) : t.noNewerToken }
 }
 
 function workerHeadline(decision: Decision, t: DebriefText): Headline | null {
-  const { self, action, isSound } = decision
+  const { self, action, mistake } = decision
   const remainingMs = leaseRemainingMs(self)
   if (action === 'nothing') {
-    if (isSound) return isInPhase(self, 'acquiring') ? t.waitedForLock : t.waited
-    return remainingMs > 0 ? t.heldIdle : t.keptClientsWaiting
+    if (mistake === null) return isInPhase(self, 'acquiring') ? t.waitedForLock : t.waited
+    return mistake.code === 'idleLease' ? { decision: t.heldIdle } : t.keptClientsWaiting
   }
   switch (action.kind) {
     case 'write':
       return writeHeadline(decision, t)
     case 'retry':
+      if (mistake?.code === 'lateRetry') return { decision: t.retriedLate }
       return isInPhase(self, 'writing') ? writeHeadline(decision, t) : null
     case 'reply-without-lock':
-      return t.repliedWithoutLock(self.memory.lastSeenCount + 1)
+      return { decision: t.repliedWithoutLock({ count: self.memory.lastSeenCount + 1 }) }
     case 'begin-batch':
-      return [t.began(remainingMs), isSound ? t.enoughTime : t.tooLittleTime]
+      return { decision: t.began(leaseStatus(remainingMs)), consequence: ifSound(decision, t.enoughTime) }
     case 'accept-grant':
-      return t.leaseStarts[action.start]
+      return { decision: t.leaseStarts[action.start], consequence: ifSound(decision, t.lockStartedLater) }
     case 'set-margin':
-      return [t.setMargin(action.marginMs), isSound ? t.reasonableSetting : t.badMargin]
+      return { decision: t.setMargin({ ms: action.marginMs }), consequence: ifSound(decision, t.reasonableSetting) }
     case 'acquire':
     case 'release':
-      if (self.memory.lease === null) return t.acquired
-      if (remainingMs <= 0) return t.gaveUpExpired(-remainingMs)
-      return [t.gaveUp(remainingMs), isInPhase(self, 'ready') ? t.othersTurn : t.workDiscarded]
+      if (self.memory.lease === null) return { ...t.acquired, consequence: ifSound(decision, t.acquired.consequence) }
+      if (remainingMs <= 0)
+        return {
+          decision: t.gaveUpExpired({ lateByMs: -remainingMs }),
+          consequence: ifSound(decision, t.lockMayHavePassed),
+        }
+      return {
+        decision: t.gaveUp({ remainingMs }),
+        consequence: ifSound(decision, isInPhase(self, 'ready') ? t.othersTurn : t.workDiscarded),
+      }
     default:
       return null
   }
@@ -109,7 +124,7 @@ function workerAdvice(decision: Decision): keyof DebriefText['workerAdvice'] {
   if (messageOfDecision(decision)?.body.kind === 'granted') return 'countFromRequest'
   if (action !== 'nothing' && action.kind === 'set-margin') return 'margin'
   if (self.memory.lease === null) return 'getLock'
-  if (remainingAtDecisionMs(decision) <= 0) return hasRequests(self) ? 'newLease' : 'release'
+  if (remainingAtDecisionMs(self, action) <= 0) return hasRequests(self) ? 'newLease' : 'release'
   if (!isInPhase(self, 'ready')) return 'write'
   if (!canBegin(self)) return 'release'
   return hasTimeForBatch(self) ? 'begin' : 'tooShort'
@@ -156,8 +171,8 @@ function reviewWorker(decision: Decision, context: Context, t: PlayText): RoleRe
     headline: workerHeadline(decision, t.debrief),
     saw:
       lease === null
-        ? t.debrief.sawNoLease(lastSeenCount)
-        : t.debrief.sawOwnLease(lease.token, leaseRemainingMs(decision.self)),
+        ? t.debrief.sawNoLease({ count: lastSeenCount })
+        : t.debrief.sawOwnLease({ token: lease.token, ...leaseStatus(leaseRemainingMs(decision.self)) }),
     advice: t.debrief.workerAdvice[advice],
     adviceBoard: drawTimeline(workerAdviceTimeline(decision, advice, t), context, t.board),
   }
@@ -165,31 +180,35 @@ function reviewWorker(decision: Decision, context: Context, t: PlayText): RoleRe
 
 // Lock service
 
-function grantHeadline({ self, isSound, truth }: Decision, to: NodeId, t: DebriefText): Headline {
+function grantHeadline({ self, mistake, truth }: Decision, to: NodeId, t: DebriefText): Headline {
+  const decision = mistake?.code === 'grantInDriftMargin' ? t.grantedInMargin({ node: to }) : t.granted({ node: to })
+  if (mistake === null) return { decision, consequence: t.noOverlap }
   const blocking = blockingGrant(self)
-  if (isSound || blocking === null) return [t.granted(to), t.noOverlap]
+  if (blocking === null) return { decision }
   const holder = truth.nodes.find(node => node.self.id === blocking.node)
   const bar = holder === undefined ? null : barOf(holder.self)
-  const decided = isInDriftMargin(self) ? t.grantedInMargin(to) : t.granted(to)
-  if (bar?.token === blocking.token && bar.toMs > 0) return [decided, t.stillHeld(blocking.node, bar.toMs)]
-  return [decided, t.notInUse(blocking.node)]
+  if (bar?.token === blocking.token && bar.toMs > 0)
+    return { decision, consequence: t.stillHeld({ node: blocking.node, remainingMs: bar.toMs }) }
+  return { decision, consequence: t.notInUse({ node: blocking.node }) }
 }
 
 function lockHeadline(decision: Decision, asker: NodeId, t: DebriefText): Headline | null {
-  const { self, action, isSound } = decision
+  const { self, action, mistake } = decision
   const blocking = blockingGrant(self)
   if (action === 'nothing') {
-    if (!isSound) return t.keptWorkerWaiting(asker)
-    return blocking === null ? t.waited : t.keptLockFor(blocking.node)
+    if (mistake !== null) return { decision: t.keptWorkerWaiting({ node: asker }), consequence: t.costTime }
+    return blocking === null
+      ? t.waited
+      : { decision: t.keptLockFor({ node: blocking.node }), consequence: t.holderMayRun }
   }
   switch (action.kind) {
     case 'grant':
     case 'grant-next':
       return grantHeadline(decision, asker, t)
     case 'enqueue':
-      return [t.queued(asker), isSound ? t.oneAtATime : t.lockUnused]
+      return { decision: t.queued({ node: asker }), consequence: ifSound(decision, t.oneAtATime) }
     case 'set-lease':
-      return [t.setLease(action.leaseMs), isSound ? t.reasonableSetting : t.badLease]
+      return { decision: t.setLease({ ms: action.leaseMs }), consequence: ifSound(decision, t.reasonableSetting) }
     default:
       return null
   }
@@ -225,7 +244,7 @@ function reviewLockService(decision: Decision, context: Context, t: PlayText): R
   const adviceOnLock = mustQueue ? lockAdvice.enqueue : adviceOnQueue
   return {
     headline: lockHeadline(decision, asker, t.debrief),
-    saw: grant === null ? t.debrief.sawFreeLock : t.debrief.sawLease(grant.node, expiresInMs),
+    saw: grant === null ? t.debrief.sawFreeLock : t.debrief.sawLease({ node: grant.node, ...leaseStatus(expiresInMs) }),
     advice: action !== 'nothing' && action.kind === 'set-lease' ? lockAdvice.duration : adviceOnLock,
     adviceBoard: drawTimeline({ ownId: self.id, lanes }, context, t.board),
   }
@@ -234,20 +253,27 @@ function reviewLockService(decision: Decision, context: Context, t: PlayText): R
 // File server
 
 function fileHeadline(decision: Decision, t: DebriefText): Headline | null {
-  const { self, action, isSound } = decision
-  const { fence, count } = self.disk
+  const { self, action, mistake } = decision
+  const { fence } = self.disk
   if (action !== 'nothing' && action.kind === 'set-fence-tolerance')
-    return [t.setTolerance(action.fenceTolerance), isSound ? t.staleKeptOut : t.staleLetIn]
+    return {
+      decision: t.setTolerance({ tokens: action.fenceTolerance }),
+      consequence: ifSound(decision, t.staleKeptOut),
+    }
   const message = messageOfDecision(decision)
   if (message === undefined || !('token' in message.body)) return action === 'nothing' ? t.waited : null
   const { from, body } = message
-  if (action === 'nothing') return isSound ? t.waited : t.keptWorkerWaiting(from)
-  if (action.kind === 'reject') return [t.rejected(from, body.token), isSound ? t.wasStale(fence) : t.wasNotStale]
+  if (action === 'nothing')
+    return mistake === null ? t.waited : { decision: t.keptWorkerWaiting({ node: from }), consequence: t.costTime }
+  if (action.kind === 'reject')
+    return {
+      decision: t.rejected({ token: body.token, node: from }),
+      consequence: ifSound(decision, t.wasStale({ fence })),
+    }
   if (action.kind === 'resend-reply') return null
-  if (isSound) return [t.accepted(from, body.token), t.noHigherToken]
-  const decided = t.acceptedStale(body.token, fence)
-  if (body.kind !== 'write') return [decided, t.staleRead]
-  return [decided, body.count < count ? t.countFell(count, body.count) : t.staleWrite]
+  if (mistake?.code === 'staleRead' || mistake?.code === 'staleWrite')
+    return { decision: t.acceptedStale(mistake.values) }
+  return { decision: t.accepted({ token: body.token, node: from }), consequence: ifSound(decision, t.noHigherToken) }
 }
 
 function reviewFileServer(decision: Decision, context: Context, t: PlayText): RoleReview {
@@ -258,7 +284,7 @@ function reviewFileServer(decision: Decision, context: Context, t: PlayText): Ro
   const isCurrent = token !== null && token >= fence
   return {
     headline: fileHeadline(decision, t.debrief),
-    saw: t.debrief.sawTokens(fence, token),
+    saw: t.debrief.sawTokens({ fence, token }),
     advice: t.debrief.fileAdvice[isCurrent ? 'accept' : 'reject'],
     adviceBoard: drawFence(withDecision(fencePictureOf(self, context.situation), isCurrent), context, t.board),
   }
@@ -267,7 +293,7 @@ function reviewFileServer(decision: Decision, context: Context, t: PlayText): Ro
 // The true state
 
 function trueTimeline(decision: Decision, t: PlayText): Timeline {
-  const { self, truth, action, isSound } = decision
+  const { self, truth, action, mistake } = decision
   const { far } = sidesOf(truth, self.id)
   const lanesOf = (role: string, describe: (node: Self) => Omit<Lane, 'id'>): Lane[] =>
     truth.nodes
@@ -277,23 +303,23 @@ function trueTimeline(decision: Decision, t: PlayText): Timeline {
         return { id: node.id, ...describe(node), fault: state === 'ok' ? linkFault : state }
       })
   const lanes = [
-    ...lanesOf('lock', lock => ({ content: t.pictures.lock(activeGrant(lock)?.node ?? null) })),
+    ...lanesOf('lock', lock => ({ content: t.pictures.lock({ holder: activeGrant(lock)?.node ?? null }) })),
     ...lanesOf('worker', worker => ({ bars: [barOf(worker) ?? []].flat() })),
-    ...lanesOf('file', ({ disk }) => ({ content: t.pictures.file(disk.count, disk.fence) })),
+    ...lanesOf('file', ({ disk }) => ({ content: t.pictures.file({ count: disk.count, fence: disk.fence }) })),
   ]
   const batch = self.memory.lease?.batch ?? null
   const isWrite = action !== 'nothing' && (action.kind === 'write' || action.kind === 'retry')
   if (!isWrite || batch === null) return { ownId: self.id, lanes }
-  return { ownId: self.id, lanes, write: { from: self.id, count: batch.count, atMs: 0, isFaulty: !isSound } }
+  return { ownId: self.id, lanes, write: { from: self.id, count: batch.count, atMs: 0, isFaulty: mistake !== null } }
 }
 
 function describeTruth(decision: Decision, t: DebriefText): string {
   const grant = activeGrant(serverOf(decision, 'lock'))
   const { count, fence } = serverOf(decision, 'file').disk
-  const file = t.trueFile(count, fence)
+  const file = t.trueFile({ count, fence })
   if (grant === null) return `${t.noValidLease} ${file}`
   const holder = grant.node === decision.self.id ? null : grant.node
-  return `${t.trueHolder(holder, grant.token)} ${file}`
+  return `${t.trueHolder({ node: holder, token: grant.token })} ${file}`
 }
 
 /** Returns the card's situation or, for an unprompted action, one that puts its message on the board. */
@@ -306,11 +332,15 @@ function situationOf(decision: Decision): Context['situation'] {
 
 const REVIEWERS = { worker: reviewWorker, lock: reviewLockService, file: reviewFileServer }
 
-export function explainDecision(decision: Decision, names: Context['names'], t: PlayText): DecisionExplanation {
+export function explainDecision(decision: Decision, names: Context['names'], t: PlayText): DecisionPictures {
   const { self, violation } = decision
   const context: Context = { size: COMPACT_BOARD, situation: situationOf(decision), explored: {}, names }
   const { headline, saw, advice, adviceBoard } = REVIEWERS[parseRole(self.role)](decision, context, t)
-  const [decided, consequence] = headline ?? (decision.isSound ? t.debrief.routine : t.debrief.retriedLate)
+  const { routine } = t.debrief
+  const { decision: decided, consequence } = headline ?? {
+    ...routine,
+    consequence: ifSound(decision, routine.consequence),
+  }
   const hasOverlapped = violation?.invariant === 'one-holder' && self.role === 'lock'
   const otherwise = hasOverlapped ? t.debrief.twoHolders : consequence
   return {

@@ -1,6 +1,7 @@
 // The board of the file server: one row for each fencing token, and one column for each read or write. The highest
 // token so far is a line that only ever steps up, and whatever arrives below it is stale.
 
+import type { PlayText } from '#text/missions/lease'
 import type { NodeId, Roles } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
@@ -17,9 +18,8 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import { countToWrite, undecidedAccesses } from '../queries.ts'
 import type { AccessRecord, FileAccess, LeaseTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
-import { cross, file, pill } from './icons.ts'
 import { acceptActionOf } from './cards.ts'
+import { cross, file, pill } from './icons.ts'
 
 type Context = Pick<BoardContext, 'size' | 'names'>
 type BoardText = PlayText['board']
@@ -194,9 +194,9 @@ export function drawFence(picture: FencePicture, context: Context, t: BoardText)
     action: { kind: 'set-fence-tolerance' },
   }
   return {
-    summary: `${t.highestToken(fence)}. ${t.fileSummary(count)}.`,
+    summary: `${t.highestToken({ token: fence })}. ${t.fileSummary({ count })}.`,
     marks: [
-      mark('title', title, pill(t.highestToken(fence), fontPx, 'accent'), setTolerance),
+      mark('title', title, pill(t.highestToken({ token: fence }), fontPx, 'accent'), setTolerance),
       mark('file', sheet.at, file(sheet.widthPx, String(count), true)),
       nodeMark(ownId, [sheet.at[0], sheet.nodeY], context, { state: 'own', label: t.you }),
       ...drawPeers(picture, context),

@@ -1,20 +1,21 @@
+import type { PlayText } from '#text/missions/lease'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import { parseRole } from '../state.ts'
 import type { LeaseFactTypes, LeaseTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<LeaseTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<LeaseTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),
   coach: role => createLessons(parseRole(role), t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: (cause: TracedCause<LeaseFactTypes>) => explainCause(cause, t.cause),
+  explainCause: (cause: TracedCause<LeaseFactTypes, Mistake>) => explainCause(cause, t.cause),
   closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 1 } },
 })

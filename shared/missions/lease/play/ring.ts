@@ -1,9 +1,8 @@
 // The lease as a ring of segments that run out clockwise, with its holder in the centre.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/lease'
 import type { BoardMark, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import { arcPoints, line, mark, pointAt, polyline, strong, text, wedge } from '../../../sim/model/view/shapes.ts'
-import type { PlayText } from './en.ts'
 import { pill } from './icons.ts'
 
 type BoardText = PlayText['board']
@@ -75,14 +74,13 @@ function drawOuterTrack({ durationMs, elapsedMs, driftMarginMs, marginMs }: Ring
 /** Returns the number in the centre of the ring, and its caption. */
 export function countdownOf({ durationMs, elapsedMs, driftMarginMs }: Ring, t: BoardText): [string, string] {
   const remainingMs = durationMs - elapsedMs
-  if (remainingMs > 0) return [formatSecondsWithUnit(remainingMs, 'left'), t.leaseLeft]
-  if (remainingMs + driftMarginMs > 0)
-    return [formatSecondsWithUnit(remainingMs + driftMarginMs, 'left'), t.driftMargin]
-  return [formatSecondsWithUnit(-remainingMs, 'whole'), t.pastExpiry]
+  if (remainingMs > 0) return [t.countdown({ ms: remainingMs }), t.leaseLeft]
+  if (remainingMs + driftMarginMs > 0) return [t.countdown({ ms: remainingMs + driftMarginMs }), t.driftMargin]
+  return [t.duration({ ms: -remainingMs }), t.pastExpiry]
 }
 
 /** Draws how long a worker has waited for the lock. The ring gains one outlined segment a second. */
-export function drawWait(waitedMs: number, label: string, size: BoardSize): BoardMark[] {
+export function drawWait(waitedMs: number, label: string, size: BoardSize, t: BoardText): BoardMark[] {
   const { centre, inner, outer, number, numberPx, caption } = layoutOf(size)
   const filled = Math.floor(waitedMs / 1_000) % SEGMENTS_PER_LEASE
   const segments = Array.from({ length: SEGMENTS_PER_LEASE }, (_, n) => {
@@ -92,7 +90,7 @@ export function drawWait(waitedMs: number, label: string, size: BoardSize): Boar
   return [
     mark('ring', centre, segments),
     mark('countdown', centre, [
-      text([0, number], formatSecondsWithUnit(waitedMs, 'whole'), strong(numberPx, 'ink-2')),
+      text([0, number], t.duration({ ms: waitedMs }), strong(numberPx, 'ink-2')),
       text([0, caption], label, { sizePx: size.isCompact ? 13 : 24 }),
     ]),
   ]
@@ -113,6 +111,6 @@ export function drawRing(ring: Ring | null, emptyLabel: string, size: BoardSize,
       text([0, number], time, strong(numberPx)),
       text([0, caption], label, { sizePx: fontPx }),
     ]),
-    mark('token', [centre[0], centre[1] + token], pill(t.token(ring.token), fontPx, 'ink')),
+    mark('token', [centre[0], centre[1] + token], pill(t.token({ token: ring.token }), fontPx, 'ink')),
   ]
 }

@@ -1,6 +1,7 @@
 // Leases as bars on a common time axis, with one lane for each node. No node can see this picture, so it appears only
 // in the coach and the debrief.
 
+import type { PlayText } from '#text/missions/lease'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
@@ -16,7 +17,6 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
-import type { PlayText } from './en.ts'
 
 type Context = Pick<BoardContext, 'size' | 'names'>
 type BoardText = PlayText['board']
@@ -70,7 +70,7 @@ export function drawTimeline({ ownId, lanes, write }: Timeline, context: Context
     const corner = [Math.min(x, right - width), -barPx / 2] as const
     if (token === null) return [rect(corner, width, barPx, { stroke: 'ink' })]
     const [fill, ink]: [BoardColor, BoardColor] = id === ownId ? ['accent', 'on-accent'] : ['ink', 'stage']
-    const label = [t.token(token), String(token)].find(content => estimateTextWidth(content, fontPx) < width)
+    const label = [t.token({ token }), String(token)].find(content => estimateTextWidth(content, fontPx) < width)
     return [
       rect(corner, width, barPx, { fill, ...(isFaulty && { stroke: 'fault', strokeWidth: 4 }) }, barPx / 5),
       ...(label === undefined ? [] : [text([x + width / 2, 0], label, strong(fontPx, ink))]),
@@ -128,7 +128,9 @@ export function drawTimeline({ ownId, lanes, write }: Timeline, context: Context
     ],
   )
   const sentences = lanes.flatMap(({ id, bars = [], content, note, fault }) => {
-    const leases = bars.flatMap(({ token, fromMs, toMs }) => (token === null ? [] : t.barSummary(token, fromMs, toMs)))
+    const leases = bars.flatMap(({ token, fromMs, toMs }) =>
+      token === null ? [] : t.barSummary({ token, fromMs, toMs }),
+    )
     const parts = [note, content, ...leases, fault && t.faults[fault]].filter(part => part !== undefined)
     return parts.length === 0 ? [] : `${id}: ${parts.join(', ')}`
   })

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
+import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import { describeChain } from '#shared/describe/facts.ts'
@@ -92,6 +93,7 @@ function startCluster(students: readonly string[]) {
     result: () => watcher.result(),
     /** Returns the sentences of the first root cause: decision, fault and effect. */
     chain: () => describeChain(watcher.causes()[0]!, mission).map(({ sentence }) => sentence),
+    blame: () => watcher.causes()[0]?.decision,
     linearizability: () =>
       checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict,
     isStudent: (id: string) => students.includes(id),
@@ -109,7 +111,7 @@ function startCluster(students: readonly string[]) {
         self: self(id),
         situation: null,
         action,
-        isSound: false,
+        mistake: judgeUnprompted(mission, self(id), action).mistake,
         violation: null,
         truth: groundTruthOf(sim),
       }
@@ -317,7 +319,7 @@ describe('clock faults', () => {
     cluster.press('A', 'grant-next')
     cluster.wait(500)
     expect([cluster.violated(), cluster.result().safety.violations]).toEqual([['one-holder'], 1])
-    expect(cluster.chain()[0]).toMatch(/^Node A granted the lock to D only .* within the drift margin\.$/)
+    expect(cluster.blame()).toMatchObject({ node: 'A', mistake: { code: 'grantInDriftMargin', values: { to: 'D' } } })
   })
 })
 
@@ -474,7 +476,7 @@ test("the lock service's card for a waiter calls for waiting until the drift mar
   expect([20_000, 38_000, 40_000].map(rightOptionsAt)).toEqual([['wait'], ['wait'], ['grant-next']])
 })
 
-describe('allows', () => {
+describe('judge', () => {
   test('requires a finished batch to be written when its timer fires, but not when another timer does', () => {
     const cluster = startCluster(['B', 'D'])
     cluster.press('B', 'acquire')
