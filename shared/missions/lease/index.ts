@@ -11,9 +11,9 @@ import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
@@ -143,7 +143,10 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief.botLog),
+    },
   })
 
 export const lease = createMission(texts, kitTexts)

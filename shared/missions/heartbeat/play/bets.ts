@@ -1,19 +1,15 @@
-// Compares a node's suspicions with the global state, for bets and the debrief. Also writes the bot log.
+// Compares a node's suspicions with the global state, for bets and the debrief.
 
 import type { DebriefText } from '#text/missions/heartbeat'
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
-import { messageOf, requestOf } from '../../kit/protocol.ts'
-import { refutesSuspicion, silenceMs, suspects } from '../protocol.ts'
-import type { Action, HeartbeatTypes, Self } from '../state.ts'
+import { silenceMs, suspects } from '../protocol.ts'
+import type { HeartbeatTypes } from '../state.ts'
 
 /** How long after it was due a heartbeat or a suspicion counts as late. */
-const GRACE_MS = 2_000
-/** How long the bot log mentions a heartbeat that the bot has ignored. */
-const IGNORED_HEARTBEAT_MS = 3_000
+export const GRACE_MS = 2_000
 
 /** Returns what keeps a peer's heartbeats from reaching `observer`, or `open` if nothing does. */
 export function silenceCause(
@@ -28,7 +24,7 @@ export function silenceCause(
 const nodesSuspecting = (global: GlobalState<HeartbeatTypes>, node: NodeId): NodeId[] =>
   nodesWhere(global, ({ self, state }) => state !== 'crashed' && suspects(self, node))
 
-const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<HeartbeatTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<HeartbeatTypes> } => ({
   silence: {
     isAboutPeer: true,
     values(self) {
@@ -75,35 +71,4 @@ const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet
       )
     },
   },
-})
-
-function botLog(self: Self, action: Action | null, isMistake: boolean, t: DebriefText['botLog']): BotLogLine | null {
-  const { normalGapMs, adaptiveTimeoutMaxMs, heartbeatIntervalMs } = self.timings
-  if (action?.kind === 'suspect')
-    return {
-      text: t.suspect({ peer: action.peer, silenceMs: silenceMs(self, action.peer) }),
-      // Only a suspicion within a normal gap is plainly wrong to a reader who cannot see the bot's timeouts.
-      isClue: isMistake && silenceMs(self, action.peer) < normalGapMs,
-    }
-  if (action?.kind === 'trust') return { text: t.trust({ peer: messageOf(self, action.message).from }), isClue: false }
-  if (action?.kind === 'reply') {
-    const request = requestOf(self, action.request)
-    return isMistake ? { text: t.replyEarly({ job: request.operation.job }), isClue: true } : null
-  }
-  if (action !== null) return null
-  const ignored = self.inbox.findLast(
-    message => refutesSuspicion(self, message) && self.clockMs - message.atMs < IGNORED_HEARTBEAT_MS,
-  )
-  if (ignored !== undefined) return { text: t.stillSuspect({ peer: ignored.from }), isClue: true }
-  const trustedAndSilentFor = (ms: number): NodeId | undefined =>
-    self.peers.find(peer => !suspects(self, peer) && silenceMs(self, peer) > ms)
-  const overdue = trustedAndSilentFor(adaptiveTimeoutMaxMs + GRACE_MS)
-  const peer = overdue ?? trustedAndSilentFor(heartbeatIntervalMs + GRACE_MS)
-  if (peer === undefined) return null
-  return { text: t.stillTrust({ peer, silenceMs: silenceMs(self, peer) }), isClue: overdue !== undefined }
-}
-
-export const createDebrief = (t: DebriefText): MissionDebrief<HeartbeatTypes> => ({
-  bets: createBets(t),
-  botLog: (self, action, mistake) => botLog(self, action, mistake !== null, t.botLog),
 })
