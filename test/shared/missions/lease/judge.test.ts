@@ -39,7 +39,7 @@ describe('judge, for a worker', () => {
     }),
   ]
   const readReply = from('D', { kind: 'read-reply', token: 1, count: 100, lastWrite: null })
-  const finished = [...reading, readReply, { afterMs: 4_000 }]
+  const finished = [...reading, readReply, { act: { kind: 'begin-batch' } }, { afterMs: 4_000 }]
   const writing = [...finished, { act: { kind: 'write' } }]
   const accept = { kind: 'accept-grant', message: 1 } as const
 
