@@ -9,7 +9,7 @@ import type { SourceFile } from './sources.ts'
 const COMMENT = /\/\*[^]*?\*\/|(?<=^|\s)\/\/.*/gm
 const WORD = /\w+/g
 /** A string literal, or a key of an object or an interface. */
-const CODE = /(?<=['"])\w[\w -]*(?=['"])|\w+(?=\??:)|(?<=^ +)\w+(?=,$)/gm
+const CODE = /(?<=['"])[^'"\n]+(?=['"])|\w+(?=\??:)|(?<=^ +)\w+(?=,$)/gm
 /** Groups whose members are all shown, so that no code names them. */
 const LISTED_WHOLE = /(^lesson\/glossary: |: lesson\.glossary\.)$/
 

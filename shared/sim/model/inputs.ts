@@ -52,7 +52,7 @@ export type Input =
       n: number
       question: string
       answer: string
-      /** The index of the answer to the question after a crash. Recordings of version 1.0 have only its English text. */
+      /** The index of the answer to the question after a crash. Version 1.0 recorded only its English text. */
       option?: number
       confidence: number | null
     }
