@@ -1,18 +1,22 @@
 // The mission `logical-clocks`: Lamport clocks, vector clocks and causal delivery. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/logical-clocks'
+import type { LogicalClocksText } from '#text/missions/logical-clocks'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { LogicalClocksText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { LogicalClocksTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -42,8 +46,8 @@ const faultPlan: readonly MissionStep[] = [
 // A power failure can lose a timestamp that was not yet persisted, and so set back the clock of a correct node.
 const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 
-export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes> =>
-  defineMission<LogicalClocksTypes>(t, {
+export const createMission = (t: LogicalClocksText, kit: KitText): Mission<LogicalClocksTypes> =>
+  defineMission<LogicalClocksTypes, Mistake>(t, kit, {
     id: 'logical-clocks',
     version: 9,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
@@ -60,10 +64,14 @@ export const createMission = (t: LogicalClocksText): Mission<LogicalClocksTypes>
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),
+    },
   })
 
-export const logicalClocks = createMission(english)
+export const logicalClocks = createMission(texts, kitTexts)
 export { logicalClocks as mission }

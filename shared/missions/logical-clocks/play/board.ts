@@ -1,5 +1,6 @@
 // The board of `logical-clocks`: a space-time diagram of what the node knows, beside the two vectors that matter now.
 
+import type { PlayText } from '#text/missions/logical-clocks'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle } from '../../../sim/model/view/board.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
@@ -10,7 +11,6 @@ import { lamportClock, vectorClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
 import { diagramMarks, OWN_LANE_END } from './diagram.ts'
 import type { Diagram, DiagramEvent } from './diagram.ts'
-import type { PlayText } from './en.ts'
 import { layoutOf } from './layout.ts'
 import type { EventStyle } from './layout.ts'
 import { evictedOperation, inSeatOrder, pendingMessages } from './cards.ts'
@@ -82,7 +82,7 @@ export const deliveryPicture = (self: Self, entry: Entry, t: PlayText): ClockPic
   picked: [entry],
   gaps: { entry, origins: absentOrigins(self, entry), style: 'gap' },
   vectors: [
-    { label: t.board.needs(entry.id), values: entry.dependencies },
+    { label: t.board.needs({ id: entry.id }), values: entry.dependencies },
     { label: t.board.youHave, values: appliedCounts(self) },
   ],
   caption: t.board.operationCounts,
@@ -96,7 +96,7 @@ export function ownClockPicture(self: Self, t: PlayText): ClockPicture {
   const earlier =
     delivery === undefined
       ? { label: t.board.start, values: own.values.map(() => 0) }
-      : { label: t.board.before(delivery.id), values: vectorClock(delivery.previous) }
+      : { label: t.board.before({ id: delivery.id }), values: vectorClock(delivery.previous) }
   return {
     ...knownDiagram(self),
     picked: latest === undefined ? [] : [latest],
@@ -114,8 +114,8 @@ export function drawClocks(picture: ClockPicture, context: Pick<Context, 'size' 
   const captionMark = mark('caption', [WIDE_PANEL_X, WIDE_FOOTER_Y], [text([0, 0], caption, strong(18, 'ink-2'))])
   return {
     summary: [
-      t.board.clockSummary(clock),
-      ...(held === undefined ? [] : [t.board.heldSummary(held.entry.id, held.missingCount)]),
+      t.board.clockSummary({ clock }),
+      ...(held === undefined ? [] : [t.board.heldSummary({ id: held.entry.id, missing: held.missingCount })]),
       `${caption}.`,
       ...vectors.map(({ label, values }) => `${label}: ${values.join(', ')}.`),
     ].join(' '),
@@ -171,13 +171,16 @@ function withHandles(self: Self, picture: ClockPicture, t: PlayText): ClockPictu
     const other = picked.findLast(({ id }) => id !== event.entry.id) ?? events.find(one => one !== event)?.entry
     if (other === undefined) return event
     const values = { first: codeOf(other), second: codeOf(event.entry) }
-    return { ...event, handle: { kind: 'explore', label: t.board.compare(event.entry.id, other.id), size, values } }
+    return {
+      ...event,
+      handle: { kind: 'explore', label: t.board.compare({ id: event.entry.id, other: other.id }), size, values },
+    }
   }
   const message = pendingMessages(self).find(({ body }) => body.entry.id === held?.entry.id)
   if (held === undefined || message === undefined) return { ...picture, events: events.map(explorable) }
   const target = {
     key: OWN_LANE_END,
-    label: t.cards.deliver(held.entry.id),
+    label: t.cards.deliver({ id: held.entry.id }),
     action: { kind: 'apply', message: message.n },
   }
   const handle: Handle = { kind: 'drag', label: held.entry.id, size, targets: [target] }
@@ -222,10 +225,10 @@ function footnoteOf(self: Self, { answer, picked, events }: ClockPicture, { boar
   const [first, second] = picked
   if (answer !== undefined && first !== undefined && second !== undefined) {
     const difference = lamportClock(first.timestamp) - lamportClock(second.timestamp)
-    return difference === 0 ? board.equalTimes : board.higherTime((difference > 0 ? first : second).id)
+    return difference === 0 ? board.equalTimes : board.higherTime({ id: (difference > 0 ? first : second).id })
   }
   const evictedId = evictedOperation(self)
-  if (evictedId !== undefined) return `${cards.evicted(evictedId)} ${board.willBeResent}`
+  if (evictedId !== undefined) return `${cards.evicted({ id: evictedId })} ${board.willBeResent}`
   return events.length > 1 ? board.hint : null
 }
 

@@ -1,11 +1,13 @@
 // The decision cards of `logical-clocks`: how two events are ordered, and whether to deliver an operation.
 
+import type { ButtonsText, PlayText } from '#text/missions/logical-clocks'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { Level, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   findEntry,
   hasApplied,
@@ -13,12 +15,13 @@ import {
   isBlocked,
   isNewOperation,
   missingCount,
+  nextTimestamp,
   pairToCompare,
   seatOf,
+  sessionOf,
 } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Situation<LogicalClocksTypes>
 type OperationMessage = MessageOf<Message, 'operation'>
@@ -52,9 +55,11 @@ function deliveryFacts(
 ): string {
   const news = self.memory.deliveries?.findLast(one => one.atMs >= atMs && dependsOn(entry, findEntry(self, one.id)))
   const evictedId = evictedOperation(self)
-  if (news !== undefined) return `${t.nowHave(news.id)} ${t.deliverNow(entry.id, blockedCount)}`
-  if (evictedId !== undefined) return `${t.evicted(evictedId)} ${t.deliverNow(entry.id, blockedCount)}`
-  return blockedCount > 0 ? t.deliverNow(entry.id, blockedCount) : t.received(entry.id, entry.verb, entry.order)
+  if (news !== undefined) return `${t.nowHave({ id: news.id })} ${t.deliverNow({ blockedCount, id: entry.id })}`
+  if (evictedId !== undefined) return `${t.evicted({ id: evictedId })} ${t.deliverNow({ blockedCount, id: entry.id })}`
+  return blockedCount > 0
+    ? t.deliverNow({ blockedCount, id: entry.id })
+    : t.received({ id: entry.id, verb: entry.verb, order: entry.order })
 }
 
 function deliveryCard(self: Self, message: OperationMessage, level: Level, { cards: t }: PlayText): Card {
@@ -64,11 +69,11 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
   const description =
     level === 'L0'
       ? {
-          facts: t.timestamps(
-            entry.id,
-            formatLogicalTimestamp(entry.timestamp),
-            formatLogicalTimestamp(self.disk.timestamp),
-          ),
+          facts: t.timestamps({
+            id: entry.id,
+            received: formatLogicalTimestamp(entry.timestamp),
+            own: formatLogicalTimestamp(self.disk.timestamp),
+          }),
           rule: t.mergeRule,
         }
       : { facts: deliveryFacts(self, message, blockedCount, t), rule: t.deliveryRule }
@@ -81,7 +86,7 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
     deadlineMs: null,
     ...description,
     options: [
-      { id: 'deliver', label: t.deliver(entry.id), choice: { kind: 'apply', message: message.n } },
+      { id: 'deliver', label: t.deliver({ id: entry.id }), choice: { kind: 'apply', message: message.n } },
       waitOption(t.wait),
     ],
   }
@@ -98,21 +103,34 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   if (operation.kind === 'place') {
     if (!handlesMessagesManually(level) || isBlocked(self, operation)) return []
     const options = [{ id: 'create', label: t.timestamp, choice: { kind: 'create-operation', request: n } } as const]
-    return [{ ...common, revision: '', facts: t.placing(operation.verb, operation.order), rule: t.tickRule, options }]
+    return [
+      {
+        ...common,
+        revision: '',
+        facts: t.placing({ verb: operation.verb, order: operation.order }),
+        rule: t.tickRule,
+        options,
+      },
+    ]
   }
   const pair = pairToCompare(self)
   if (pair === null) return []
   const [left, right] = inSeatOrder(pair)
   const before = (id: string, earlier: Entry, later: Entry): DecisionOption<LogicalClocksTypes> => ({
     id,
-    label: t.before(earlier.id, later.id),
+    label: t.before({ first: earlier.id, second: later.id }),
     choice: { kind: 'answer', request: n, relation: earlier === pair[0] ? 'before' : 'after' },
   })
   return [
     {
       ...common,
       revision: `${left.id} ${right.id}`,
-      facts: t.comparing(left.id, lamportClock(left.timestamp), right.id, lamportClock(right.timestamp)),
+      facts: t.comparing({
+        first: left.id,
+        firstClock: lamportClock(left.timestamp),
+        second: right.id,
+        secondClock: lamportClock(right.timestamp),
+      }),
       rule: t.compareRule,
       options: [
         before('left-first', left, right),
@@ -130,3 +148,44 @@ export function listSituations(self: Self, level: Level, t: PlayText): Card[] {
     ...self.requests.flatMap(request => requestCards(self, request, level, t)),
   ]
 }
+
+export const createButtons = (t: ButtonsText): ActionButtons<LogicalClocksTypes> => ({
+  'create-operation': {
+    label: t.timestampAndSend,
+    fields: { timestamp: { label: t.timestampField } },
+    isOffered: (_self, { operation }) => operation.kind === 'place',
+    autofill: (self, { operation }) => ({ timestamp: nextTimestamp(self, sessionOf(operation)?.timestamp) }),
+  },
+  apply: {
+    label: t.apply,
+    fields: { timestamp: { label: t.timestampField } },
+    isOffered: isNewOperation,
+    autofill: (self, { body }) => ({ timestamp: nextTimestamp(self, body.entry.timestamp) }),
+  },
+  ack: {
+    label: t.acknowledge,
+    isOffered: (self, { body, handled }) => !handled && hasApplied(self, body.entry.id),
+  },
+  'record-ack': { label: t.recordAck },
+  retransmit: {
+    label: t.retransmit,
+    isOffered: self => self.disk.outbox.length > 0,
+  },
+  'set-retransmit-interval': {
+    label: t.changeInterval,
+    fields: { retransmitIntervalMs: { label: t.intervalField } },
+    currentValues: self => ({ retransmitIntervalMs: self.disk.retransmitIntervalMs }),
+    isOffered: (_self, subject) => subject === null,
+  },
+  answer: {
+    label: t.answer,
+    fields: {
+      relation: { label: t.relationField, names: { before: t.before, after: t.after, concurrent: t.concurrent } },
+    },
+    isOffered: (self, { operation }) => operation.kind === 'compare' && pairToCompare(self) !== null,
+  },
+  'answer-no-pair': {
+    label: t.tooFew,
+    isOffered: (self, { operation }) => operation.kind === 'compare' && pairToCompare(self) === null,
+  },
+})

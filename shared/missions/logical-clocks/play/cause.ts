@@ -1,19 +1,21 @@
 // The class's debrief of a violation in `logical-clocks`: two operations or events, side by side.
 
+import type { PlayText } from '#text/missions/logical-clocks'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseCell, CauseExplanation, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
 import { culpritAt, factAfter, otherNodeOf, replyToDecision } from '../../kit/cause-facts.ts'
-import { hasApplied } from '../protocol.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { findEntry, hasApplied } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { lamportClock, vectorClock } from '../state.ts'
-import type { LogicalClocksTypes, Mistake, Self } from '../state.ts'
+import type { LogicalClocksTypes, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
-import type { PlayText } from './en.ts'
 
-type Cause = TracedCause<LogicalClocksTypes>
-type Explanation = CauseExplanation<LogicalClocksTypes>
+type Cause = TracedCause<LogicalClocksTypes, Mistake>
+type Explanation = CausePictures<LogicalClocksTypes>
 type Move = FactOf<'acted', LogicalClocksTypes>
-type MistakeOf<Code> = Extract<Mistake, { code: Code }>
+type WrongVector = Extract<Mistake, { code: 'wrongVector' }>
 type Text = PlayText['cause']
 
 const EMPTY: CauseCell = { label: '' }
@@ -33,41 +35,42 @@ const vectorRows = (cause: Cause, vectors: readonly (readonly number[])[]): Caus
     return { node, cells: values.map(value => ({ label: String(value), fill: fillOf(value) })) }
   })
 
-function explainWrongAnswer(cause: Cause, mistake: MistakeOf<'wrong-answer'>, t: Text): Explanation | null {
+function explainWrongAnswer(cause: Cause, t: Text): Explanation | null {
   const { node, decision, violation } = cause
-  const { first, second, answer, vectors } = mistake
   const reply = replyToDecision(cause)
+  if (reply?.reply.kind !== 'relation') return null
+  const { first, second, relation: answer } = reply.reply
   const [older, newer] = [first, second].flatMap(id => creationOf(cause, id) ?? []).toSorted((a, b) => a.n - b.n)
-  if (reply === undefined || older === undefined || newer === undefined || !violation.because.includes(reply.n))
-    return null
+  if (older === undefined || newer === undefined || !violation.because.includes(reply.n)) return null
   const idOf = (move: Move): string => eventOf(move)?.name ?? ''
+  const self = culpritAt(cause)
+  const vectors = [first, second].map(id => vectorClock(findEntry(self, id)?.timestamp ?? []))
   const rows = vectorRows(cause, vectors)
   // The operation that the node put first, or that it should have put first if it called the two concurrent.
   const index = (answer === 'concurrent' ? violation.values['truth'] : answer) === 'before' ? 0 : 1
   const [earlier, later] = index === 0 ? [first, second] : [second, first]
   const greater = rows.filter(({ cells }) => cells[index]?.fill === 'solid').map(row => row.node)
-  const evidence =
-    answer === 'concurrent'
-      ? { nodes: nodesOf(cause), text: t.noEntryGreater(earlier), isCorrect: false }
-      : { nodes: greater, column: index, text: t.entryGreater(earlier, later), isCorrect: false }
-  const outcome = { node, sources: [], value: answer === 'concurrent' ? t.concurrent : t.first(earlier) }
-  const text = t.wrongAnswer({ node, origin: newer.node, id: idOf(newer), earlier, later, client: reply.client + 1 })
-  const verdict = answer === 'concurrent' ? text.calledConcurrent : text.calledOrdered
+  const evidence = answer === 'concurrent' ? { nodes: nodesOf(cause) } : { nodes: greater, column: index }
+  const outcome = { node, sources: [], value: answer === 'concurrent' ? t.concurrent : t.first({ id: earlier }) }
+  const { fault, decisionTitle, effect, ...text } = t.wrongAnswer
+  const describeEffect = answer === 'concurrent' ? effect.toldConcurrent : effect.toldOrdered
   return {
     ...text,
-    otherNode: otherNodeOf(culpritAt(cause), newer.node, older.node),
-    columns: [first, second].map(t.vectorOf),
+    otherNode: otherNodeOf(self, newer.node, older.node),
+    columns: [first, second].map(id => t.vectorOf({ id })),
     rowsOf: () => rows,
     fault: {
-      ...text.fault,
+      title: fault.title({ origin: newer.node, id: idOf(newer) }),
+      sentence: fault.sentence({ earlier, later }),
       fact: newer,
-      notes: Object.fromEntries([older, newer].map(move => [move.node, [t.created(idOf(move))]])),
+      notes: Object.fromEntries([older, newer].map(move => [move.node, [t.created({ id: idOf(move) })]])),
     },
-    decision: { ...verdict.decision, fact: decision, outcome: { ...outcome, heading: t.answers }, evidence },
+    decision: { fact: decision, title: decisionTitle({ node }), outcome: { ...outcome, heading: t.answers }, evidence },
     effect: {
-      ...verdict.effect,
+      title: effect.title,
+      sentence: describeEffect({ client: reply.client + 1, earlier, later }),
       fact: reply,
-      outcome: { ...outcome, heading: t.client(reply.client + 1), isWrong: true },
+      outcome: { ...outcome, heading: t.client({ number: reply.client + 1 }), isWrong: true },
     },
   }
 }
@@ -78,7 +81,7 @@ function explainEarlyDelivery(cause: Cause, id: string, t: Text): Explanation | 
   const creation = creationOf(cause, id)
   if (typeof missing !== 'string' || creation === undefined || violation.values['operation'] !== id) return null
   const origin = creation.node
-  const text = t.earlyDelivery(node, origin, id, missing)
+  const { fault, evidence, effect, ...text } = t.earlyDelivery
   function cellOf(self: Self, isCrashed: boolean, operation: string): CauseCell {
     if (hasApplied(self, operation)) return { label: t.delivered, fill: 'solid' }
     const isHeld = !isCrashed && self.inbox.some(({ body }) => body.kind === 'operation' && body.entry.id === operation)
@@ -94,27 +97,27 @@ function explainEarlyDelivery(cause: Cause, id: string, t: Text): Explanation | 
         cells: [missing, id].map(operation => cellOf(self, state === 'crashed', operation)),
       })),
     fault: {
-      ...text.fault,
+      title: fault.title({ origin, id }),
+      sentence: fault.sentence({ origin, id, missing }),
       fact: creation,
-      outcome: { node: origin, sources: [origin], heading: t.creates(id), value: t.after(missing) },
+      outcome: { node: origin, sources: [origin], heading: t.creates({ id }), value: t.after({ id: missing }) },
     },
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { node, sources: [node], heading: t.deliversHeading, value: id },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node], text: evidence({ missing }) },
     },
-    effect: { ...text.effect, fact: factAfter(cause, decision) },
+    effect: { title: effect.title, sentence: effect.sentence({ node, id, missing }), fact: factAfter(cause, decision) },
   }
 }
 
 /** Pictures two events of which the first happened before the second, although its clock is not lower. */
-function explainWrongClock(cause: Cause, correct: number, t: Text): Explanation | null {
+function explainWrongClock(cause: Cause, t: Text): Explanation | null {
   const { node, decision, witness } = cause
   const [first, second] = witness.filter(isMove).flatMap(fact => {
     const event = eventOf(fact)
     if (event === null) return []
-    const note = event.applies === null ? t.creates(event.name) : t.delivers(event.applies)
+    const note = event.applies === null ? t.creates({ id: event.name }) : t.delivers({ id: event.applies })
     return [{ fact, note, clock: lamportClock(event.timestamp) }]
   })
   if (first === undefined || second?.fact !== decision) return null
@@ -124,16 +127,24 @@ function explainWrongClock(cause: Cause, correct: number, t: Text): Explanation 
       cells: events.map(event => (event?.fact.node === id ? { label: String(event.clock), note: event.note } : EMPTY)),
     }))
   const origin = first.fact.node
-  const text = t.wrongClock({ node, origin, firstClock: first.clock, clock: second.clock, correct })
+  const { fault, evidence, effect, ...text } = t.wrongClock
   return {
     ...text,
     otherNode: otherNodeOf(culpritAt(cause), origin),
     columns: t.eventColumns,
     rowsOf: () => rowsWith(first, second),
-    fault: { ...text.fault, fact: first.fact, rows: rowsWith(first, null) },
-    decision: { ...text.decision, fact: decision, evidence: { nodes: [node], text: text.evidence, isCorrect: false } },
+    fault: {
+      title: fault.title({ origin }),
+      sentence: fault.sentence({ origin, firstClock: first.clock }),
+      fact: first.fact,
+      rows: rowsWith(first, null),
+    },
+    decision: {
+      fact: decision,
+      evidence: { nodes: [node], text: evidence({ clock: second.clock, firstClock: first.clock }) },
+    },
     effect: {
-      ...text.effect,
+      ...effect,
       fact: cause.violation,
       outcome: { node, sources: [origin, node], heading: t.clockOrder, value: t.wrong, isWrong: true },
     },
@@ -141,9 +152,9 @@ function explainWrongClock(cause: Cause, correct: number, t: Text): Explanation 
 }
 
 /** Pictures the vectors that a node had and received, beside the one that it computed from them. */
-function explainWrongVector(cause: Cause, mistake: MistakeOf<'wrong-vector'>, t: Text): Explanation | null {
+function explainWrongVector(cause: Cause, mistake: WrongVector, t: Text): Explanation | null {
   const { node, decision } = cause
-  const { id, vector, correct } = mistake
+  const { id, vector, correct } = mistake.values
   const creation = creationOf(cause, id)
   if (creation === undefined) return null
   const own = vectorClock(culpritAt(cause).disk.timestamp)
@@ -155,35 +166,31 @@ function explainWrongVector(cause: Cause, mistake: MistakeOf<'wrong-vector'>, t:
         label: String(values[seat] ?? ''),
       })),
     }))
-  const text = t.wrongVector(node, id)
+  const { fault, effect, ...text } = t.wrongVector
   const wrongEntries = nodesOf(cause).filter((_, seat) => vector[seat] !== correct[seat])
   return {
     ...text,
     otherNode: otherNodeOf(culpritAt(cause), creation.node),
-    columns: t.vectorColumns(node),
+    columns: [t.vectorColumns.own({ node }), t.vectorColumns.received, t.vectorColumns.result],
     rowsOf: () => rowsWith(vector),
-    fault: { ...text.fault, fact: decision, rows: rowsWith([]) },
+    fault: { title: fault.title({ id }), sentence: fault.sentence({ node, id }), fact: decision, rows: rowsWith([]) },
     decision: {
-      ...text.decision,
       fact: decision,
-      evidence: { nodes: wrongEntries, text: text.evidence, isCorrect: false },
+      evidence: { nodes: wrongEntries },
     },
-    effect: { ...text.effect, fact: cause.violation },
+    effect: { ...effect, fact: cause.violation },
   }
 }
 
 export function explainCause(cause: Cause, { cause: t }: PlayText): Explanation | null {
-  const mistake = isMove(cause.decision) ? cause.decision.action.mistake : undefined
-  switch (mistake?.code) {
-    case 'wrong-answer':
-      return explainWrongAnswer(cause, mistake, t)
-    case 'missing-dependency':
-      return explainEarlyDelivery(cause, mistake.id, t)
-    case 'wrong-clock':
-      return explainWrongClock(cause, mistake.correct, t)
-    case 'wrong-vector':
+  const { decision, mistake } = cause
+  if (!isMove(decision)) return null
+  switch (mistake.code) {
+    case 'earlyDelivery':
+      return explainEarlyDelivery(cause, mistake.values.id, t)
+    case 'wrongVector':
       return explainWrongVector(cause, mistake, t)
-    case undefined:
-      return null
+    default:
+      return decision.action.kind === 'answer' ? explainWrongAnswer(cause, t) : explainWrongClock(cause, t)
   }
 }

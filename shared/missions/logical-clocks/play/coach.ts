@@ -1,10 +1,10 @@
 // The coach of `logical-clocks`: two ordered events, two concurrent ones, and an operation that arrives too early.
 
+import type { PlayText } from '#text/missions/logical-clocks'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { pairToCompare } from '../protocol.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes } from '../state.ts'
 import { comparisonPicture, deliveryPicture, drawClocks, ownClockPicture } from './board.ts'
-import type { PlayText } from './en.ts'
 import { afterDelivering } from './explain.ts'
 import { inSeatOrder } from './cards.ts'
 

@@ -1,23 +1,27 @@
+// Puts a node's state, its messages, the facts and the violations into words, and writes the bot log.
+
+import type { BadgesText, EventsText, EvidenceText, LogicalClocksText, ViewText } from '#text/missions/logical-clocks'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
-import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { PeerView, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { LogicalClocksText } from '../en.ts'
-import { pairToCompare, orderStatusOf } from '../protocol.ts'
+import type { Mistake } from '../../../sim/model/mistake.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { messageOf } from '../../kit/protocol.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { earlierFirst, pairToCompare, orderStatusOf } from '../protocol.ts'
 import { lamportClock, PURCHASE_ORDERS } from '../state.ts'
-import type { Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
+import type { Action, Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
 
-type ViewText = LogicalClocksText['view']
-
 const describeCommand = ({ verb, order }: Pick<Entry, 'verb' | 'order'>, t: ViewText): string =>
-  t.command(t.verbs[verb], order)
+  t.command({ verb: t.verbs[verb], order })
 
 function peerView({ disk, memory }: Self, peer: NodeId, t: ViewText): PeerView {
   const unacknowledged = disk.outbox.filter(({ acks }) => !acks.includes(peer)).length
-  return lastHeardView(memory.lastHeard, peer, unacknowledged === 0 ? null : t.mayLack(unacknowledged))
+  return lastHeardView(memory.lastHeard, peer, unacknowledged === 0 ? null : t.mayLack({ count: unacknowledged }))
 }
 
 function studentView(self: Self, t: ViewText): StudentView {
@@ -26,7 +30,7 @@ function studentView(self: Self, t: ViewText): StudentView {
     statePanel: [
       { label: t.statePanel.clock, value: String(lamportClock(disk.timestamp)), where: 'disk' },
       ...PURCHASE_ORDERS.map(order => ({
-        label: t.statePanel.order(order),
+        label: t.statePanel.order({ order }),
         value: t.statuses[orderStatusOf(disk.log, order)],
         where: 'disk' as const,
       })),
@@ -36,60 +40,124 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
-const describeMessage = ({ from, body }: InboxMessage<Message>, t: ViewText): string =>
-  body.kind === 'ack'
-    ? t.ackMessage(from, body.id)
-    : t.operationMessage(from, body.entry.id, describeCommand(body.entry, t))
+/** Returns a message's fields as its text names them. */
+const argumentsOf = (message: Message, t: ViewText) =>
+  message.kind === 'ack'
+    ? message
+    : { kind: message.kind, id: message.entry.id, command: describeCommand(message.entry, t) }
 
 function describeRequest(self: Self, operation: Operation, t: ViewText): string {
   if (operation.kind === 'place') return describeCommand(operation, t)
   const pair = pairToCompare(self)
-  return pair === null ? t.compare : t.comparePair(pair[0].id, pair[1].id)
+  return pair === null ? t.compare : t.comparePair({ first: pair[0].id, second: pair[1].id })
 }
 
 function describeReply(reply: Reply, t: ViewText): string {
   switch (reply.kind) {
     case 'placed':
-      return t.placed(reply.entry.id, formatLogicalTimestamp(reply.entry.timestamp))
+      return t.placed({ id: reply.entry.id, timestamp: formatLogicalTimestamp(reply.entry.timestamp) })
     case 'relation':
-      return t.relation(reply.first, reply.second, reply.relation)
+      return t.relation[reply.relation](reply)
     case 'no-pair':
       return t.tooFew
   }
 }
 
 /** Describes the facts of which witnesses consist, with the operations that they are about. Null for other facts. */
-function describeEvidence(fact: Fact<LogicalClocksTypes>, t: LogicalClocksText['evidence']): string | null {
-  if (fact.kind === 'stored') return t.stored(fact.node, fact.disk.log.length, fact.disk.log.at(-1)?.id ?? null)
+function describeEvidence(fact: Fact<LogicalClocksTypes>, t: EvidenceText): string | null {
+  if (fact.kind === 'stored')
+    return t.stored({ node: fact.node, count: fact.disk.log.length, lastId: fact.disk.log.at(-1)?.id ?? null })
   const event = fact.kind === 'acted' ? eventOf(fact) : null
   if (event === null) return null
   const timestamp = formatLogicalTimestamp(event.timestamp)
   return event.applies === null
-    ? t.creates(event.node, event.name, timestamp)
-    : t.applies(event.node, event.applies, timestamp)
+    ? t.creates({ node: event.node, id: event.name, timestamp })
+    : t.applies({ node: event.node, id: event.applies, timestamp })
 }
 
-export const createView = ({
-  view: t,
-  facts,
-  evidence,
-  wrongMove,
-}: LogicalClocksText): ViewDefinition<LogicalClocksTypes> => ({
-  student: self => studentView(self, t),
-  describeMessage: (_self, message) => describeMessage(message, t),
-  describeRequest: (self, { operation }) => describeRequest(self, operation, t),
-  describeReply: reply => describeReply(reply, t),
-  describeOperation: operation => (operation.kind === 'place' ? describeCommand(operation, t) : t.compare),
-  describeFact: fact => describeEvidence(fact, evidence) ?? describeMissionFact(facts, fact),
-  describeWrongMove: ({ node, action: { kind, mistake } }) =>
-    mistake === undefined ? null : wrongMove(node, kind, mistake),
-  badge({ disk }) {
-    const clock = lamportClock(disk.timestamp)
+function describeFact(fact: Fact<LogicalClocksTypes>, t: LogicalClocksText): string | null {
+  if (fact.kind === 'timer') return t.facts.timerFired({ node: fact.node, timer: fact.name })
+  return (
+    describeEvidence(fact, t.evidence) ??
+    describeFactByKind(t.facts, fact, { message: (message: Message) => argumentsOf(message, t.view) })
+  )
+}
+
+function badge({ timestamp, log }: Self['disk']): NodeBadge<Coded<BadgesText>> {
+  const clock = lamportClock(timestamp)
+  return {
+    fill: 'empty',
+    isLeader: false,
+    label: clock === 0 ? '' : `L${clock}`,
+    summary: { code: 'logLength', count: log.length },
+  }
+}
+
+/** Describes an event: `A3` is the creation of the operation A3, and `A3@B` its application at B. */
+function describeEvent(name: string, node: NodeId, t: EventsText): string {
+  const [id = name, appliedAt] = name.split('@')
+  return appliedAt === undefined ? t.creation({ node, id }) : t.application({ node, id })
+}
+
+/** Returns the text of an invariant whose violations name two events. */
+const withEvents = <Values>(
+  entry: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
+  t: EventsText,
+): InvariantEntry => ({
+  ...entry,
+  sentence: (values: Values & { first: string; firstNode: NodeId; second: string; secondNode: NodeId }) =>
+    entry.sentence({
+      ...values,
+      first: describeEvent(values.first, values.firstNode, t),
+      second: describeEvent(values.second, values.secondNode, t),
+    }),
+})
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  mistake: Mistake | null,
+  { debrief: { botLog: t } }: LogicalClocksText,
+): BotLogLine | null {
+  if (action.kind === 'apply') {
+    const { entry } = messageOf(self, action.message).body
+    if (mistake?.code === 'earlyDelivery') return { text: t.applyEarly(entry), isClue: true }
     return {
-      fill: 'empty',
-      isLeader: false,
-      label: clock === 0 ? '' : `L${clock}`,
-      summary: t.logLength(disk.log.length),
+      text: t.apply({
+        current: lamportClock(self.disk.timestamp),
+        received: lamportClock(entry.timestamp),
+        next: lamportClock(action.timestamp),
+      }),
+      // The entry shows only Lamport clocks.
+      isClue: mistake?.code === 'wrongClock',
     }
+  }
+  const pair = pairToCompare(self)
+  if (action.kind !== 'answer' || pair === null) return null
+  const [first, second] = earlierFirst(pair, action.relation)
+  const describe = action.relation === 'concurrent' ? t.concurrent : t.before
+  return {
+    text: describe({
+      first: formatLogicalTimestamp(first.timestamp),
+      second: formatLogicalTimestamp(second.timestamp),
+    }),
+    isClue: mistake !== null,
+  }
+}
+
+export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTypes> => ({
+  student: self => studentView(self, t.view),
+  describeMessage: (_self, { from, body }) =>
+    formatByKind(t.view.message, { ...argumentsOf(body, t.view), peer: from }),
+  describeRequest: (self, { operation }) => describeRequest(self, operation, t.view),
+  describeReply: reply => describeReply(reply, t.view),
+  describeOperation: operation => (operation.kind === 'place' ? describeCommand(operation, t.view) : t.view.compare),
+  describeFact: fact => describeFact(fact, t),
+  badge: ({ disk }) => badge(disk),
+  invariants: {
+    ...t.invariants,
+    'clock-condition': withEvents(t.invariants['clock-condition'], t.events),
+    'vector-exactness': withEvents(t.invariants['vector-exactness'], t.events),
   },
 })

@@ -1,6 +1,7 @@
 // The space-time diagram of `logical-clocks`: one lane per node, with Lamport time from left to right. Hexagons are
 // operations, and dots are the events at which they were delivered.
 
+import type { PlayText } from '#text/missions/logical-clocks'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
@@ -21,7 +22,6 @@ import { lamportClock } from '../state.ts'
 import type { CausalRelation, Delivery, Entry } from '../state.ts'
 import { arrowMark } from './arrows.ts'
 import type { ArrowRoute } from './arrows.ts'
-import type { PlayText } from './en.ts'
 import { eventShapes } from './layout.ts'
 import type { EventStyle, Layout } from './layout.ts'
 

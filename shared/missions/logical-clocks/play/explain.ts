@@ -1,14 +1,18 @@
 // The debrief of one decision in `logical-clocks`: what the node knew, which operations existed, and what to do.
 
+import type { PlayText } from '#text/missions/logical-clocks'
+import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import { cloneJson } from '../../../sim/model/json.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import {
   applyEntry,
   compareEntries,
+  earlierFirst,
   hasApplied,
   isDeliverable,
   missingCount,
@@ -17,20 +21,20 @@ import {
   relationByVectors,
   sessionOf,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
 import { comparisonPicture, deliveryPicture, drawClocks, operationOn, ownClockPicture, pairOn } from './board.ts'
 import type { ClockPicture } from './board.ts'
-import type { PlayText } from './en.ts'
 import { dependsOn, pendingMessages } from './cards.ts'
 
-type Decision = ReviewedDecision<LogicalClocksTypes>
+type Decision = ReviewedDecision<LogicalClocksTypes, Mistake>
 type Panel = readonly [picture: ClockPicture, caption: string]
 
 /** An explanation whose pictures are not yet drawn. */
 interface Draft {
   decision: string
-  consequence: string
+  consequence: string | undefined
   saw: Panel
   truth: Panel
   advice: Panel
@@ -62,36 +66,44 @@ function withTruth({ gaps: _gaps, ...picture }: ClockPicture, decision: Decision
 }
 
 function explainComparison(decision: Decision, pair: [Entry, Entry], t: PlayText): Draft {
-  const { self, action, isSound } = decision
+  const { self, action, mistake } = decision
   const { debrief } = t
-  const idsFor = (relation: CausalRelation): [string, string] =>
-    relation === 'after' ? [pair[1].id, pair[0].id] : [pair[0].id, pair[1].id]
+  function idsFor(relation: CausalRelation) {
+    const [first, second] = earlierFirst(pair, relation)
+    return { first: first.id, second: second.id }
+  }
   const answer = action !== 'nothing' && action.kind === 'answer' ? action.relation : null
   const correct = relationByVectors(pair)
   const form = correct === 'concurrent' ? 'concurrent' : 'ordered'
   const ids = idsFor(correct)
   const [first, second] = pair
   const picture = comparisonPicture(self, pair, t)
-  const outcome = isSound ? debrief.rightAnswer : debrief.fact[form](...ids)
+  const outcome = mistake === null ? debrief.rightAnswer : formatText(debrief.fact[form], ids)
   return {
     decision:
       answer === null
-        ? debrief.unanswered(first.id, second.id)
-        : debrief.answered[answer === 'concurrent' ? 'concurrent' : 'ordered'](...idsFor(answer)),
+        ? debrief.unanswered({ first: first.id, second: second.id })
+        : debrief.answered[answer === 'concurrent' ? 'concurrent' : 'ordered'](idsFor(answer)),
     consequence: answer === null ? debrief.clientWaited : outcome,
     saw: [
       answer === null
         ? picture
-        : { ...picture, answer: { relation: answer, color: isSound ? 'ink' : 'fault', isClaim: true } },
-      debrief.sawClocks(first.id, lamportClock(first.timestamp), second.id, lamportClock(second.timestamp)),
+        : { ...picture, answer: { relation: answer, color: mistake === null ? 'ink' : 'fault', isClaim: true } },
+      debrief.sawClocks({
+        first: first.id,
+        firstClock: lamportClock(first.timestamp),
+        second: second.id,
+        secondClock: lamportClock(second.timestamp),
+      }),
     ],
-    truth: [withTruth(picture, decision), debrief.paths[form](...ids)],
-    advice: [{ ...picture, answer: { relation: correct, color: 'ink' } }, debrief.compareAdvice[form](...ids)],
+    truth: [withTruth(picture, decision), debrief.paths[form](ids)],
+    advice: [{ ...picture, answer: { relation: correct, color: 'ink' } }, formatText(debrief.compareAdvice[form], ids)],
   }
 }
 
-const timestampConsequence = ({ violation }: Decision, { debrief }: PlayText): string =>
-  violation === null ? debrief.harmlessTimestamp : debrief.wrongTimestamp
+/** Returns what a wrong timestamp led to. If it violated nothing, the mistake's own text says so. */
+const timestampConsequence = ({ violation }: Decision, { debrief }: PlayText): string | undefined =>
+  violation === null ? undefined : debrief.wrongTimestamp
 
 /** Returns the headline. `cause` is a dependency that the node's log lacked, if there was one. */
 function deliveryHeadline(
@@ -100,52 +112,51 @@ function deliveryHeadline(
   cause: Entry | undefined,
   t: PlayText,
 ): Pick<Draft, 'decision' | 'consequence'> {
-  const { self, action, isSound } = decision
+  const { action, mistake } = decision
   const { debrief } = t
   if (action === 'nothing') {
-    const isNeedless = cause === undefined && isDeliverable(self, entry)
-    return { decision: debrief.heldBack(entry.id), consequence: isNeedless ? debrief.logFellBehind : debrief.keptOrder }
+    const isNeedless = cause === undefined && mistake !== null
+    return { decision: debrief.heldBack(entry), consequence: isNeedless ? debrief.logFellBehind : debrief.keptOrder }
   }
   if (cause !== undefined)
-    return { decision: debrief.deliveredEarly(entry.id, cause.id), consequence: debrief.effectBeforeCause }
+    return {
+      decision: debrief.deliveredEarly({ id: entry.id, cause: cause.id }),
+      consequence: debrief.effectBeforeCause,
+    }
   return {
-    decision: debrief.delivered(entry.id),
-    consequence: isSound ? debrief.keptOrder : timestampConsequence(decision, t),
+    decision: debrief.delivered({ id: entry.id }),
+    consequence: mistake === null ? debrief.keptOrder : timestampConsequence(decision, t),
   }
 }
 
 function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
-  const { self, action, isSound } = decision
+  const { self } = decision
   const { debrief } = t
   const missing = unappliedOperations(decision).filter(other => dependsOn(entry, other))
   const cause = missing.at(-1)
   const picture = deliveryPicture(self, entry, t)
   const delivered = afterDelivering(self, [...missing, entry])
   const headline = deliveryHeadline(decision, entry, cause, t)
-  const saw: Panel = [picture, debrief.sawMissing(entry.id, missingCount(self, entry))]
+  const saw: Panel = [picture, debrief.sawMissing({ count: missingCount(self, entry), id: entry.id })]
   const truth = withTruth(picture, decision)
   if (cause !== undefined)
     return {
       ...headline,
       saw,
-      truth: [{ ...truth, picked: [cause, entry] }, debrief.dependedOn(entry.id, cause.id)],
-      advice: [comparisonPicture(delivered, [cause, entry], t), debrief.holdBackAdvice(entry.id)],
+      truth: [{ ...truth, picked: [cause, entry] }, debrief.dependedOn({ id: entry.id, cause: cause.id })],
+      advice: [comparisonPicture(delivered, [cause, entry], t), debrief.holdBackAdvice({ id: entry.id })],
     }
-  const advice =
-    isSound || action === 'nothing'
-      ? debrief.deliverAdvice(entry.id)
-      : debrief.timestampAdvice(formatLogicalTimestamp(delivered.disk.timestamp))
   return {
     ...headline,
     saw,
-    truth: [truth, debrief.nothingMissing(entry.id)],
-    advice: [ownClockPicture(delivered, t), advice],
+    truth: [truth, debrief.nothingMissing({ id: entry.id })],
+    advice: [ownClockPicture(delivered, t), debrief.deliverAdvice(entry)],
   }
 }
 
 /** Explains a new operation's timestamp, or a step that involves no choice of order. */
 function explainOtherStep(decision: Decision, t: PlayText): Draft {
-  const { self, action, situation, isSound } = decision
+  const { self, action, situation, mistake } = decision
   const { debrief } = t
   const kind = kindOf(action)
   const event = situation?.event
@@ -159,13 +170,13 @@ function explainOtherStep(decision: Decision, t: PlayText): Draft {
   const delay = request === undefined ? debrief.logFellBehind : debrief.clientWaited
   const harm = kind === 'create-operation' ? timestampConsequence(decision, t) : delay
   return {
-    decision: debrief.otherStep(kind),
-    consequence: isSound ? debrief.allowed : harm,
-    saw: [picture, debrief.sawOwnClock(formatLogicalTimestamp(self.disk.timestamp))],
-    truth: [withTruth(picture, decision), debrief.unapplied(unappliedOperations(decision).length)],
+    decision: messageOrOther(debrief.otherStep, kind),
+    consequence: mistake === null ? debrief.allowed : harm,
+    saw: [picture, debrief.sawOwnClock({ timestamp: formatLogicalTimestamp(self.disk.timestamp) })],
+    truth: [withTruth(picture, decision), debrief.unapplied({ count: unappliedOperations(decision).length })],
     advice: [
       ownClockPicture({ ...self, disk: { ...self.disk, timestamp } }, t),
-      isPlacing ? debrief.timestampAdvice(formatLogicalTimestamp(timestamp)) : debrief.generalAdvice,
+      isPlacing ? debrief.timestampAdvice({ timestamp: formatLogicalTimestamp(timestamp) }) : debrief.generalAdvice,
     ],
   }
 }
@@ -191,7 +202,7 @@ function draftOf(decision: Decision, t: PlayText): Draft {
   return explainOtherStep(decision, t)
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { saw, truth, advice, ...sentences } = draftOf(decision, t)
   const draw = ([picture, caption]: Panel) => ({
     board: drawClocks(picture, { size: COMPACT_BOARD, names }, t),

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { texts } from '#text/missions/logical-clocks'
 import {
   compare,
   entry,
@@ -140,8 +141,8 @@ describe('apply', () => {
     const self = node({ inbox: [operationMessage(1, 'C', C1)] })
     const action = { kind: 'apply', message: 1, timestamp: [8, 1, 4, 3] } as const
     expect(refusal(self, { ...action, timestamp: [...action.timestamp] })).toBeNull()
-    expect(warning(self, { ...action, timestamp: [...action.timestamp] })).toBe(
-      'C1 depends on operations that you lack. Press again to deliver it anyway.',
+    expect(warning(self, { ...action, timestamp: [...action.timestamp] })).toContain(
+      texts.mistakes.earlyDelivery.warning({ id: 'C1' }),
     )
     perform(self, { ...action, timestamp: [...action.timestamp] })
     expect(logIds(self)).toEqual(['C1'])

@@ -1,5 +1,6 @@
 // Builders for nodes, messages and requests, and helpers that run one action or rule without a simulation.
 
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type {
   Action,
@@ -122,7 +123,7 @@ export function perform(self: Self, action: Action): Effect[] {
   return effects
 }
 export const refusal = (self: Self, action: Action): Refusal | null => specOf(action).refusal?.(self, action) ?? null
-export const warning = (self: Self, action: Action): string | null => specOf(action).warning?.(self, action) ?? null
+export const warning = (self: Self, action: Action): string | null => warningFor(logicalClocks, self, action)
 export const autofill = (
   self: Self,
   kind: Action['kind'],

@@ -176,27 +176,25 @@ describe('the debrief', () => {
   const cause = entry('B1', [1, 0, 1, 0])
   const effect = entry('C1', [3, 0, 1, 2], { dependencies: [0, 1, 0] })
 
-  function headline(self: Self, action: Action | 'nothing', isSound: boolean): string {
+  function headline(self: Self, action: Action | 'nothing'): string {
     const selves = [self, node({ id: 'B', log: [cause] }), node({ id: 'C', log: [cause, effect] })]
     const truth = { nodes: selves.map(one => ({ self: one, state: 'ok' })), link: () => 'ok' } as never
     const situation = play.situations(self, 'L1')[0] ?? null
-    const { decision, consequence } = play.explain({ self, situation, action, isSound, violation: null, truth }, {})
+    const mistake = logicalClocks.protocol.judge(self, situation!.event, action)
+    const { decision, consequence } = play.explain({ self, situation, action, mistake, violation: null, truth }, {})
     return `${decision} ${consequence}`
   }
 
   test('names the dependency that an early delivery skipped', () => {
     const self = node({ inbox: [operationMessage(1, 'C', effect)] })
-    expect(headline(self, { kind: 'apply', message: 1, timestamp: [4, 1, 1, 2] }, false)).toBe(
+    expect(headline(self, { kind: 'apply', message: 1, timestamp: [4, 1, 1, 2] })).toBe(
       'You delivered C1 before B1. Your log then had an effect without its cause.',
     )
   })
 
   test('tells a necessary wait from a needless one', () => {
     const inbox = [operationMessage(1, 'C', effect)]
-    expect([
-      headline(node({ inbox }), 'nothing', true),
-      headline(node({ inbox, log: [cause] }), 'nothing', false),
-    ]).toEqual([
+    expect([headline(node({ inbox }), 'nothing'), headline(node({ inbox, log: [cause] }), 'nothing')]).toEqual([
       'You held back C1. That kept cause before effect.',
       'You held back C1. Nothing was missing, so your log fell behind for no reason.',
     ])
@@ -204,7 +202,7 @@ describe('the debrief', () => {
 
   test('sets a wrong answer against the right one', () => {
     const self = node({ log: [cause, effect], requests: [compare(1)] })
-    expect(headline(self, { kind: 'answer', request: 1, relation: 'after' }, false)).toBe(
+    expect(headline(self, { kind: 'answer', request: 1, relation: 'after' })).toBe(
       'You said that C1 happened before B1. The vectors show that B1 happened before C1.',
     )
   })

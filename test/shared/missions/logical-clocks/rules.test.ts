@@ -124,7 +124,7 @@ test('automates routines from L1, steps without a choice from L2, and held opera
   })
 })
 
-describe('allows', () => {
+describe('judge', () => {
   const allows = (self: Self, event: Event, action: Action | 'nothing'): boolean =>
     logicalClocks.protocol.judge(self, event, action) === null
   /** Returns every timestamp that differs from the correct one by 1 in a single component. */
