@@ -1,3 +1,4 @@
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { recentItemColumns } from '../../model/cluster/recent-item-columns.ts'
@@ -10,17 +11,17 @@ const legends: { readonly [missionId: string]: string } = texts.held.legends
 const NARROW_COLUMNS_MAX = 6
 
 interface Props {
-  missionId: string
+  mission: Mission
   nodes: readonly NodeId[]
   /** The status summary of each node, in the same order as `nodes`. */
   badges: readonly NodeBadge[]
 }
 
 /** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
-export function ReplicaTable({ missionId, nodes, badges }: Props) {
+export function ReplicaTable({ mission, nodes, badges }: Props) {
   if (badges.every(({ recentItems }) => recentItems === undefined)) return null
   const columns = recentItemColumns(badges)
-  const hasText = badges.some(({ recentItems = [] }) => recentItems.some(([, value]) => typeof value === 'string'))
+  const hasText = badges.some(({ recentItems = [] }) => recentItems.some(([, value]) => typeof value !== 'number'))
   return (
     <figure
       class={hasText ? 'held is-wordy' : columns.length > NARROW_COLUMNS_MAX ? 'held is-wide' : 'held'}
@@ -46,7 +47,7 @@ export function ReplicaTable({ missionId, nodes, badges }: Props) {
                   badges[seat]?.recentItems?.find(([entryColumn]) => entryColumn === column) ?? []
                 return (
                   <td key={column} class={value === undefined ? '' : isFinal ? 'is-held is-final' : 'is-held'}>
-                    {value}
+                    {typeof value === 'object' ? mission.view.describeBadge(value) : value}
                     {isFinal && <span class="sr-only">, {texts.held.final}</span>}
                   </td>
                 )
@@ -55,7 +56,7 @@ export function ReplicaTable({ missionId, nodes, badges }: Props) {
           ))}
         </tbody>
       </table>
-      <figcaption>{legends[missionId]}</figcaption>
+      <figcaption>{legends[mission.id]}</figcaption>
     </figure>
   )
 }

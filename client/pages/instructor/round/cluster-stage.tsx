@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock, formatDuration } from '#shared/i18n/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
@@ -38,6 +39,7 @@ export type StageTool =
   | { kind: 'node-menu'; anchor: MenuAnchor }
 
 interface ClusterStageProps extends SessionProps {
+  mission: Mission
   cluster: ObservedCluster
   /** Whether a panel lies on top of the stage. */
   isCovered: boolean
@@ -49,7 +51,7 @@ interface ClusterStageProps extends SessionProps {
 
 /** Draws the true state of the selected cluster, under a line with its time and its active faults. */
 export function ClusterStage(props: ClusterStageProps) {
-  const { session, lobby, cluster, isCovered, tool, setTool, onIntercept, onViewNode } = props
+  const { session, lobby, mission, cluster, isCovered, tool, setTool, onIntercept, onViewNode } = props
   const box = useRef<HTMLDivElement>(null)
   const isShort = useSize(box).height < SHORT_STAGE_PX
   const seats = lobby.clusters[cluster.cluster]?.seats ?? []
@@ -93,7 +95,7 @@ export function ClusterStage(props: ClusterStageProps) {
         <StopFaultsButton session={session} lobby={lobby} />
       </div>
       <div class="stage-body">
-        <ReplicaTable missionId={lobby.missionId} nodes={cluster.nodes} badges={cluster.badges} />
+        <ReplicaTable mission={mission} nodes={cluster.nodes} badges={cluster.badges} />
         <Stage
           theme={theme.value}
           label={texts.stage.truth({ cluster: cluster.name })}

@@ -159,6 +159,7 @@ function CentreColumn(props: ToolProps) {
           <ClusterStage
             session={session}
             lobby={lobby}
+            mission={mission}
             cluster={cluster}
             isCovered={isListingFaults || isVoting}
             tool={isStageTool ? tool : null}

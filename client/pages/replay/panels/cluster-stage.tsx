@@ -54,11 +54,7 @@ export function ClusterStage({
   return (
     <div class={isUnlabeled ? 'replay-stage is-bare' : 'replay-stage'} ref={container}>
       {badges !== null && (
-        <ReplicaTable
-          missionId={round.mission.id}
-          nodes={round.replayed.recording.header.nodes}
-          badges={badges.value}
-        />
+        <ReplicaTable mission={round.mission} nodes={round.replayed.recording.header.nodes} badges={badges.value} />
       )}
       <Stage
         theme={theme}

@@ -39,9 +39,9 @@ export interface NodeBadge<Summary = { code: string }> {
   quorumSize?: number
   /**
    * The node's last few items, such as log entries, for comparison with other nodes, in ascending order of `column`.
-   * `isFinal` means that the node considers the item permanent.
+   * `isFinal` means that the node considers the item permanent. A label with words is coded, as `summary` is.
    */
-  recentItems?: readonly (readonly [column: number, label: string | number, isFinal: boolean])[]
+  recentItems?: readonly (readonly [column: number, label: string | number | Summary, isFinal: boolean])[]
 }
 
 /** Text that may mention durations that depend on the help level. Its arguments are the mission's `timings`. */
