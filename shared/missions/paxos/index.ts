@@ -1,20 +1,25 @@
 // The mission `paxos`: one instance of single-decree Paxos chooses each flight's gate. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/paxos'
+import type { PaxosText } from '#text/missions/paxos'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { PaxosText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLateMessagePosition } from './positions/late-message.ts'
-import { createTwoGatesPosition } from './positions/two-gates.ts'
+import { createLesson } from './play/lesson.ts'
+import { createPosition } from './play/positions.ts'
+import { lateMessage } from './positions/late-message.ts'
+import { twoGates } from './positions/two-gates.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { PaxosTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -37,16 +42,16 @@ const faultPlan: readonly MissionStep[] = [
   { ...delayOneSender, atMs: 210_000, jitterMs: 10_000, durationMs: 60_000 },
 ]
 
-export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
-  defineMission<PaxosTypes>(t, {
+export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =>
+  defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
     version: 4,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       positions: {
-        'two-gates': createTwoGatesPosition(t.positions),
-        'late-letter': createLateMessagePosition(t.positions),
+        'two-gates': createPosition(twoGates, t.positions.twoGates, t),
+        'late-letter': createPosition(lateMessage, t.positions.lateMessage, t),
       },
     },
     protocol,
@@ -62,10 +67,14 @@ export const createMission = (t: PaxosText): Mission<PaxosTypes> =>
       couldExpose: (_fault, { invariant }) => invariant !== 'validity',
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),
+    },
   })
 
-export const paxos = createMission(english)
+export const paxos = createMission(texts, kitTexts)
 export { paxos as mission }

@@ -2,6 +2,7 @@
 // An acceptor's column is filled up to its promise, so a lower ballot runs into it and a higher one passes over it. An
 // accepted proposal is a gate's sign in the row of its ballot. Outlines enclose sets of acceptors, such as majorities.
 
+import type { PlayText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
@@ -11,7 +12,6 @@ import { partitionLine, strong, tag, text } from '../../../sim/model/view/shapes
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { proposerOf } from '../protocol.ts'
 import type { Gate, Proposal, ProposerRequest } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { gateSign } from './gate-sign.ts'
 
 /** What is known about one acceptor. */
@@ -271,20 +271,31 @@ function nodeStyleOf({ id, promisedBallot, fault }: Column, table: BallotTable, 
   return { state: promisedBallot === null && !isSender ? 'unknown' : 'known' }
 }
 
-function summarize({ flight, columns, ownSet, otherSet, request }: BallotTable, { board, cards }: PlayText): string {
+function summarize(
+  { flight, columns, ownSet, otherSet, request }: BallotTable,
+  { board, cards, gates }: PlayText,
+): string {
   const sentences = [
-    `${board.flight(flight)}.`,
+    `${board.flight({ flight })}.`,
     ...[ownSet, otherSet].flatMap(set => (set === undefined ? [] : `${set.label}.`)),
     ...columns.flatMap(({ id, promisedBallot, accepted }) =>
       promisedBallot === null
         ? []
-        : [board.promised(id, promisedBallot), ...accepted.map(proposal => board.accepted(id, proposal))],
+        : [
+            board.promised({ ballot: promisedBallot, node: id }),
+            ...accepted.map(proposal =>
+              board.accepted({ node: id, value: gates[proposal.value], ballot: proposal.ballot }),
+            ),
+          ],
     ),
   ]
   if (request === undefined) return sentences.join(' ')
   const { body } = request
   const from = proposerOf(body.ballot)
-  const arrival = body.kind === 'prepare' ? cards.prepareArrived(from, body.ballot) : cards.acceptArrived(from, body)
+  const arrival =
+    body.kind === 'prepare'
+      ? cards.prepareArrived({ from, ballot: body.ballot })
+      : cards.acceptArrived({ from, value: gates[body.value], ballot: body.ballot })
   return [...sentences, arrival].join(' ')
 }
 
@@ -295,7 +306,7 @@ export function drawBallotTable(table: BallotTable, context: Context, t: PlayTex
   const [width, height, sizePx] = layout.isCompact ? [110, 24, 17] : [190, 56, 34]
   const title = [
     centredRect(width, height, { fill: 'ink' }, 8),
-    text([0, 0], t.board.flight(flight), strong(sizePx, 'ground')),
+    text([0, 0], t.board.flight({ flight }), strong(sizePx, 'ground')),
   ]
   return {
     summary: summarize(table, t),

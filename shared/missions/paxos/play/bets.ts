@@ -1,16 +1,13 @@
 // Compares what a node knew with the true state of the cluster, for bets, and for the debrief's headline.
-// Also writes the bot log.
 
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
+import type { DebriefText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
 import { majority } from '../../kit/protocol.ts'
-import type { PaxosText } from '../en.ts'
-import { acceptorState, allowsAction, decisionOf, instanceOf } from '../protocol.ts'
-import type { Action, Gate, PaxosTypes, Self } from '../state.ts'
+import { acceptorState, instanceOf } from '../protocol.ts'
+import type { Gate, PaxosTypes } from '../state.ts'
 
-type DebriefText = PaxosText['debrief']
 type Cluster = GlobalState<PaxosTypes>
 
 // Queries on the true state
@@ -41,31 +38,19 @@ export function provablyChosen({ nodes }: Cluster, flight: number): Gate | null 
 const highestPromise = ({ nodes }: Cluster, flight: number): number =>
   Math.max(...nodes.map(({ self }) => acceptorState(self.disk, flight).promisedBallot))
 
-// Bot log and surprises
+// Bets
 
-function botLog(self: Self, action: Action, t: DebriefText['botLog']): BotLogLine | null {
-  const decision = decisionOf(self, action)
-  if (decision === null) return null
-  const skipsPersisting = 'durable' in action && !action.durable
-  return {
-    text: skipsPersisting ? `${t.entry(decision)} ${t.notPersisted}` : t.entry(decision),
-    isClue: !allowsAction(self, action),
-  }
-}
-
-// The headline
-
-const createBets = (t: DebriefText): { readonly [id: string]: Bet<PaxosTypes> } => ({
+export const createBets = (t: DebriefText): { readonly [id: string]: Bet<PaxosTypes> } => ({
   accepted: {
     values: ({ disk: { acceptorStates } }) =>
       acceptorStates.length === 0 ? null : acceptorStates.slice(-1).map(({ flight }) => flight),
-    question: ([flight = 0]) => t.bets.accepted(flight),
+    question: ([flight = 0]) => t.bets.accepted({ flight }),
     answers: t.bets.howMany,
     settle(global, self, [flight = 0]) {
       const nodes = acceptorsOf(global, flight)
       return {
         answerIndex: nodes.length === 0 ? 0 : nodes.length < majority(self) ? 1 : 2,
-        actual: t.actual.acceptedAny(nodes),
+        actual: t.actual.acceptedAny({ nodes, nodeCount: nodes.length }),
       }
     },
   },
@@ -74,11 +59,11 @@ const createBets = (t: DebriefText): { readonly [id: string]: Bet<PaxosTypes> } 
       const latest = disk.acceptorStates.at(-1)
       return latest === undefined ? null : [latest.flight, latest.promisedBallot]
     },
-    question: ([flight = 0, promisedBallot = 0]) => t.bets.higher(flight, promisedBallot),
+    question: ([flight = 0, promisedBallot = 0]) => t.bets.higher({ flight, promisedBallot }),
     answers: t.bets.noYes,
     settle(global, _self, [flight = 0, promisedBallot = 0]) {
       const highest = highestPromise(global, flight)
-      return settleYesNoBet(highest > promisedBallot, t.actual.highestPromise(highest))
+      return settleYesNoBet(highest > promisedBallot, t.actual.highestPromise({ ballot: highest }))
     },
   },
   clients: {
@@ -90,12 +75,7 @@ const createBets = (t: DebriefText): { readonly [id: string]: Bet<PaxosTypes> } 
         global,
         ({ self, state }) => state !== 'crashed' && self.id !== id && self.requests.length > 0,
       )
-      return settleYesNoBet(nodes.length > 0, t.actual.clientsAt(nodes))
+      return settleYesNoBet(nodes.length > 0, t.actual.clientsAt({ nodes, nodeCount: nodes.length }))
     },
   },
-})
-
-export const createDebrief = (t: DebriefText): MissionDebrief<PaxosTypes> => ({
-  bets: createBets(t),
-  botLog: (self, action) => (action === null ? null : botLog(self, action, t.botLog)),
 })

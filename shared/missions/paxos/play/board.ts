@@ -1,6 +1,7 @@
 // The board of `paxos`: what the node knows about one flight, as an acceptor or as a proposer. Beside the table are the
 // node's client, its backoff, and the values that it knows to be chosen.
 
+import type { PlayText } from '#text/missions/paxos'
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
 import { centredRect, client, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
@@ -9,7 +10,6 @@ import { acceptorState, clusterSize, instanceOf, isProposerRequest, pendingAttem
 import type { BallotAttempt, Gate, PaxosTypes, Self } from '../state.ts'
 import { columnPitch, drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
-import type { PlayText } from './en.ts'
 import { gateSign } from './gate-sign.ts'
 import { backoffSecondsLeft } from './cards.ts'
 
@@ -37,7 +37,7 @@ export function acceptorTable(self: Self, flight: number, request: BallotTable['
     flight,
     ownId: self.id,
     columns: [columnFromDisk(self, flight), ...self.peers.map(unknownColumn)],
-    ownSet: { members: [self.id], label: t.board.yourPromise(promisedBallot) },
+    ownSet: { members: [self.id], label: t.board.yourPromise({ ballot: promisedBallot }) },
     earlierBallots: [...new Set(prepares.map(({ body }) => body.ballot))].slice(-EARLIER_BALLOTS_MAX),
     ...(request && { request }),
   }
@@ -60,7 +60,7 @@ function proposerTable(self: Self, flight: number, attempt: BallotAttempt, t: Pl
   const supporters = value === null ? Object.keys(promises) : acceptedBy
   const count = supporters.length
   const isChosen = value !== null && count >= majority(self)
-  const countLabel = value === null ? t.board.promiseCount(count, ballot) : t.board.acceptCount(count, ballot)
+  const countLabel = value === null ? t.board.promiseCount({ count, ballot }) : t.board.acceptCount({ count, ballot })
   const own = { ...columnFromDisk(self, flight), ...(self.id in rejections && { rejectedBallot: ballot }) }
   // The node's own report counts as it was when the ballot began, whatever the node has accepted since.
   if (value === null) own.accepted = peerColumn(self.id, attempt).accepted
@@ -68,7 +68,7 @@ function proposerTable(self: Self, flight: number, attempt: BallotAttempt, t: Pl
     flight,
     ownId: self.id,
     columns: [own, ...self.peers.map(id => peerColumn(id, attempt))],
-    ownSet: { members: supporters, label: isChosen ? t.board.chosen(value) : countLabel },
+    ownSet: { members: supporters, label: isChosen ? t.board.chosen({ value: t.gates[value] }) : countLabel },
   }
 }
 
@@ -86,7 +86,9 @@ export function flightTable(self: Self, flight: number, t: PlayText): BallotTabl
   const isLearned = chosen !== null && chosen.ballot !== attempt?.ballot
   if (attempt !== null && !isLearned) return proposerTable(self, flight, attempt, t)
   const table = acceptorTable(self, flight, undefined, t)
-  return isLearned ? { ...table, ownSet: { members: [], label: t.board.chosen(chosen.value) } } : table
+  return isLearned
+    ? { ...table, ownSet: { members: [], label: t.board.chosen({ value: t.gates[chosen.value] }) } }
+    : table
 }
 
 /** Returns a majority that the student can slide along the acceptors, to see that it cannot avoid their own. */
@@ -103,7 +105,7 @@ function movableMajority(self: Self, ballot: number, { size, explored }: Context
 
 const proposeHandle = (request: number, value: Gate, t: PlayText): Handle => ({
   kind: 'act',
-  label: t.cards.propose(value),
+  label: t.cards.propose({ value: t.gates[value] }),
   size: [0, 0],
   action: { kind: 'propose', request, value },
 })
@@ -124,13 +126,13 @@ function requestInFocus(self: Self, { situation }: Context, t: PlayText): Ballot
   if (!isProposerRequest(body)) return undefined
   const grant =
     body.kind === 'prepare'
-      ? { label: t.cards.promise(body.ballot), action: { kind: 'promise', message } }
-      : { label: t.cards.accept(body.value), action: { kind: 'accept', message } }
+      ? { label: t.cards.promise({ ballot: body.ballot }), action: { kind: 'promise', message } }
+      : { label: t.cards.accept({ value: t.gates[body.value] }), action: { kind: 'accept', message } }
   const targets = [
     { key: `node ${self.id}`, ...grant },
     { key: `node ${from}`, label: t.cards.reject, action: { kind: 'reject', message } },
   ]
-  return { body, isRejected: false, handle: { kind: 'drag', label: t.board.request(from), size: [0, 0], targets } }
+  return { body, isRejected: false, handle: { kind: 'drag', label: t.board.request({ from }), size: [0, 0], targets } }
 }
 
 function tableInFocus(self: Self, context: Context, t: PlayText): BallotTable {
@@ -178,7 +180,7 @@ function backoffMarks(self: Self, flight: number, { isCompact }: BoardSize, t: P
   const width = 190
   const share = Math.min(1, (secondsLeft * 1_000) / (attempt.retryAtMs - attempt.phaseStartedAtMs))
   const shapes = [
-    text([0, 0], t.board.backoff(secondsLeft), strong(20, 'accent-ink')),
+    text([0, 0], t.board.backoff({ seconds: secondsLeft }), strong(20, 'accent-ink')),
     rect([-width / 2, 16], width, 14, { fill: 'ground', stroke: 'edge' }, 7),
     rect([-width / 2, 16], width * share, 14, { fill: 'accent' }, 7),
   ]
@@ -199,8 +201,8 @@ function flightListMarks(self: Self, shownFlight: number, t: PlayText): BoardMar
       const shapes = [centredRect(190, 42, paint, 8), text([-76, 0], `#${flight}`, { ...strong(22), anchor: 'start' })]
       const handle: Handle = {
         kind: 'explore',
-        label: t.board.flight(flight),
-        valueText: value === undefined ? '' : t.board.chosen(value),
+        label: t.board.flight({ flight }),
+        valueText: value === undefined ? '' : t.board.chosen({ value: t.gates[value] }),
         size: [190, 44],
         values: { flight },
         isPressed: flight === shownFlight,

@@ -1,10 +1,12 @@
 // The decision cards of `paxos`. As an acceptor, the student gets one for each Prepare or Accept that awaits a
 // response. As a proposer, they get one for each client: which value to propose, whether to retry, or whether to reply.
 
+import type { ButtonsText, PlayText } from '#text/missions/paxos'
 import type { InboxMessage } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   acceptorState,
   instanceOf,
@@ -13,12 +15,13 @@ import {
   pendingAttempts,
   phaseOf,
   preemptedBy,
+  shouldAnnounce,
 } from '../protocol.ts'
+import type { Phase } from '../protocol.ts'
 import { GATES } from '../state.ts'
 import type { BallotAttempt, Gate, Message, PaxosTypes, ProposerRequest, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
-type CardText = PlayText['cards']
+type CardText = PlayText['cards'] & Pick<PlayText, 'gates'>
 type ClientRequest = Self['requests'][number]
 type Card = Pick<Situation<PaxosTypes>, 'revision' | 'facts' | 'rule' | 'options'>
 
@@ -33,15 +36,21 @@ function acceptorCard(self: Self, { n, from }: InboxMessage<Message>, request: P
   return request.kind === 'prepare'
     ? {
         revision,
-        facts: `${t.prepareArrived(from, request.ballot)} ${t.yourPromise(promisedBallot)}`,
+        facts: `${t.prepareArrived({ from, ballot: request.ballot })} ${t.yourPromise({ ballot: promisedBallot })}`,
         rule: t.promiseRule,
-        options: [{ id: 'promise', label: t.promise(request.ballot), choice: { kind: 'promise', message: n } }, reject],
+        options: [
+          { id: 'promise', label: t.promise({ ballot: request.ballot }), choice: { kind: 'promise', message: n } },
+          reject,
+        ],
       }
     : {
         revision,
-        facts: `${t.acceptArrived(from, request)} ${t.yourPromise(promisedBallot)}`,
+        facts: `${t.acceptArrived({ from, value: t.gates[request.value], ballot: request.ballot })} ${t.yourPromise({ ballot: promisedBallot })}`,
         rule: t.acceptRule,
-        options: [{ id: 'accept', label: t.accept(request.value), choice: { kind: 'accept', message: n } }, reject],
+        options: [
+          { id: 'accept', label: t.accept({ value: t.gates[request.value] }), choice: { kind: 'accept', message: n } },
+          reject,
+        ],
       }
 }
 
@@ -49,33 +58,39 @@ function proposeCard(self: Self, { n, operation }: ClientRequest, attempt: Ballo
   const promiseCount = Object.keys(attempt.promises).length
   const proposeOption = (value: Gate): DecisionOption<PaxosTypes> => ({
     id: value,
-    label: t.propose(value),
+    label: t.propose({ value: t.gates[value] }),
     choice: { kind: 'propose', request: n, value },
   })
   return {
     revision: `promises ${attempt.ballot} ${promiseCount}`,
-    facts: t.promises(operation.requestedValue, promiseCount),
-    rule: t.proposeRule(majority(self)),
+    facts: t.promises({ requested: t.gates[operation.requestedValue], count: promiseCount }),
+    rule: t.proposeRule({ majority: majority(self) }),
     options: [...GATES.map(proposeOption), waitOption(t.wait)],
   }
 }
 
 const replyCard = (self: Self, { n }: ClientRequest, value: Gate, facts: string, t: CardText) => ({
   facts,
-  rule: t.replyRule(majority(self)),
-  options: [{ id: 'reply', label: t.reply(value), choice: { kind: 'reply', request: n } } as const, waitOption(t.wait)],
+  rule: t.replyRule({ majority: majority(self) }),
+  options: [
+    { id: 'reply', label: t.reply({ value: t.gates[value] }), choice: { kind: 'reply', request: n } } as const,
+    waitOption(t.wait),
+  ],
 })
 
 function retryCard(self: Self, { operation }: ClientRequest, attempt: BallotAttempt, t: CardText): Card {
   const higherBallot = preemptedBy(self, attempt)
   const secondsLeft = backoffSecondsLeft(self, attempt)
-  const cause = higherBallot === null ? t.noMajority(attempt.ballot) : t.preempted(higherBallot, attempt.ballot)
+  const cause =
+    higherBallot === null
+      ? t.noMajority({ ballot: attempt.ballot })
+      : t.preempted({ ballot: attempt.ballot, higherBallot })
   return {
     revision: `backoff ${attempt.ballot} ${secondsLeft === 0}`,
-    facts: `${cause} ${t.backoffLeft(secondsLeft)}`,
+    facts: `${cause} ${t.backoffLeft({ seconds: secondsLeft })}`,
     rule: t.retryRule,
     options: [
-      { id: 'retry', label: t.retry(nextBallot(self, operation.flight)), choice: { kind: 'retry' } },
+      { id: 'retry', label: t.retry({ ballot: nextBallot(self, operation.flight) }), choice: { kind: 'retry' } },
       waitOption(t.wait),
     ],
   }
@@ -86,7 +101,10 @@ function proposerCard(self: Self, request: ClientRequest, t: CardText): Card | n
   const { flight } = request.operation
   const { attempt, chosen } = instanceOf(self, flight)
   if (chosen !== null && chosen.ballot !== attempt?.ballot)
-    return { revision: 'learned', ...replyCard(self, request, chosen.value, t.learned(chosen.value), t) }
+    return {
+      revision: 'learned',
+      ...replyCard(self, request, chosen.value, t.learned({ value: t.gates[chosen.value] }), t),
+    }
   if (attempt === null) return null
   const phase = phaseOf(self, flight)
   const [next] = pendingAttempts(self)
@@ -100,18 +118,19 @@ function proposerCard(self: Self, request: ClientRequest, t: CardText): Card | n
   if (value === null) return proposeCard(self, request, attempt, t)
   return {
     revision: `acceptances ${ballot} ${acceptedBy.length}`,
-    ...replyCard(self, request, value, t.acceptances(value, acceptedBy.length), t),
+    ...replyCard(self, request, value, t.acceptances({ value: t.gates[value], count: acceptedBy.length }), t),
   }
 }
 
 /** Names the card's flight. Promises and ballots belong to one flight, so its cards are also kept together. */
 const aboutFlight = (flight: number, card: Card, t: CardText) => ({
   ...card,
-  facts: t.aboutFlight(flight, card.facts),
+  facts: t.aboutFlight({ flight, facts: card.facts }),
   group: `flight ${flight}`,
 })
 
-export function listSituations(self: Self, { cards: t }: PlayText): Situation<PaxosTypes>[] {
+export function listSituations(self: Self, { cards, gates }: PlayText): Situation<PaxosTypes>[] {
+  const t = { ...cards, gates }
   // Of a message's duplicates, only the latest gets a card.
   const latestMessages = new Map(
     self.inbox.map(message => {
@@ -136,3 +155,45 @@ export function listSituations(self: Self, { cards: t }: PlayText): Situation<Pa
   })
   return [...asAcceptor, ...asProposer]
 }
+
+const inPhase =
+  (...phases: Phase[]) =>
+  (self: Self, { operation }: Self['requests'][number]): boolean =>
+    phases.includes(phaseOf(self, operation.flight))
+
+export const createButtons = (t: ButtonsText): ActionButtons<PaxosTypes> => ({
+  promise: { label: t.promise },
+  accept: { label: t.accept },
+  reject: {
+    label: t.reject,
+  },
+  prepare: {
+    label: t.prepare,
+    isOffered: inPhase('idle'),
+  },
+  propose: {
+    label: t.propose,
+    fields: { value: { label: t.gateField } },
+    isOffered: inPhase('preparing', 'prepared'),
+  },
+  reply: {
+    label: t.reply,
+    isOffered: inPhase('proposed', 'chosen'),
+  },
+  retry: {
+    label: t.retry,
+    isOffered: self => pendingAttempts(self).length > 0,
+  },
+  announce: {
+    label: t.announce,
+    isOffered: shouldAnnounce,
+  },
+  // Appears only as sliders at help level L3. At lower levels the student decides when to retry.
+  'set-backoff': {
+    label: t.setBackoff,
+    fields: { backoffMs: { label: t.backoffField }, jitterMs: { label: t.jitterField } },
+    tradeoff: t.backoffTradeoff,
+    currentValues: ({ disk: { backoffMs, jitterMs } }) => ({ backoffMs, jitterMs }),
+    isNeverOffered: true,
+  },
+})

@@ -1,18 +1,20 @@
 // The class's debrief of a violation in `paxos`: what each acceptor has promised and accepted for the affected flight.
 // The value of the wrong move is solid.
 
+import type { PlayText } from '#text/missions/paxos'
+import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { CauseExplanation, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
 import { majority } from '../../kit/protocol.ts'
-import { acceptorState, clusterSize, instanceOf, isSafeValue, proposerOf, reportsOf } from '../protocol.ts'
+import { acceptorState, instanceOf, proposerOf } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { parseGate, parseNodes } from '../state.ts'
 import type { Decision, Gate, PaxosFactTypes, Self } from '../state.ts'
-import type { CauseText } from './cause-en.ts'
-import type { PlayText } from './en.ts'
 
 type Text = Pick<PlayText, 'cause' | 'gates'>
-type Cause = TracedCause<PaxosFactTypes>
+type Cause = TracedCause<PaxosFactTypes, Mistake>
 type Scene = CauseScene<PaxosFactTypes>
 type PaxosFact = Fact<PaxosFactTypes>
 type Violation = FactOf<'violated'>
@@ -23,13 +25,12 @@ const ACCEPTED_COLUMN = 1
 
 /** What differs between the mistakes. `context` and `effect` are shown unless two values were chosen or returned. */
 interface Story {
-  text: ReturnType<CauseText['brokenPromise']>
   value: Gate | undefined
   decision: Omit<Scene, 'fact' | 'sentence'>
   wrong: { nodes: readonly string[]; column?: number }
   context: Scene | undefined
   effect: Scene | undefined
-  symptom: keyof CauseText['symptoms']
+  symptom: keyof PlayText['cause']['symptoms']
 }
 
 function replyScene(fact: PaxosFact | undefined, isWrong: boolean, cause: Cause, { cause: t, gates }: Text) {
@@ -46,11 +47,13 @@ function replyScene(fact: PaxosFact | undefined, isWrong: boolean, cause: Cause,
     .filter(({ id, disk }) => sources.includes(id) && acceptorState(disk, reply.flight).accepted?.value !== reply.value)
   return {
     fact,
-    notes: Object.fromEntries(movedOn.map(({ id }) => [id, t.hadAccepted(gates[reply.value])])),
-    title: t.answers(node),
-    sentence: t.told(client + 1, reply.flight, gates[reply.value]),
-    outcome: { node, sources, heading: t.client(client + 1), value: gates[reply.value], isWrong },
-    ...(isCorrect && { evidence: { nodes: sources, column: ACCEPTED_COLUMN, text: t.hadMajority(node), isCorrect } }),
+    notes: Object.fromEntries(movedOn.map(({ id }) => [id, linesOf(t.hadAccepted({ value: gates[reply.value] }))])),
+    title: t.answers({ node }),
+    sentence: t.told({ client: client + 1, value: gates[reply.value], flight: reply.flight }),
+    outcome: { node, sources, heading: t.client({ number: client + 1 }), value: gates[reply.value], isWrong },
+    ...(isCorrect && {
+      evidence: { nodes: sources, column: ACCEPTED_COLUMN, text: t.hadMajority({ node }), isCorrect },
+    }),
   }
 }
 
@@ -67,8 +70,8 @@ function chosenScene(cause: Cause, { because, values }: Violation, which: 'first
   const sources = parseNodes(values[`${which}Nodes`])
   return {
     fact,
-    title: t.majorityAccepted(ballot),
-    sentence: (which === 'first' ? t.chosen : t.alsoChosen)(value, ballot),
+    title: t.majorityAccepted({ ballot }),
+    sentence: (which === 'first' ? t.chosen : t.alsoChosen)({ value, ballot }),
     outcome: { node: fact.node, sources, heading: t.chosenHeading, value, isWrong: which === 'second' },
   }
 }
@@ -106,8 +109,8 @@ function sentScene(
 
 function proposeStory(cause: Cause, self: Self, decision: DecisionOf<'propose'>, text: Text): Story | undefined {
   const { cause: t, gates } = text
-  const { node, violation } = cause
-  const { flight, value, requestedValue, promiseCount, highestReport } = decision
+  const { node, mistake, violation } = cause
+  const { flight, value, requestedValue } = decision
   const { attempt } = instanceOf(self, flight)
   if (attempt === null) return undefined
   const { ballot, promises } = attempt
@@ -115,41 +118,31 @@ function proposeStory(cause: Cause, self: Self, decision: DecisionOf<'propose'>,
   const notes = Object.fromEntries(
     Object.entries(promises).map(([peer, report]) => [
       peer,
-      report === null ? t.reportedNothing : t.reported(gates[report.value], report.ballot),
+      linesOf(report === null ? t.reportedNothing : t.reported({ value: gates[report.value], ballot: report.ballot })),
     ]),
   )
   const story = {
     value,
     decision: {
-      title: t.proposes(node),
-      outcome: { node, sources, heading: t.ballotHeading(ballot), value: gates[value] },
+      title: t.proposes({ node }),
+      outcome: { node, sources, heading: t.ballotHeading({ ballot }), value: gates[value] },
       notes,
     },
     context: sentScene(
       cause,
       flight,
       ['prepare'],
-      { title: t.prepares(node), sentence: t.prepared(node, ballot) },
+      { title: t.prepares({ node }), sentence: t.prepared({ node, ballot }) },
       ballot,
     ),
-    effect: { fact: violation, title: t.acceptInTransit, sentence: t.couldReplace(gates[value]) },
+    effect: { fact: violation, title: t.acceptInTransit, sentence: t.couldReplace({ value: gates[value] }) },
     symptom: 'atRisk' as const,
   }
-  if (promiseCount < decision.majority)
-    return {
-      ...story,
-      text: t.tooFewPromises(node, promiseCount, decision.majority, clusterSize(self)),
-      wrong: { nodes: sources, column: PROMISED_COLUMN },
-    }
-  if (highestReport !== null && !isSafeValue(reportsOf(self, flight), value, decision.majority))
-    return {
-      ...story,
-      text: t.ignoredReport(node, gates[value], gates[highestReport.value], highestReport.ballot),
-      wrong: {
-        nodes: sources.filter(peer => promises[peer]?.ballot === highestReport.ballot),
-        column: ACCEPTED_COLUMN,
-      },
-    }
+  if (mistake.code === 'ignoredReport') {
+    const reporters = sources.filter(peer => promises[peer]?.ballot === mistake.values.ballot)
+    return { ...story, wrong: { nodes: reporters, column: ACCEPTED_COLUMN } }
+  }
+  if (mistake.code !== 'unrequestedValue') return { ...story, wrong: { nodes: sources, column: PROMISED_COLUMN } }
   const request = cause.facts.find(
     fact =>
       fact.kind === 'requested' &&
@@ -161,15 +154,14 @@ function proposeStory(cause: Cause, self: Self, decision: DecisionOf<'propose'>,
   const client = request.client + 1
   return {
     ...story,
-    text: t.unrequested(node, gates[value]),
     wrong: { nodes: [node] },
     context: {
       fact: request,
-      title: t.requestArrives(node),
-      sentence: t.requested(client, flight, gates[requestedValue]),
-      notes: { [node]: t.wants(client, gates[requestedValue]) },
+      title: t.requestArrives({ node }),
+      sentence: t.requested({ client, value: gates[requestedValue], flight }),
+      notes: { [node]: linesOf(t.wants({ client, value: gates[requestedValue] })) },
     },
-    effect: { fact: violation, title: t.valueChosen, sentence: t.chosenUnrequested(gates[value]) },
+    effect: { fact: violation, title: t.valueChosen, sentence: t.chosenUnrequested({ value: gates[value] }) },
     symptom: 'unrequested',
   }
 }
@@ -180,25 +172,31 @@ function acceptStory(cause: Cause, decision: DecisionOf<'accept'>, { cause: t, g
   const sent = facts.find(fact => fact.kind === 'sent' && 'message' in move && fact.message === move.message)
   if (sent?.kind !== 'sent' || sent.body.kind !== 'accept') return undefined
   const { value } = sent.body
-  const outcome = { node, sources: [node], heading: t.ballotHeading(ballot), value: gates[value] }
-  const promise = { title: t.promises(node), sentence: t.promised(node, promisedBallot) }
-  if (ballot < promisedBallot)
+  const outcome = { node, sources: [node], heading: t.ballotHeading({ ballot }), value: gates[value] }
+  const promise = { title: t.promises({ node }), sentence: t.promised({ node, ballot: promisedBallot }) }
+  if (cause.mistake.code !== 'notPersisted')
     return {
-      text: t.brokenPromise(node, ballot, promisedBallot),
       value,
-      decision: { title: t.accepts(node), outcome },
+      decision: { title: t.accepts({ node }), outcome },
       wrong: { nodes: [node], column: PROMISED_COLUMN },
       context: sentScene(cause, flight, ['prepare', 'promise', 'accepted'], promise, promisedBallot),
-      effect: { fact: violation, title: t.acceptedInTransit, sentence: t.countsTowards(gates[value], ballot) },
+      effect: {
+        fact: violation,
+        title: t.acceptedInTransit,
+        sentence: t.countsTowards({ value: gates[value], ballot }),
+      },
       symptom: 'atRisk',
     }
   const reply = replyScene(cause.witness.at(-1), false, cause, { cause: t, gates })
   return {
-    text: t.notPersisted(node, gates[value]),
     value,
-    decision: { title: t.accepts(node), outcome: { ...outcome, heading: t.keptIn, value: t.memory } },
+    decision: { title: t.accepts({ node }), outcome: { ...outcome, heading: t.keptIn, value: t.memory } },
     wrong: { nodes: [node], column: ACCEPTED_COLUMN },
-    context: { fact: sent, title: t.proposes(sent.node), sentence: t.proposed(sent.node, gates[value], ballot) },
+    context: {
+      fact: sent,
+      title: t.proposes({ node: sent.node }),
+      sentence: t.proposed({ node: sent.node, value: gates[value], ballot }),
+    },
     effect: reply,
     symptom: 'notChosen',
   }
@@ -207,20 +205,19 @@ function acceptStory(cause: Cause, decision: DecisionOf<'accept'>, { cause: t, g
 function replyStory(cause: Cause, self: Self, decision: DecisionOf<'reply'>, text: Text): Story | undefined {
   const { cause: t, gates } = text
   const { node, violation, facts, decision: move } = cause
-  const { flight, value, acceptCount } = decision
+  const { flight, value } = decision
   const { attempt } = instanceOf(self, flight)
   const own = facts.find(fact => fact.kind === 'replied' && 'request' in move && fact.request === move.request)
   const scene = replyScene(own, false, cause, text)
   if (scene === undefined || attempt === null) return undefined
   const { ballot, acceptedBy } = attempt
-  const proposal = { title: t.proposes(node), sentence: t.proposed(node, gates[value], ballot) }
+  const proposal = { title: t.proposes({ node }), sentence: t.proposed({ node, value: gates[value], ballot }) }
   return {
-    text: t.earlyReply(node, gates[value], acceptCount, decision.majority, clusterSize(self)),
     value,
     decision: { title: scene.title, outcome: { ...scene.outcome, sources: acceptedBy } },
     wrong: { nodes: acceptedBy, column: ACCEPTED_COLUMN },
     context: sentScene(cause, flight, ['accept'], proposal, ballot),
-    effect: { fact: violation, title: t.clientRelies, sentence: t.notChosenYet(gates[value]) },
+    effect: { fact: violation, title: t.clientRelies, sentence: t.notChosenYet({ value: gates[value] }) },
     symptom: 'notChosen',
   }
 }
@@ -231,9 +228,9 @@ function storyOf(cause: Cause, self: Self, decision: Decision, t: Text): Story |
   return decision.kind === 'accept' ? acceptStory(cause, { ...decision, kind: 'accept' }, t) : undefined
 }
 
-export function explainCause(cause: Cause, text: Text): CauseExplanation<PaxosFactTypes> | null {
+export function explainCause(cause: Cause, text: Text): CausePictures<PaxosFactTypes> | null {
   const { cause: t, gates } = text
-  const { node, decision: move, violation } = cause
+  const { node, decision: move, mistake, violation } = cause
   const decision = move.kind === 'acted' ? (move.action.decision ?? null) : null
   const self = selfAt(cause, move, node)
   if (decision === null || self === undefined || decision.flight !== violation.values['flight']) return null
@@ -252,16 +249,13 @@ export function explainCause(cause: Cause, text: Text): CauseExplanation<PaxosFa
     fact.kind === 'replied' && fact.node !== node && evidence === undefined && outcome?.sources.length !== 0
   if (decision.kind === 'reply' && isEarlyReply(effect)) return null
   // If the report that the proposer ignored already contradicted the first value, an earlier proposer is to blame.
-  const report =
-    decision.kind === 'propose' && decision.promiseCount >= decision.majority ? decision.highestReport : null
+  const reported = mistake.code === 'ignoredReport' ? mistake.values.reported : null
   const shownValues = scenes.map(scene => scene?.outcome?.value)
-  if (isDisagreement && report !== null && !shownValues.includes(gates[report.value])) return null
-  const { evidence, sentence, ...mistake } = story.text
+  if (isDisagreement && reported !== null && !shownValues.includes(gates[reported])) return null
   const disagreement = violation.values['between'] === 'replies' ? 'twoReplies' : 'twoValues'
   const rival = 'ballot' in decision ? proposerOf(decision.ballot) : null
   return {
     ...t.symptoms[isDisagreement ? disagreement : story.symptom],
-    ...mistake,
     otherNode: otherNodeOf(self, effect.outcome?.node, rival, ...story.wrong.nodes),
     columns: [t.promisedColumn, t.acceptedColumn],
     rowsOf: ({ nodes }) =>
@@ -271,17 +265,14 @@ export function explainCause(cause: Cause, text: Text): CauseExplanation<PaxosFa
         return {
           node: id,
           cells: [
-            { label: promisedBallot === 0 ? '' : t.ballot(promisedBallot) },
-            accepted === null ? { label: '' } : { label: gates[accepted.value], note: t.ballot(accepted.ballot), fill },
+            { label: promisedBallot === 0 ? '' : t.ballot({ ballot: promisedBallot }) },
+            accepted === null
+              ? { label: '' }
+              : { label: gates[accepted.value], note: t.ballot({ ballot: accepted.ballot }), fill },
           ],
         }
       }),
-    decision: {
-      ...story.decision,
-      fact: move,
-      sentence,
-      evidence: { ...story.wrong, text: evidence, isCorrect: false },
-    },
+    decision: { ...story.decision, fact: move, evidence: story.wrong },
     ...(context && { fault: context }),
     effect,
   }

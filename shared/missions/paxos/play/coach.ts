@@ -1,5 +1,6 @@
 // The coach of `paxos`: propose the client's value, adopt a reported one, and keep a promise.
 
+import type { PlayText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
@@ -8,7 +9,6 @@ import type { PaxosTypes, PromiseReport, Proposal, Self } from '../state.ts'
 import { drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
 import { flightTable, unknownColumn } from './board.ts'
-import type { PlayText } from './en.ts'
 
 type Step = ScriptStep<PaxosTypes>
 type Lesson = CoachLesson<PaxosTypes>
@@ -48,8 +48,8 @@ function twoChosenValues(ids: readonly NodeId[], first: Proposal, last: Proposal
     flight,
     ownId: 'A',
     columns: ids.map((id, index) => columnOf(id, ...(index <= 2 ? [first] : []), ...(index >= 2 ? [last] : []))),
-    ownSet: { members: ids.slice(0, 3), label: t.board.chosen(first.value) },
-    otherSet: { first: 2, count: 3, color: 'fault', label: t.pictures.alsoChosen(last.value) },
+    ownSet: { members: ids.slice(0, 3), label: t.board.chosen({ value: t.gates[first.value] }) },
+    otherSet: { first: 2, count: 3, color: 'fault', label: t.pictures.alsoChosen({ value: t.gates[last.value] }) },
   }
 }
 
@@ -68,7 +68,12 @@ const proposeRequestedValue = (t: PlayText): Lesson => ({
     if (option === 'wait') return drawSilence(self, context, t)
     const proposal = { ballot: FIRST_BALLOT, value: parseGate(option) }
     const columns = [...['A', 'B', 'C'].map(id => columnOf(id, proposal)), ...['D', 'E'].map(unknownColumn)]
-    const otherSet = { first: 0, count: 3, color: 'fault', label: t.pictures.unrequested(proposal.value) } as const
+    const otherSet = {
+      first: 0,
+      count: 3,
+      color: 'fault',
+      label: t.pictures.unrequested({ value: t.gates[proposal.value] }),
+    } as const
     return drawBallotTable({ flight, ownId: self.id, columns, otherSet }, context, t)
   },
 })

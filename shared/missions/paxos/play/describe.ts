@@ -1,20 +1,27 @@
-import type { FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+// Puts a node's state, its messages, the facts and the violations into words, and writes the bot log.
+
+import type { BadgesText, PaxosText, PlayText } from '#text/missions/paxos'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { Mistake } from '../../../sim/model/mistake.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { PaxosText } from '../en.ts'
-import { acceptorState, knownChosen } from '../protocol.ts'
-import type { Disk, PaxosFactTypes, PaxosTypes, Self } from '../state.ts'
-
-type ViewText = PaxosText['view']
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { acceptorState, ballotOf, decisionOf, knownChosen } from '../protocol.ts'
+import type { AcceptorState, Action, Decision, Disk, Gate, Message, PaxosTypes, Self } from '../state.ts'
 
 const studentView = (self: Self): StudentView => ({
   statePanel: [],
   peers: Object.fromEntries(self.peers.map(peer => [peer, lastHeardView(self.memory.lastHeard, peer)])),
 })
 
-function badge({ acceptorStates }: Disk, self: Self, t: ViewText): NodeBadge {
+const summaryOf = ({ flight, promisedBallot, accepted }: AcceptorState): Coded<BadgesText> =>
+  accepted === null ? { code: 'promised', flight, ballot: promisedBallot } : { code: 'accepted', flight, ...accepted }
+
+function badge({ acceptorStates }: Disk, self: Self): NodeBadge<Coded<BadgesText>> {
   const latest = acceptorStates.at(-1)
   // The memory of a crashed node is an empty object.
   const hasMemory = 'instances' in self.memory
@@ -22,32 +29,126 @@ function badge({ acceptorStates }: Disk, self: Self, t: ViewText): NodeBadge {
     fill: latest === undefined ? 'empty' : latest.accepted === null ? 'third' : 'full',
     isLeader: false,
     label: latest === undefined ? '' : String(latest.promisedBallot),
-    summary: t.badge(latest ?? null),
+    summary: latest === undefined ? { code: 'noPromise' } : summaryOf(latest),
     quorumSize: majority(self),
     recentItems: acceptorStates
       .slice(-2)
       .toSorted((a, b) => a.flight - b.flight)
       .map(({ flight, accepted }) => [
         flight,
-        accepted === null ? '–' : t.flights.proposal(accepted),
+        accepted === null ? '–' : { code: 'proposal', ...accepted },
         accepted !== null && hasMemory && knownChosen(self, flight)?.value === accepted.value,
       ]),
   }
 }
 
-export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({
-  student: self => studentView(self),
-  describeMessage: (_self, { from, body }) => t.view.message(from, body),
-  describeRequest: (_self, { operation }) => t.view.flight(operation.flight),
-  describeReply: ({ flight, value }) => t.view.reply(flight, value),
-  describeOperation: ({ flight, requestedValue }) => t.view.operation(flight, requestedValue),
+/** Returns a message's fields as its text names them. */
+function argumentsOf(message: Message, gates: PlayText['gates']) {
+  if (message.kind !== 'promise') return 'value' in message ? { ...message, value: gates[message.value] } : message
+  const { accepted } = message
+  return { ...message, reportedValue: accepted && gates[accepted.value], reportedBallot: ballotOf(accepted) }
+}
+
+function describeDiskWrite(node: NodeId, { flight, promisedBallot, accepted }: AcceptorState, t: PaxosText): string {
+  const { stored } = t.facts
+  if (accepted === null) return stored.emptyPromise({ node, flight, promisedBallot })
+  const describe = accepted.ballot === promisedBallot ? stored.acceptance : stored.promise
+  return describe({ node, flight, promisedBallot, ballot: accepted.ballot, value: t.play.gates[accepted.value] })
+}
+
+function describeFact(fact: Fact<PaxosTypes>, violation: FactOf<'violated'> | undefined, t: PaxosText): string | null {
+  const { gates } = t.play
+  if (fact.kind === 'timer') return t.facts.timerFired(fact)
   // A `stored` fact contains the state of all flights. As evidence for a violation, only that violation's flight is of
   // interest.
-  describeFact: (fact, violation) =>
-    fact.kind === 'stored' && violation !== undefined
-      ? t.facts.stored(fact.node, acceptorState(fact.disk, Number(violation.values['flight'])))
-      : describeMissionFact(t.facts, fact),
-  describeWrongMove: ({ node, action }: FactOf<'acted', PaxosFactTypes>) =>
-    action.decision ? t.wrongMove(node, action.decision, !('durable' in action) || action.durable) : null,
-  badge: ({ disk }, self) => badge(disk, self, t.view),
+  if (fact.kind === 'stored' && violation !== undefined)
+    return describeDiskWrite(fact.node, acceptorState(fact.disk, Number(violation.values['flight'])), t)
+  return describeFactByKind(t.facts, fact, {
+    action: (action: Action) => (action.kind === 'propose' ? { ...action, value: gates[action.value] } : action),
+    message: (message: Message) => argumentsOf(message, gates),
+  })
+}
+
+/** The values of a violation: the arguments of its `Sentence`, with gates where that takes their names. */
+type Reported<Sentence extends (values: never) => string, Gates = { value: Gate }> = Parameters<Sentence>[0] & Gates
+
+function invariantText({ invariants, play: { gates } }: PaxosText): ViewDefinition<PaxosTypes>['invariants'] {
+  const { agreement, validity, 'chosen-before-said': chosenBeforeReply, 'adopt-highest': adoptHighest } = invariants
+  type TwoGates<Between> = { between: Between; firstValue: Gate; secondValue: Gate }
+  type Disagreement =
+    | Reported<typeof agreement.twoReplies, TwoGates<'replies'>>
+    | Reported<typeof agreement.twoMajorities, TwoGates<'majorities'>>
+  return {
+    ...invariants,
+    agreement: {
+      ...agreement,
+      sentence(values: Disagreement) {
+        const named = { ...values, firstValue: gates[values.firstValue], secondValue: gates[values.secondValue] }
+        return named.between === 'replies' ? agreement.twoReplies(named) : agreement.twoMajorities(named)
+      },
+    },
+    'chosen-before-said': {
+      ...chosenBeforeReply,
+      sentence: (values: Reported<typeof chosenBeforeReply.sentence>) =>
+        chosenBeforeReply.sentence({ ...values, value: gates[values.value] }),
+    },
+    'adopt-highest': {
+      ...adoptHighest,
+      sentence: (values: Reported<typeof adoptHighest.sentence, { value: Gate; reportedValue: Gate | null }>) =>
+        adoptHighest.sentence({
+          ...values,
+          value: gates[values.value],
+          reportedValue: values.reportedValue && gates[values.reportedValue],
+        }),
+    },
+    validity: {
+      ...validity,
+      sentence: (values: Reported<typeof validity.sentence>) =>
+        validity.sentence({ ...values, value: gates[values.value] }),
+    },
+  }
+}
+
+function describeDecision(decision: Decision, { debrief, play: { gates } }: PaxosText): string {
+  const { entry } = debrief.botLog
+  switch (decision.kind) {
+    case 'propose':
+      return entry.propose({
+        promiseCount: decision.promiseCount,
+        reportedValue: decision.highestReport && gates[decision.highestReport.value],
+        requestedValue: gates[decision.requestedValue],
+        value: gates[decision.value],
+      })
+    case 'reply':
+      return entry.reply({ ...decision, value: gates[decision.value] })
+    default:
+      return formatByKind(entry, decision)
+  }
+}
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  mistake: Mistake | null,
+  t: PaxosText,
+): BotLogLine | null {
+  const decision = decisionOf(self, action)
+  if (decision === null) return null
+  const entry = describeDecision(decision, t)
+  const skipsPersisting = 'durable' in action && !action.durable
+  return { text: skipsPersisting ? `${entry} ${t.debrief.botLog.notPersisted}` : entry, isClue: mistake !== null }
+}
+
+export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({
+  student: studentView,
+  describeMessage: (_self, { from, body }) =>
+    formatByKind(t.view.message, { ...argumentsOf(body, t.play.gates), from }),
+  describeRequest: (_self, { operation }) => t.view.flight(operation),
+  describeReply: ({ flight, value }) => t.view.reply({ flight, value: t.play.gates[value] }),
+  describeOperation: ({ flight, requestedValue }) =>
+    t.view.operation({ flight, requested: t.play.gates[requestedValue] }),
+  describeFact: (fact, violation) => describeFact(fact, violation, t),
+  badge: ({ disk }, self) => badge(disk, self),
+  invariants: invariantText(t),
 })

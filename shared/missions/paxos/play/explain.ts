@@ -1,8 +1,10 @@
 // The debrief of one decision in `paxos`: what the node knew about the flight, what the acceptors held, and what to do.
 
+import type { PlayText } from '#text/missions/paxos'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { provablyChosen } from './bets.ts'
@@ -12,7 +14,6 @@ import {
   instanceOf,
   isBelowPromise,
   isProposerRequest,
-  isSafeValue,
   knownChosen,
   nextBallot,
   pendingAttempts,
@@ -22,14 +23,14 @@ import {
   replyValue,
   reportsOf,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { Gate, PaxosTypes, Proposal, ProposerRequest, Self } from '../state.ts'
 import { drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
 import { acceptorTable, columnFromDisk, flightInFocus, flightTable, unknownColumn } from './board.ts'
-import type { PlayText } from './en.ts'
 import { backoffSecondsLeft } from './cards.ts'
 
-type Decision = ReviewedDecision<PaxosTypes>
+type Decision = ReviewedDecision<PaxosTypes, Mistake>
 type Panel = { table: BallotTable; caption: string }
 
 /** What a decision was about. `request` is set for an acceptor's decision, and `requestedValue` if a client waited. */
@@ -56,87 +57,99 @@ function subjectOf({ self, action, situation }: Decision): Subject {
 
 // The headline
 
-function describeDecision({ self, action }: Decision, { flight, request }: Subject, { debrief }: PlayText): string {
+function describeDecision(
+  { self, action }: Decision,
+  { flight, request }: Subject,
+  { debrief, gates }: PlayText,
+): string {
   const t = debrief.decisions
-  if (action === 'nothing') return request === undefined ? t.waited : t.ignored(proposerOf(request.ballot))
+  if (action === 'nothing') return request === undefined ? t.waited : t.ignored({ from: proposerOf(request.ballot) })
   if (request !== undefined) {
-    if (action.kind === 'reject') return t.rejected(request.ballot)
-    return request.kind === 'prepare' ? t.promised(request.ballot) : t.accepted(request)
+    if (action.kind === 'reject') return t.rejected({ ballot: request.ballot })
+    return request.kind === 'prepare'
+      ? t.promised({ ballot: request.ballot })
+      : t.accepted({ ballot: request.ballot, value: gates[request.value] })
   }
   const value = replyValue(self, flight)
-  if (action.kind === 'propose') return t.proposed(action.value)
-  if (action.kind === 'reply' && value !== null) return t.replied(value)
-  if (action.kind === 'set-backoff') return t.setBackoff(action.backoffMs / 1_000)
-  return action.kind === 'announce' ? t.announced : t.prepared(nextBallot(self, flight))
+  if (action.kind === 'propose') return t.proposed({ value: gates[action.value] })
+  if (action.kind === 'reply' && value !== null) return t.replied({ value: gates[value] })
+  if (action.kind === 'set-backoff') return t.setBackoff({ seconds: action.backoffMs / 1_000 })
+  return action.kind === 'announce' ? t.announced : t.prepared({ ballot: nextBallot(self, flight) })
 }
 
-function acceptorConsequence({ self, action, isSound }: Decision, request: ProposerRequest, t: PlayText): string {
+/** Says why a decision without a mistake was right. */
+function soundConsequence({ self, action }: Decision, { flight, request }: Subject, t: PlayText): string {
   const { consequences } = t.debrief
-  const { promisedBallot } = acceptorState(self.disk, request.flight)
-  const proposer = proposerOf(request.ballot)
-  const isGranted = action !== 'nothing' && action.kind !== 'reject'
-  if (!isBelowPromise(self, request)) {
-    if (!isGranted) return consequences.withheld(proposer)
-    return isSound ? consequences.supported(proposer) : consequences.notPersisted
-  }
-  if (!isGranted) return consequences.keptPromise(promisedBallot)
-  return request.kind === 'accept'
-    ? consequences.brokePromise(promisedBallot)
-    : consequences.misled(proposer, promisedBallot)
-}
-
-function proposalConsequence({ self, isSound, truth }: Decision, flight: number, value: Gate, t: PlayText): string {
-  const { consequences } = t.debrief
-  const reports = reportsOf(self, flight)
-  const highest = highestReport(reports)
-  const chosen = provablyChosen(truth, flight)
-  if (isSound) return consequences.safeValue
-  if (isSafeValue(reports, value, majority(self))) return consequences.unrequestedHarmless
-  if (chosen !== null && chosen !== value) return consequences.alreadyChosen(chosen)
-  return highest === null || reports.length < majority(self)
-    ? consequences.tooFewPromises(reports.length, majority(self))
-    : consequences.ignoredReport(highest.value)
-}
-
-function describeConsequence(decision: Decision, { flight, request }: Subject, t: PlayText): string {
-  const { self, action, isSound, violation, truth } = decision
-  const { consequences } = t.debrief
-  if (violation?.invariant === 'agreement') return consequences.twoValues(Number(violation.values['flight']))
-  if (violation?.invariant === 'validity') return consequences.unrequested
-  if (request !== undefined) return acceptorConsequence(decision, request, t)
-  if (action === 'nothing') return isSound ? consequences.rightToWait : consequences.delayedClient
-  switch (action.kind) {
+  if (request !== undefined)
+    return isBelowPromise(self, request)
+      ? consequences.keptPromise({ ballot: acceptorState(self.disk, flight).promisedBallot })
+      : consequences.supported({ proposer: proposerOf(request.ballot) })
+  switch (kindOf(action)) {
+    case 'nothing':
+      return consequences.rightToWait
     case 'propose':
-      return proposalConsequence(decision, flight, action.value, t)
+      return consequences.safeValue
     case 'reply':
-      if (isSound) return consequences.knewChosen
-      if (violation !== null) return consequences.notChosen
-      return provablyChosen(truth, flight) === replyValue(self, flight)
-        ? consequences.chosenUnknowingly
-        : consequences.notKnownChosen
+      return consequences.knewChosen
     case 'retry':
-      return isSound ? consequences.backedOff : consequences.earlyRetry
-    case 'set-backoff':
-      return isSound ? consequences.routine : consequences.unsuitableBackoff
+      return consequences.backedOff
     default:
       return consequences.routine
   }
 }
 
+/** Says what followed from a decision. Returns undefined to leave that to the text of its mistake. */
+function describeConsequence(decision: Decision, subject: Subject, t: PlayText): string | undefined {
+  const { action, mistake, violation, truth } = decision
+  const { flight, request } = subject
+  const { consequences } = t.debrief
+  if (violation?.invariant === 'agreement')
+    return consequences.twoValues({ flight: Number(violation.values['flight']) })
+  if (violation?.invariant === 'validity') return consequences.unrequested
+  if (mistake === null) return soundConsequence(decision, subject, t)
+  const chosen = provablyChosen(truth, flight)
+  if (action !== 'nothing' && action.kind === 'propose' && chosen !== null && chosen !== action.value)
+    return consequences.alreadyChosen({ value: chosen })
+  switch (mistake.code) {
+    case 'delay':
+    case 'needlessRejection':
+      return request === undefined
+        ? consequences.delayedClient
+        : consequences.withheld({ proposer: proposerOf(request.ballot) })
+    case 'brokenPromise':
+      return consequences.brokePromise({ ballot: mistake.values.promised })
+    case 'notPersisted':
+      return consequences.notPersisted
+    case 'tooFewPromises':
+      return consequences.tooFewPromises(mistake.values)
+    case 'ignoredReport':
+      return consequences.ignoredReport({ value: t.gates[mistake.values.reported] })
+    case 'earlyReply':
+      if (violation !== null) return consequences.notChosen
+      return chosen === mistake.values.value ? consequences.chosenUnknowingly : consequences.notKnownChosen
+    default:
+      return violation === null ? undefined : consequences.violated
+  }
+}
+
 // The three pictures
 
-function describeKnowledge(self: Self, flight: number, { debrief: { saw: t } }: PlayText): string {
+function describeKnowledge(self: Self, flight: number, { debrief: { saw: t }, gates }: PlayText): string {
   const { attempt, chosen } = instanceOf(self, flight)
-  if (chosen !== null && chosen.ballot !== attempt?.ballot) return t.announced(chosen.value)
+  if (chosen !== null && chosen.ballot !== attempt?.ballot) return t.announced({ value: gates[chosen.value] })
   if (attempt === null) return t.notPrepared
-  if (chosen !== null) return t.acceptances(attempt.acceptedBy.length, chosen.value)
+  if (chosen !== null) return t.acceptances({ count: attempt.acceptedBy.length, value: gates[chosen.value] })
   const inferred = knownChosen(self, flight)
-  if (inferred !== null && attempt.value !== null) return t.reportedByMajority(inferred.value)
+  if (inferred !== null && attempt.value !== null) return t.reportedByMajority({ value: gates[inferred.value] })
   const higherBallot = preemptedBy(self, attempt)
-  if (higherBallot !== null) return t.preempted(higherBallot, attempt.ballot)
-  if (attempt.value !== null) return t.acceptances(attempt.acceptedBy.length, attempt.value)
+  if (higherBallot !== null) return t.preempted({ ballot: attempt.ballot, higherBallot })
+  if (attempt.value !== null) return t.acceptances({ count: attempt.acceptedBy.length, value: gates[attempt.value] })
   const reports = reportsOf(self, flight)
-  return t.promises(reports.length, highestReport(reports))
+  const highest = highestReport(reports)
+  const count = reports.length
+  return highest === null
+    ? t.emptyPromises({ count })
+    : t.promises({ count, value: gates[highest.value], ballot: highest.ballot })
 }
 
 function sawPanel(self: Self, { flight, request }: Subject, t: PlayText): Panel {
@@ -144,7 +157,7 @@ function sawPanel(self: Self, { flight, request }: Subject, t: PlayText): Panel 
   const { promisedBallot } = acceptorState(self.disk, flight)
   return {
     table: acceptorTable(self, flight, { body: request, isRejected: false }, t),
-    caption: t.debrief.saw.request(proposerOf(request.ballot), request.ballot, promisedBallot),
+    caption: t.debrief.saw.request({ from: proposerOf(request.ballot), ballot: request.ballot, promisedBallot }),
   }
 }
 
@@ -163,14 +176,17 @@ function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Pan
   const highest = highestReport(columns.flatMap(({ accepted }) => accepted))
   const holderCount = columns.filter(({ accepted }) => accepted.some(({ ballot }) => ballot === highest?.ballot)).length
   const { truth: captions } = t.debrief
-  const holders = highest === null ? captions.nothingAccepted : captions.holders(holderCount, highest)
-  const state = chosen === null ? holders : captions.chosen(chosen)
+  const holders =
+    highest === null
+      ? captions.nothingAccepted
+      : captions.holders({ value: t.gates[highest.value], ballot: highest.ballot, count: holderCount })
+  const state = chosen === null ? holders : captions.chosen({ value: chosen })
   return {
     table: {
       flight,
       ownId: self.id,
       columns,
-      ...(chosen !== null && { ownSet: { members: [], label: t.board.chosen(chosen) } }),
+      ...(chosen !== null && { ownSet: { members: [], label: t.board.chosen({ value: t.gates[chosen] }) } }),
       ...(far.length > 0 && { partitionAfter: near.length }),
     },
     caption: far.length > 0 ? `${state} ${captions.partitioned}` : state,
@@ -182,13 +198,13 @@ function acceptorAdvice(self: Self, request: ProposerRequest, t: PlayText): Pane
   const { advice } = t.debrief
   const isRejected = isBelowPromise(self, request)
   const table = acceptorTable(self, flight, { body: request, isRejected }, t)
-  if (isRejected) return { table, caption: advice.reject(ballot) }
+  if (isRejected) return { table, caption: advice.reject({ ballot }) }
   const own = { ...columnFromDisk(self, flight), promisedBallot: ballot }
   if (request.kind === 'accept') own.accepted = [{ ballot, value: request.value }]
-  const ownSet = { members: [self.id], label: t.board.yourPromise(ballot) }
+  const ownSet = { members: [self.id], label: t.board.yourPromise({ ballot }) }
   return {
     table: { ...table, columns: table.columns.with(0, own), ownSet },
-    caption: request.kind === 'prepare' ? advice.promise(ballot) : advice.accept(ballot),
+    caption: request.kind === 'prepare' ? advice.promise({ ballot }) : advice.accept({ ballot }),
   }
 }
 
@@ -199,7 +215,7 @@ function majorityTable(self: Self, flight: number, ballot: number, value: Gate |
     if (index >= count) return unknownColumn(id)
     return { id, promisedBallot: ballot, accepted: value === null ? accepted : [{ ballot, value }] }
   })
-  const label = value === null ? t.board.promiseCount(count, ballot) : t.board.acceptCount(count, ballot)
+  const label = value === null ? t.board.promiseCount({ count, ballot }) : t.board.acceptCount({ count, ballot })
   const members = columns.slice(0, count).map(({ id }) => id)
   return { flight, ownId: self.id, columns, ownSet: { members, label }, majority: count }
 }
@@ -214,7 +230,7 @@ function proposalTable(self: Self, flight: number, proposal: Proposal, t: PlayTe
       ? { ...column, accepted: [...column.accepted, proposal] }
       : column,
   )
-  const label = t.cards.propose(proposal.value)
+  const label = t.cards.propose({ value: t.gates[proposal.value] })
   return { ...table, columns, otherSet: { first: Math.max(0, reporter), count: 1, color: 'ink', label } }
 }
 
@@ -234,20 +250,21 @@ function proposerAdvice({ self, action }: Decision, { flight, requestedValue }: 
   if (phase === 'prepared' && attempt !== null && value !== undefined)
     return {
       table: proposalTable(self, flight, { ballot: attempt.ballot, value }, t),
-      caption: highest === null ? advice.proposeRequested(value) : advice.adopt(value),
+      caption:
+        highest === null ? advice.proposeRequested({ value: t.gates[value] }) : advice.adopt({ value: t.gates[value] }),
     }
   const chosen = knownChosen(self, flight)
   if (chosen !== null && (phase === 'chosen' || (kind === 'reply' && chosen.value === attempt?.value)))
-    return { table: flightTable(self, flight, t), caption: advice.reply(chosen.value) }
+    return { table: flightTable(self, flight, t), caption: advice.reply({ value: t.gates[chosen.value] }) }
   if (attempt === null) return startBallot(advice.prepare)
   if (backoffSecondsLeft(self, attempt) === 0) return startBallot(advice.retry)
   if (kind === 'retry' || preemptedBy(self, attempt) !== null) return startBallot(advice.backOff)
   return attempt.value === null
-    ? show(attempt.ballot, null, advice.awaitPromises(majority(self)))
-    : show(attempt.ballot, attempt.value, advice.awaitAcceptances(majority(self)))
+    ? show(attempt.ballot, null, advice.awaitPromises({ majority: majority(self) }))
+    : show(attempt.ballot, attempt.value, advice.awaitAcceptances({ majority: majority(self) }))
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self } = decision
   const subject = subjectOf(decision)
   const { flight, request } = subject

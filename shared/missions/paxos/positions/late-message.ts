@@ -5,11 +5,10 @@
 // from a majority.
 
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { StartPosition } from '../../../sim/model/start-position.ts'
 import { acceptorState } from '../protocol.ts'
-import type { Disk, PaxosTypes } from '../state.ts'
-import { createClosingQuestion, START_POSITION_FLIGHT } from './closing.ts'
-import type { AcceptorStates, PositionText } from './closing.ts'
+import type { Disk } from '../state.ts'
+import { START_POSITION_FLIGHT } from './script.ts'
+import type { AcceptorStates, PositionScript } from './script.ts'
 
 const NORTH = { promisedBallot: 14, accepted: { ballot: 14, value: 'north' } } as const
 const WEST = { promisedBallot: 15, accepted: { ballot: 15, value: 'west' } } as const
@@ -60,8 +59,7 @@ const faultPlan: readonly PlanStep[] = [
 const acceptorAtSeat = (disks: readonly Disk[], seat: number) =>
   disks[seat] && acceptorState(disks[seat], START_POSITION_FLIGHT)
 
-export const createLateMessagePosition = ({ lateMessage: t, outcome }: PositionText): StartPosition<PaxosTypes> => ({
-  ...t.intro,
+export const lateMessage: PositionScript = {
   nodes: 5,
   minutes: 2,
   seats: ['A'],
@@ -93,12 +91,11 @@ export const createLateMessagePosition = ({ lateMessage: t, outcome }: PositionT
     'a-has-promised': { isReached: disks => (acceptorAtSeat(disks, 0)?.promisedBallot ?? 0) > 0 },
     'e-has-proposed': { isReached: disks => (acceptorAtSeat(disks, 4)?.accepted ?? null) !== null },
   },
-  closing: createClosingQuestion(
-    ACCEPTORS_AT_RESTART,
-    message =>
+  secondCueAtMs: 20_000,
+  closing: {
+    acceptors: ACCEPTORS_AT_RESTART,
+    isDecision: message =>
       message.ballot === NORTH.promisedBallot &&
       (message.kind === 'accepted' || (message.kind === 'nack' && message.rejectedKind === 'accept')),
-    outcome,
-    t.closing,
-  ),
-})
+  },
+}

@@ -3,10 +3,8 @@
 // B got promises for ballot 12 from A, B and C, and E got promises for 15 from C, D and E. West is chosen, but no node
 // knows it. A can reach only B and C: two promises report south, the highest reports west, and A's client wants north.
 
-import type { StartPosition } from '../../../sim/model/start-position.ts'
-import type { PaxosTypes } from '../state.ts'
-import { createClosingQuestion, START_POSITION_FLIGHT } from './closing.ts'
-import type { AcceptorStates, PositionText } from './closing.ts'
+import { START_POSITION_FLIGHT } from './script.ts'
+import type { AcceptorStates, PositionScript } from './script.ts'
 
 const SOUTH = { promisedBallot: 12, accepted: { ballot: 12, value: 'south' } } as const
 const WEST = { promisedBallot: 15, accepted: { ballot: 15, value: 'west' } } as const
@@ -14,8 +12,7 @@ const ACCEPTORS: AcceptorStates = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WES
 /** How long D and E are partitioned from the rest. Only A's client sends requests during that time. */
 const PARTITION_MS = 45_000
 
-export const createTwoGatesPosition = ({ twoGates: t, outcome }: PositionText): StartPosition<PaxosTypes> => ({
-  ...t.intro,
+export const twoGates: PositionScript = {
   nodes: 5,
   minutes: 2,
   seats: ['A'],
@@ -39,5 +36,6 @@ export const createTwoGatesPosition = ({ twoGates: t, outcome }: PositionText): 
     })),
   ],
   faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: PARTITION_MS }],
-  closing: createClosingQuestion(ACCEPTORS, ({ kind }) => kind === 'accept', outcome, t.closing),
-})
+  secondCueAtMs: PARTITION_MS,
+  closing: { acceptors: ACCEPTORS, isDecision: ({ kind }) => kind === 'accept' },
+}

@@ -6,7 +6,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
-import { allowsAction, decisionOf, phaseOf } from '#shared/missions/paxos/protocol.ts'
+import { decisionOf, phaseOf } from '#shared/missions/paxos/protocol.ts'
 import type { Action, Message, Self } from '#shared/missions/paxos/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -16,7 +16,7 @@ import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
-import { flight, proposer } from './proposer.ts'
+import { flight, judge, proposer } from './proposer.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
 import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
 
@@ -33,7 +33,7 @@ test.each([
     for (const [index, ballot] of ballots.entries())
       deliver(self.peers[index]!, { kind: 'promise', flight, ballot: 13, accepted: { ballot, value: 'west' } })
     perform({ kind: 'propose', request: 1, value })
-    expect(allowsAction(self, { kind: 'reply', request: 1 })).toBe(isSafe)
+    expect(judge(self, { kind: 'reply', request: 1 }) === null).toBe(isSafe)
   },
 )
 
@@ -76,7 +76,7 @@ test.each([
 ] as const)('allows an acceptor to %s only if it persists first', (kind, message) => {
   const { self, deliver } = proposer()
   const ref = deliver('E', message)
-  expect([true, false].map(durable => allowsAction(self, { kind, message: ref, durable }))).toEqual([true, false])
+  expect([true, false].map(durable => judge(self, { kind, message: ref, durable }) === null)).toEqual([true, false])
 })
 
 describe.each([
@@ -143,15 +143,13 @@ test('agreement is violated for every flight whose clients are told two gates, a
 })
 
 test.each([
-  ['my-value', /^Node B proposed \w+ for flight \d, although the highest report in its promises was \w+ #\d\d\.$/],
-  [
-    'last-letter-wins',
-    /^Node B accepted ballot \d\d for flight \d, although it had promised the higher ballot \d\d\.$/,
-  ],
-])('the chain of a student who believes %s says what was wrong', (misconception, sentence) => {
+  ['my-value', 'ignoredReport'],
+  ['last-letter-wins', 'brokenPromise'],
+])('the chain of a student who believes %s says what was wrong', (misconception, code) => {
   const strategyOf = (seat: number): string => (seat === 1 ? misconception : 'good')
   const [cause] = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf }).watcher.causes()
-  expect(describeChain(cause!, mission)[0].sentence).toMatch(sentence)
+  expect(cause).toMatchObject({ decision: { node: 'B', mistake: { code } } })
+  expect(describeChain(cause!, mission)[0].sentence).toMatch(/^Node B .*, although /)
   expect(inLanguage('es', () => describeChain(cause!, spanishMissions['paxos']!))[0].sentence).toMatch(
     /^El nodo B .*, aunque /,
   )

@@ -2,15 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { optionOf } from '#client/model/student/coach-lesson.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { missions } from '#shared/missions/index.ts'
-import { createPlay } from '#shared/missions/paxos/play/index.ts'
-import { english } from '#shared/missions/paxos/play/en.ts'
+import { paxos } from '#shared/missions/paxos/index.ts'
 import type { AcceptorState, Action, Self } from '#shared/missions/paxos/state.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
-import { flight, proposer } from './proposer.ts'
+import { flight, judge, proposer } from './proposer.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['paxos']!
-const play = createPlay(english)
+const { play } = paxos
 const SOUTH_11 = { ballot: 11, value: 'south' } as const
 
 /** Returns the allowed options of each card. */
@@ -111,7 +110,7 @@ describe('the debrief', () => {
     }))
     const nodes = [self, ...peers].map(node => ({ self: node, state: 'ok' as const }))
     const truth = { nodes, link: () => 'open' as const }
-    return play.explain({ self, action, situation: null, isSound: false, violation: null, truth }, {})
+    return play.explain({ self, action, situation: null, mistake: judge(self, action), violation: null, truth }, {})
   }
 
   test.each([

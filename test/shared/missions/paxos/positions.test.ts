@@ -3,13 +3,13 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
-import { english } from '#shared/missions/paxos/en.ts'
+import { texts } from '#text/missions/paxos'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playChecked } from '../contract/rounds.ts'
 import { playFrom, withFaultyA } from './faulty-node.ts'
 
 const mission = missions['paxos']!
-const { verdicts } = english.positions.outcome
+const { verdicts } = texts.positions.outcome
 const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
 
 describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => {

@@ -38,3 +38,7 @@ export function proposer() {
   perform({ kind: 'prepare', request: 1 })
   return { self, sent, perform, deliver }
 }
+
+/** Returns the mistake in an action. In Paxos, it does not depend on the event. */
+export const judge = (self: Self, action: Action) =>
+  paxos.protocol.judge(self, { on: 'start', restarted: false }, action)

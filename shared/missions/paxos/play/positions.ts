@@ -1,32 +1,30 @@
-// The question that the class discusses after playing a start position (a scripted initial state). In both Paxos start
-// positions, it is about one flight and one decision of node A.
+// Adds the text to each start position, with the question that the class discusses after playing it.
 
-import { formatClock } from '../../../i18n/format.ts'
-import type { Fact } from '../../../sim/model/facts.ts'
+import type { PaxosText, PositionsText } from '#text/missions/paxos'
+import type { Fact, FactOf } from '../../../sim/model/facts.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion } from '../../../sim/model/start-position.ts'
-import type { PaxosText } from '../en.ts'
+import { START_POSITION_FLIGHT } from '../positions/script.ts'
+import type { PositionScript } from '../positions/script.ts'
 import { acceptorState } from '../protocol.ts'
-import type { AcceptorState, Gate, Message, PaxosTypes } from '../state.ts'
+import type { Gate, PaxosTypes } from '../state.ts'
 
-export const START_POSITION_FLIGHT = 1
-
-export type PositionText = PaxosText['positions']
-export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'flight'> }
+type PositionText = PositionsText['twoGates']
 
 /** The index of the accepted proposal in a row of the closing question's picture. The promised ballot comes first. */
 const ACCEPTED_COLUMN = 1
 
-/**
- * Builds a closing question whose picture shows the states in `acceptors`. `isDecision` selects the message that shows
- * what A decided.
- */
-export function createClosingQuestion(
-  acceptors: AcceptorStates,
-  isDecision: (message: Message) => boolean,
-  t: PositionText['outcome'],
-  { legend, question, answer }: PositionText['twoGates']['closing'],
+function createClosingQuestion(
+  { acceptors, isDecision }: PositionScript['closing'],
+  { legend, question, answer }: PositionText['closing'],
+  { positions: { outcome: t }, play: { gates } }: PaxosText,
 ): ClosingQuestion {
+  function describeDecision({ body, atMs }: FactOf<'sent', PaxosTypes>): string {
+    if (!('value' in body)) return t.decision.rejected({ atMs })
+    const describe = body.kind === 'accept' ? t.decision.proposed : t.decision.accepted
+    return describe({ value: gates[body.value], atMs })
+  }
+
   function watch(): ReturnType<ClosingQuestion['watch']> {
     const violated = new Set<string>()
     const latestValues = new Map<NodeId, Gate | undefined>()
@@ -48,7 +46,7 @@ export function createClosingQuestion(
           fact.body.flight === START_POSITION_FLIGHT &&
           isDecision(fact.body)
         )
-          decision ??= t.decision(fact.body, formatClock(fact.atMs, 'm:ss'))
+          decision ??= describeDecision(fact)
       },
       outcome() {
         const overwritten = Object.entries(acceptors).filter(
@@ -61,7 +59,22 @@ export function createClosingQuestion(
   }
   const rows = Object.entries(acceptors).map(([node, { promisedBallot, accepted }]) => [
     node,
-    [promisedBallot, t.cell(accepted)],
+    [promisedBallot, accepted === null ? '–' : t.cell({ value: gates[accepted.value], ballot: accepted.ballot })],
   ])
   return { question, answer, picture: { legend, lost: t.lost, rows: Object.fromEntries(rows) }, watch }
 }
+
+export const createPosition = (
+  { secondCueAtMs, ...script }: PositionScript,
+  { title, brief, runbook, closing }: PositionText,
+  t: PaxosText,
+): StartPosition<PaxosTypes> => ({
+  ...script,
+  title,
+  brief,
+  runbook: [
+    { ...runbook[0], atMs: 0 },
+    { ...runbook[1], atMs: secondCueAtMs },
+  ],
+  closing: createClosingQuestion(script.closing, closing, t),
+})
