@@ -1,18 +1,22 @@
 // The mission `election`: one leader per term, with leases. Start reading at protocol.ts.
 
+import { texts } from '#text/missions/election'
+import type { ElectionText } from '#text/missions/election'
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo, onceLeaderExists } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { ElectionText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { giveHeadStart, timings } from './state.ts'
 import type { ElectionTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -37,8 +41,8 @@ const faultPlan: readonly MissionStep[] = [
   ),
 ]
 
-export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
-  defineMission<ElectionTypes>(t, {
+export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTypes> =>
+  defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
     version: 7,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings, giveHeadStart },
@@ -60,21 +64,23 @@ export const createMission = (t: ElectionText): Mission<ElectionTypes> =>
     scoring: {
       invariants,
       metrics,
-      couldCause({ n, node, action }, { invariant, severity, because, values }) {
-        // A wrong redirect only costs time, whatever the next node does with the request.
-        if (action.kind === 'redirect') return severity === 'liveness'
+      couldCause({ n, node, action }, { invariant, because, values }, _facts, mistake) {
         // The reply of the later term is in the witness too, but it is not the stale one.
         if (action.kind === 'serve' && invariant === 'no-stale-serve') return node === values['node']
         // A write that was not persisted does harm only if the node has relied on it and then forgotten it.
-        return action.mistake?.code !== 'not-persisted' || n < Math.min(...because)
+        return mistake.code !== 'notPersisted' || n < Math.min(...because)
       },
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },
     },
     buttons: createButtons(t.buttons),
-    view: createView(t),
-    play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    lesson: createLesson(t.lesson),
+    view: createView(t, kit),
+    play: createPlay(t.play, kit),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => describeBotAction(self, action, mistake?.code, t.debrief),
+    },
   })
 
-export const election = createMission(english)
+export const election = createMission(texts, kitTexts)
 export { election as mission }

@@ -1,10 +1,12 @@
 // The class's debrief of a wrong vote, shared by the missions that elect a leader as in Raft.
 
+import type { RaftText } from '#text/missions/kit'
+import { linesOf } from '../../i18n/message.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
-import type { CauseExplanation, CauseRow, CauseScene, TracedCause } from '../../sim/model/view/cause.ts'
+import type { CauseRow, CauseScene, TracedCause } from '../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../sim/model/view/screen.ts'
-import type { RaftCauseText } from './raft-cause-en.ts'
+import type { CausePictures } from './mistakes.ts'
 import type { RaftRole } from './raft.ts'
 
 interface Voting extends MissionTypes {
@@ -15,26 +17,26 @@ interface Voting extends MissionTypes {
 
 /** Returns each node's role, term and vote. The votes for `candidate` in `term` are solid. */
 export const voteRows =
-  (candidate: NodeId, term: number, t: RaftCauseText) =>
+  (candidate: NodeId, term: number, t: RaftText) =>
   ({ nodes }: GlobalState<Voting>): CauseRow[] =>
     nodes.map(({ self: { id, disk, memory }, state }) => ({
       node: id,
       isLeader: memory.role === 'leader',
       cells: [
-        { label: t.term(disk.term), ...(state !== 'crashed' && { note: t.roles[memory.role] }) },
+        { label: t.term({ term: disk.term }), ...(state !== 'crashed' && { note: t.roles[memory.role] }) },
         {
-          label: disk.votedFor === null ? '' : t.forNode(disk.votedFor),
+          label: disk.votedFor === null ? '' : t.forNode({ node: disk.votedFor }),
           fill: disk.votedFor === candidate && disk.term === term ? 'solid' : 'outlined',
         },
       ],
     }))
 
 /** Returns the outcome of a vote. */
-export const voteOutcome = (node: NodeId, candidate: NodeId, term: number, t: RaftCauseText) => ({
+export const voteOutcome = (node: NodeId, candidate: NodeId, term: number, t: RaftText) => ({
   node,
   sources: [node],
-  heading: t.term(term),
-  value: t.forNode(candidate),
+  heading: t.term({ term }),
+  value: t.forNode({ node: candidate }),
 })
 
 /** Returns whom a fact gives a vote in `term`, if anyone. A RequestVote is the candidate's vote for itself. */
@@ -45,17 +47,16 @@ function votedFor(fact: Fact<Voting>, term: number): NodeId | undefined {
 }
 
 /** Returns the scene in which a second node acts as the leader of a term. */
-export function twoLeadersScene<S extends MissionTypes>(
-  { violation }: TracedCause<S>,
-  t: RaftCauseText,
-): CauseScene<S> {
-  const { first, second, term } = violation.values
-  const leaders = [String(first), String(second)] as const
+export function twoLeadersScene<S extends MissionTypes>({ violation }: TracedCause<S>, t: RaftText): CauseScene<S> {
+  const first = String(violation.values['first'])
+  const second = String(violation.values['second'])
+  const term = Number(violation.values['term'])
+  const note = linesOf(t.actedAsLeader({ term }))
   return {
     fact: violation,
     title: t.twoLeaders,
-    sentence: t.bothLed(...leaders, Number(term)),
-    notes: Object.fromEntries(leaders.map(node => [node, t.actedAsLeader(Number(term))])),
+    sentence: t.bothLed({ first, second, term }),
+    notes: { [first]: note, [second]: note },
   }
 }
 
@@ -63,8 +64,8 @@ export function twoLeadersScene<S extends MissionTypes>(
 export function explainSecondVote<S extends Voting>(
   cause: TracedCause<S>,
   { candidate, term }: { candidate: NodeId; term: number },
-  t: RaftCauseText,
-): CauseExplanation<S> | null {
+  t: RaftText,
+): CausePictures<S> | null {
   const { node, decision, facts, violation } = cause
   const first = facts.find(fact => fact.node === node && (votedFor(fact, term) ?? candidate) !== candidate)
   const firstChoice = first && votedFor(first, term)
@@ -78,31 +79,31 @@ export function explainSecondVote<S extends Voting>(
       fact.body.granted === true,
   )
   const hasTwoLeaders = violation.invariant === 'election-safety' && violation.values['term'] === term
-  const { evidence, sentence, ...text } = t.secondVote(node, candidate, term)
   const effect: CauseScene<S> = {
     fact: received ?? violation,
-    title: received === undefined ? t.voteInTransit : t.receivesVote(candidate),
-    sentence: t.votedForBoth(firstChoice, candidate, term),
-    notes: received === undefined ? { [node]: t.sendsVote(candidate) } : { [candidate]: t.getsVote(node) },
+    title: received === undefined ? t.voteInTransit : t.receivesVote({ node: candidate }),
+    sentence: t.votedForBoth({ first: firstChoice, second: candidate, term }),
+    notes:
+      received === undefined
+        ? { [node]: linesOf(t.sendsVote({ to: candidate })) }
+        : { [candidate]: linesOf(t.getsVote({ from: node })) },
   }
   return {
     ...(hasTwoLeaders ? t.symptoms.twoLeaders : t.symptoms.riskOfTwoLeaders),
-    ...text,
     otherNode: candidate,
     columns: [t.stateColumn, t.voteColumn],
     rowsOf: voteRows(candidate, term, t),
     fault: {
       fact: first,
-      title: t.votes(node),
-      sentence: t.voted(node, firstChoice, term),
+      title: t.votes({ node }),
+      sentence: t.voted({ node, candidate: firstChoice, term, isOwnVote: firstChoice === node }),
       outcome: voteOutcome(node, firstChoice, term, t),
     },
     decision: {
       fact: decision,
-      title: t.answersCandidate(node),
-      sentence,
+      title: t.answersCandidate({ node }),
       outcome: voteOutcome(node, candidate, term, t),
-      evidence: { nodes: [node], column: 1, text: evidence, isCorrect: false },
+      evidence: { nodes: [node], column: 1 },
     },
     effect: hasTwoLeaders ? twoLeadersScene(cause, t) : effect,
   }

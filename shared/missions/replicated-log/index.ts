@@ -1,20 +1,23 @@
 // The mission `replicated-log`: Raft's log replication and commit rule. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/replicated-log'
+import type { ReplicatedLogText } from '#text/missions/replicated-log'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { ReplicatedLogText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createFigure7Position } from './positions/figure-7.ts'
-import { createFigure8Position, createFigure8ePosition } from './positions/figure-8.ts'
+import { createLesson } from './play/lesson.ts'
+import { createPositions } from './play/positions.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -55,18 +58,14 @@ const faultPlan: readonly MissionStep[] = [
   { do: 'fault', atMs: 234_000, jitterMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
 ]
 
-export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes> =>
-  defineMission<ReplicatedLogTypes>(t, {
+export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<ReplicatedLogTypes> =>
+  defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
     version: 3,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
-      positions: {
-        'figure-7': createFigure7Position(t.positions),
-        'figure-8': createFigure8Position(t.positions),
-        'figure-8e': createFigure8ePosition(t.positions),
-      },
+      positions: createPositions(t.positions),
     },
     protocol,
     workload,
@@ -80,10 +79,14 @@ export const createMission = (t: ReplicatedLogText): Mission<ReplicatedLogTypes>
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),
-    view: createView(t),
-    play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    lesson: createLesson(t.lesson),
+    view: createView(t, kit),
+    play: createPlay(t.play, kit),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t),
+    },
   })
 
-export const replicatedLog = createMission(english)
+export const replicatedLog = createMission(texts, kitTexts)
 export { replicatedLog as mission }

@@ -106,7 +106,7 @@ describe.skipIf(isMissing('chromium'))('a full class session', () => {
     await advanceToOption(candidate.page, 'become-leader')
     const lead = decisionOption(candidate.page, 'become-leader')
     await lead.click()
-    await candidate.page.getByText('You have 2 of 3 votes. Press again to lead anyway.').first().waitFor()
+    await candidate.page.getByText('You have 2 of 3 votes. Press again to do it anyway.').first().waitFor()
     // Two presses in quick succession count as one.
     await candidate.page.waitForTimeout(CONFIRM_MS_MIN)
     await lead.click()

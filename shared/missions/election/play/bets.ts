@@ -1,15 +1,13 @@
-// Compares what a node knew with the true state of the cluster, for surprises and bets. Also writes the bot log.
+// Compares what a node knew with the true state of the cluster, to settle the bets.
 
-import type { MissionDebrief } from '../../../sim/model/mission.ts'
+import type { DebriefText } from '#text/missions/election'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, BotLogLine, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, reachableNodes, settleYesNoBet } from '../../kit/debrief.ts'
-import { majority, messageOf } from '../../kit/protocol.ts'
-import { conflictingVote } from '../../kit/raft.ts'
-import type { DebriefText } from '../en.ts'
-import { holdsLease, isVoteDelayed, knowsLeader } from '../protocol.ts'
-import type { Action, ElectionTypes, Self } from '../state.ts'
+import { majority } from '../../kit/protocol.ts'
+import { isVoteDelayed, knowsLeader } from '../protocol.ts'
+import type { ElectionTypes, Self } from '../state.ts'
 
 /** Returns the leader with the highest term, ignoring crashed nodes and the node `except`. */
 const newestLeader = ({ nodes }: GlobalState<ElectionTypes>, except?: NodeId): Self | undefined =>
@@ -28,16 +26,16 @@ function describeLeader(t: DebriefText, global: GlobalState<ElectionTypes>, exce
   const leader = newestLeader(global, except)
   if (leader === undefined) return except === undefined ? t.actual.noLeader : t.actual.noOtherLeader
   return reachesMajority(global, leader)
-    ? t.actual.leaderOfTerm(leader.id, leader.disk.term)
-    : t.actual.leaderWithoutMajority(leader.id)
+    ? t.actual.leaderOfTerm({ node: leader.id, term: leader.disk.term })
+    : t.actual.leaderWithoutMajority({ node: leader.id })
 }
 
 /** Returns the predictions that a student can make while there is nothing to handle. */
-const createBets = (t: DebriefText): { readonly [id: string]: Bet<ElectionTypes> } => ({
+export const createBets = (t: DebriefText): { readonly [id: string]: Bet<ElectionTypes> } => ({
   follows: {
     isAboutPeer: true,
     values: self => (knowsLeader(self) ? [NODE_IDS.indexOf(self.memory.leader?.id ?? '')] : null),
-    question: ([seat]) => t.bets.nextLeader(nodeAtSeat(seat)),
+    question: ([seat]) => t.bets.nextLeader({ leader: nodeAtSeat(seat) }),
     answers: t.bets.nextLeaderAnswers,
     offsetMs: () => 30_000,
     settle(global, _self, [seat]) {
@@ -69,54 +67,11 @@ const createBets = (t: DebriefText): { readonly [id: string]: Bet<ElectionTypes>
   },
   term: {
     values: self => [self.disk.term],
-    question: ([term = 0]) => t.bets.higherTerm(term),
+    question: ([term = 0]) => t.bets.higherTerm({ term }),
     answers: t.bets.noYes,
     settle({ nodes }, _self, [term = 0]) {
       const highest = Math.max(...nodes.map(({ self }) => self.disk.term))
-      return settleYesNoBet(highest > term, t.actual.highestTerm(highest))
+      return settleYesNoBet(highest > term, t.actual.highestTerm({ term: highest }))
     },
   },
-})
-
-/**
- * Creates the function that explains a bot's action in the bot log. A line is a clue (`isClue`) if it reveals that the
- * bot follows one of the misconceptions.
- */
-const createBotLog =
-  (t: DebriefText) =>
-  (self: Self, action: Action | null): BotLogLine | null => {
-    const { disk, memory } = self
-    if (action === null) {
-      const highestSeenTerm = Math.max(0, ...Object.values(memory.lastMessage).map(({ term }) => term))
-      return memory.role === 'leader' && highestSeenTerm > disk.term
-        ? { text: t.botLog.ignoreHigherTerm(highestSeenTerm, disk.term), isClue: true }
-        : null
-    }
-    switch (action.kind) {
-      case 'become-leader':
-        return {
-          text: t.botLog.becomeLeader(memory.votes.length, self.peers.length + 1),
-          isClue: memory.votes.length < majority(self),
-        }
-      case 'start-election':
-        return { text: t.botLog.vote(self.id, disk.term + 1, action.durable), isClue: !action.durable }
-      case 'grant-vote': {
-        const message = messageOf(self, action.message)
-        const earlierVote = conflictingVote(self, message)
-        return earlierVote === null
-          ? { text: t.botLog.vote(message.from, message.body.term, action.durable), isClue: !action.durable }
-          : { text: t.botLog.voteAgain(message.from, disk.term, earlierVote), isClue: true }
-      }
-      case 'serve':
-        return { text: t.botLog.serve(holdsLease(self)), isClue: !holdsLease(self) }
-      case 'redirect':
-        return { text: t.botLog.redirect(action.to), isClue: false }
-      default:
-        return null
-    }
-  }
-
-export const createDebrief = (t: DebriefText): MissionDebrief<ElectionTypes> => ({
-  bets: createBets(t),
-  botLog: createBotLog(t),
 })

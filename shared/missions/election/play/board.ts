@@ -1,5 +1,6 @@
 // The board of `election`: the latest terms, one seat per vote, and a timeline of leases and timeouts.
 
+import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -18,7 +19,6 @@ import {
 import { majority } from '../../kit/protocol.ts'
 import { isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MAX } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { pennant } from './pennant.ts'
 import { drawTimeline, nodeStateOf } from './timeline.ts'
 
@@ -82,7 +82,7 @@ function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
     const isCurrent = term === current
     const font = strong(fontPx, isCurrent ? 'accent-ink' : 'ink')
     const fill = isCurrent ? 'ground' : 'line'
-    const label = isCurrent ? t.term(term) : String(term)
+    const label = isCurrent ? t.term({ term }) : String(term)
     // The label ends left of the pennant, so a long one moves both to the right.
     const x = (label.length - 3) * fontPx * 0.26
     return mark(
@@ -108,7 +108,12 @@ function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
     `term ${current + 1}`,
     [right - nextWidth / 2, y],
     [chevron(nextWidth, height, { stroke: 'ink-2', dash: 'dashed' }), text(ORIGIN, `+`, strong(fontPx + 4, 'ink-2'))],
-    { kind: 'act', label: t.startTerm(current + 1), size: [nextWidth, height], action: { kind: 'start-election' } },
+    {
+      kind: 'act',
+      label: t.startTerm({ term: current + 1 }),
+      size: [nextWidth, height],
+      action: { kind: 'start-election' },
+    },
   )
   return [...terms, next]
 }
@@ -207,9 +212,9 @@ function candidateMark(self: Self, size: BoardSize): BoardMark {
 function captionOf(self: Self, t: BoardText): string {
   const { disk, memory } = self
   const supporters = supportersOf(self)
-  if (supporters !== null) return t.support(supporters.length, self.peers.length + 1)
-  if (memory.role !== 'follower') return t.votes(memory.votes.length, self.peers.length + 1)
-  return disk.votedFor === null ? t.notVoted : t.votedFor(disk.votedFor)
+  if (supporters !== null) return t.support({ count: supporters.length, total: self.peers.length + 1 })
+  if (memory.role !== 'follower') return t.votes({ count: memory.votes.length, total: self.peers.length + 1 })
+  return disk.votedFor === null ? t.notVoted : t.votedFor({ node: disk.votedFor })
 }
 
 /** Returns the client on the decision card, which can be dragged onto the node itself or onto a peer. */
@@ -221,7 +226,7 @@ function clientMarks(self: Self, { size, situation }: Context, t: BoardText): Bo
     { key: `node ${self.id}`, label: t.serve, action: { kind: 'serve', request } },
     ...self.peers.map(to => ({
       key: `node ${to}`,
-      label: t.redirectTo(to),
+      label: t.redirectTo({ node: to }),
       action: { kind: 'redirect', request, to },
     })),
   ]
@@ -235,8 +240,8 @@ export function drawBoard(self: Self, context: Context, { board: t }: PlayText):
   const { candidate, isLeading } = tallyOf(self)
   return {
     summary: [
-      t.role[self.memory.role](self.disk.term),
-      ...(isLeading && candidate !== null && !isLeader(self) ? [t.leaderIs(candidate)] : []),
+      t.role[self.memory.role]({ term: self.disk.term }),
+      ...(isLeading && candidate !== null && !isLeader(self) ? [t.leaderIs({ node: candidate })] : []),
       `${captionOf(self, t)}.`,
       timeline.summary,
     ].join(' '),

@@ -1,11 +1,15 @@
 // The decision cards of `election`: a client's request, a RequestVote, the node's own candidacy, and a silent leader.
 
+import type { ButtonsText, PlayText } from '#text/missions/election'
+import type { KitText } from '#text/missions/kit'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   electionDueAtMs,
+  electionTimeoutMs,
   hasWonElection,
   holdsLease,
   isCandidate,
@@ -13,9 +17,9 @@ import {
   isUnanswered,
   isVoteDelayed,
   knowsLeader,
+  MANUAL_TIMEOUT_MS_MIN,
 } from '../protocol.ts'
 import type { ElectionTypes, Message, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Situation<ElectionTypes>
 type Option = DecisionOption<ElectionTypes>
@@ -34,7 +38,7 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
   const { role, leader } = self.memory
   const peers = self.peers.map((to): Option => ({
     id: to,
-    label: t.redirectTo(to),
+    label: t.redirectTo({ node: to }),
     choice: { kind: 'redirect', request: request.n, to },
   }))
   return {
@@ -70,8 +74,8 @@ const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card
   event: { on: 'message', message },
   sinceMs: message.atMs,
   deadlineMs: null,
-  facts: t.voteRequested(message.from, message.body.term),
-  rule: t.voteRule(self.timings.voteDelayMs),
+  facts: t.voteRequested({ node: message.from, term: message.body.term }),
+  rule: t.voteRule({ delayMs: self.timings.voteDelayMs }),
   options: [
     option(t.grant, { kind: 'grant-vote', message: message.n }),
     // A message that has been handled cannot be denied any more, but the node can still withhold its vote.
@@ -79,7 +83,7 @@ const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card
   ],
 })
 
-function candidacyCard(self: Self, t: CardText): Card {
+function candidacyCard(self: Self, t: CardText, kit: KitText): Card {
   const { disk, memory, clockMs } = self
   const dueMs = electionDueAtMs(self)
   const hasTimedOut = clockMs >= dueMs && !hasWonElection(self)
@@ -89,11 +93,14 @@ function candidacyCard(self: Self, t: CardText): Card {
     event: { on: 'timer', name: hasWonElection(self) ? 'vote-retry' : 'election', dueMs },
     sinceMs: memory.electionTimerStartedAtMs,
     deadlineMs: null,
-    facts: t.candidacy(memory.votes.length, self.peers.length + 1),
-    rule: t.majorityRule(majority(self)),
+    facts: t.candidacy({ count: memory.votes.length, total: self.peers.length + 1 }),
+    rule: t.majorityRule({ majority: majority(self) }),
     options: [
       option(t.lead, { kind: 'become-leader' }),
-      option(t.startTerm(disk.term + 1), { kind: 'start-election' }),
+      {
+        ...option(t.startTerm({ term: disk.term + 1 }), { kind: 'start-election' }),
+        ...(hasWonElection(self) && { warning: kit.confirmation({ warning: t.alreadyWon }) }),
+      },
       waitOption(t.wait),
     ],
   }
@@ -117,15 +124,75 @@ function silenceCards(self: Self, t: CardText): Card[] {
       event: { on: 'timer', name: 'election', dueMs },
       sinceMs,
       deadlineMs: null,
-      facts: t.silence(clockMs - memory.electionTimerStartedAtMs, dueMs - memory.electionTimerStartedAtMs),
+      facts: t.silence({
+        ms: clockMs - memory.electionTimerStartedAtMs,
+        timeoutMs: dueMs - memory.electionTimerStartedAtMs,
+      }),
       rule: t.timeoutRule,
       options: [option(t.startElection, { kind: 'start-election' }), waitOption(t.wait)],
     },
   ]
 }
 
-export const listSituations = (self: Self, { cards: t }: PlayText): Card[] => [
+export const listSituations = (self: Self, { cards: t }: PlayText, kit: KitText): Card[] => [
   ...openVoteRequests(self).map(message => voteCard(self, message, t)),
-  ...(isCandidate(self) ? [candidacyCard(self, t)] : silenceCards(self, t)),
+  ...(isCandidate(self) ? [candidacyCard(self, t, kit)] : silenceCards(self, t)),
   ...self.requests.map(request => requestCard(self, request, t)),
 ]
+
+/** Returns the buttons of the routine cards and the sliders. */
+export const createButtons = (t: ButtonsText): ActionButtons<ElectionTypes> => ({
+  'start-election': {
+    label: t.startElection,
+    isOffered: self => !isLeader(self),
+  },
+  'resend-request-vote': {
+    label: t.requestAgain,
+    isOffered: isCandidate,
+  },
+  'become-leader': {
+    label: t.lead,
+    isOffered: isCandidate,
+  },
+  heartbeat: {
+    label: t.heartbeat,
+    isOffered: isLeader,
+  },
+  'step-down': {
+    label: t.stepDown,
+    isOffered: self => self.memory.role !== 'follower',
+  },
+  'set-timeout': {
+    label: t.changeTimeout,
+    fields: { timeoutMs: { label: t.timeoutField } },
+    currentValues: self => ({ timeoutMs: Math.max(MANUAL_TIMEOUT_MS_MIN, electionTimeoutMs(self)) }),
+    resetToAuto: ({ disk, memory }) =>
+      disk.manualTimeoutMs === null ? [] : [{ kind: 'set-random-timeout', timeoutMs: memory.randomTimeoutMs }],
+    isOffered: self => !isLeader(self),
+  },
+  // A student takes this action only through the slider's reset button.
+  'set-random-timeout': {
+    label: t.drawTimeout,
+    fields: { timeoutMs: { label: t.timeoutField } },
+    isNeverOffered: true,
+  },
+  'grant-vote': {
+    label: t.grant,
+    isOffered: (self, message) => !message.handled || (isUnanswered(self, message) && !isVoteDelayed(self)),
+  },
+  'deny-vote': { label: t.deny },
+  'count-vote': {
+    label: t.count,
+    isOffered: (self, { from, body, handled }) =>
+      !handled && body.granted && !isLeader(self) && !self.memory.votes.includes(from),
+  },
+  'ack-heartbeat': { label: t.acknowledge },
+  'record-ack': { label: t.note },
+  'adopt-term': {
+    label: t.adoptTerm,
+    // Also offered on a handled message, because a heartbeat may have been acknowledged automatically.
+    isOffered: (self, { body }) => body.term > self.disk.term && body.kind !== 'request-vote',
+  },
+  serve: { label: t.serve },
+  redirect: { label: t.redirect },
+})

@@ -1,45 +1,49 @@
 // The class's debrief of a violation in `election`: each node's term and role, with its vote or with its lease.
 
-import { formatSeconds } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/election'
+import type { RaftText } from '#text/missions/kit'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { CauseCell, CauseExplanation, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { findFault, otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
-import { majority } from '../../kit/protocol.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { messageOf } from '../../kit/protocol.ts'
 import { explainSecondVote, twoLeadersScene, voteOutcome, voteRows } from '../../kit/raft-cause.ts'
 import { hasWonElection, holdsLease, isLeader, leaseExpiresAtMs, voteDelayEndsAtMs } from '../protocol.ts'
-import type { ElectionTypes, Mistake, Self } from '../state.ts'
-import type { CauseText } from './cause-en.ts'
+import type { Mistake } from '../protocol.ts'
+import type { Action, ElectionTypes, Self } from '../state.ts'
 
-type Cause = TracedCause<ElectionTypes>
+type CauseText = PlayText['cause'] & { raft: RaftText }
+type Cause = TracedCause<ElectionTypes, Mistake>
 type Scene = CauseScene<ElectionTypes>
-type Explanation = CauseExplanation<ElectionTypes>
+type Pictures = CausePictures<ElectionTypes>
 type ElectionFact = Fact<ElectionTypes>
 
 const OUTAGES = ['partition', 'pause', 'crash', 'power-cut']
 
-const seconds = (ms: number): string => formatSeconds(ms, 'whole')
-
 /** Shows a leader's lease, and for any other node the time since the heartbeat or restart that delays its vote. */
 function timingCell(self: Self, t: CauseText): CauseCell {
   if (holdsLease(self)) {
-    const note = t.left(formatSeconds((leaseExpiresAtMs(self) ?? 0) - self.clockMs, 'left'))
+    const note = t.left({ ms: (leaseExpiresAtMs(self) ?? 0) - self.clockMs })
     return { label: t.lease, note, fill: 'solid' }
   }
   if (isLeader(self)) return { label: t.lease, note: leaseExpiresAtMs(self) === null ? t.noneYet : t.expired }
   const sinceMs = voteDelayEndsAtMs(self) - self.timings.voteDelayMs
   if (sinceMs === -Infinity) return { label: '' }
-  return { label: self.memory.leader === null ? t.restart : t.heartbeat, note: t.ago(seconds(self.clockMs - sinceMs)) }
+  return { label: self.memory.leader === null ? t.restart : t.heartbeat, note: t.ago({ ms: self.clockMs - sinceMs }) }
 }
 
-const timingRows = (t: CauseText): Pick<Explanation, 'rowsOf'> => ({
+const timingRows = (t: CauseText): Pick<Pictures, 'rowsOf'> => ({
   rowsOf: ({ nodes }) =>
     nodes.map(({ self, state }) => ({
       node: self.id,
       isLeader: isLeader(self),
       cells:
         state === 'crashed'
-          ? [{ label: t.term(self.disk.term) }, { label: '' }]
-          : [{ label: t.term(self.disk.term), note: t.roles[self.memory.role] }, timingCell(self, t)],
+          ? [{ label: t.raft.term({ term: self.disk.term }) }, { label: '' }]
+          : [
+              { label: t.raft.term({ term: self.disk.term }), note: t.raft.roles[self.memory.role] },
+              timingCell(self, t),
+            ],
     })),
 })
 
@@ -50,10 +54,12 @@ function electedScene(cause: Cause, fact: ElectionFact, t: CauseText): Scene | u
   const { id, disk, memory } = self
   return {
     fact,
-    title: t.becomesLeader(id),
-    sentence: t.elected(id, disk.term, memory.votes.length, self.peers.length + 1),
-    outcome: { node: id, sources: memory.votes, heading: t.leaderOf, value: t.term(disk.term) },
-    ...(hasWonElection(self) && { evidence: { nodes: memory.votes, text: t.hadMajority(id), isCorrect: true } }),
+    title: t.raft.becomesLeader({ node: id }),
+    sentence: t.elected({ node: id, term: disk.term, votes: memory.votes.length, nodes: self.peers.length + 1 }),
+    outcome: { node: id, sources: memory.votes, heading: t.raft.leaderOf, value: t.raft.term({ term: disk.term }) },
+    ...(hasWonElection(self) && {
+      evidence: { nodes: memory.votes, text: t.raft.hadMajority({ node: id }), isCorrect: true },
+    }),
   }
 }
 
@@ -72,11 +78,17 @@ function servedScene(cause: Cause, fact: ElectionFact | undefined, t: CauseText)
   const isWrong = cause.violation.invariant === 'no-stale-serve' && n === cause.witness.at(-1)?.n
   return {
     fact,
-    title: t.serves(node),
-    sentence: (isWrong ? t.servedStale : t.served)(node, client + 1, reply.term),
-    outcome: { node, sources: [node], heading: t.client(client + 1), value: t.term(reply.term), isWrong },
+    title: t.serves({ node }),
+    sentence: (isWrong ? t.servedStale : t.served)({ node, client: client + 1, term: reply.term }),
+    outcome: {
+      node,
+      sources: [node],
+      heading: t.raft.client({ number: client + 1 }),
+      value: t.raft.term({ term: reply.term }),
+      isWrong,
+    },
     ...(self &&
-      holdsLease(self) && { evidence: { nodes: [node], column: 1, text: t.hadLease(node), isCorrect: true } }),
+      holdsLease(self) && { evidence: { nodes: [node], column: 1, text: t.hadLease({ node }), isCorrect: true } }),
   }
 }
 
@@ -88,35 +100,42 @@ function contradictionScene({ violation, witness, node }: Cause, t: CauseText): 
   const term = Number(values['term'])
   if (invariant === 'one-vote') {
     const second = String(values['second'])
-    const outcome = { ...voteOutcome(node, second, term, t), isWrong: true }
-    return { fact, title: t.votes(node), sentence: t.votedForBoth(String(values['first']), second, term), outcome }
+    const outcome = { ...voteOutcome(node, second, term, t.raft), isWrong: true }
+    return {
+      fact,
+      title: t.raft.votes({ node }),
+      sentence: t.raft.votedForBoth({ first: String(values['first']), second, term }),
+      outcome,
+    }
   }
   if (invariant !== 'term-monotonic') return undefined
   return {
     fact,
-    title: t.sends(node),
-    sentence: t.wentBack(node, term, Number(values['highestTerm'])),
-    outcome: { node, sources: [node], heading: t.messageOf, value: t.term(term), isWrong: true },
+    title: t.sends({ node }),
+    sentence: t.wentBack({ node, term, highest: Number(values['highestTerm']) }),
+    outcome: { node, sources: [node], heading: t.messageOf, value: t.raft.term({ term }), isWrong: true },
   }
 }
 
-function symptomOf({ violation: { invariant, values }, facts }: Cause, { code }: Mistake): keyof CauseText['symptoms'] {
-  if (invariant === 'election-safety') return 'twoLeaders'
-  if (invariant === 'no-stale-serve') return 'staleServe'
-  if (code === 'not-leader') return 'unelectedServe'
-  if (invariant === 'term-monotonic') return 'termWentBack'
+function symptomOf(
+  { violation: { invariant, values }, facts, mistake }: Cause,
+  t: CauseText,
+): Pick<Pictures, 'symptom' | 'invariant'> {
+  if (invariant === 'election-safety') return t.raft.symptoms.twoLeaders
+  if (invariant === 'no-stale-serve') return t.symptoms.staleServe
+  if (mistake.code === 'notLeader') return t.symptoms.unelectedServe
+  if (invariant === 'term-monotonic') return t.symptoms.termWentBack
   const hadTwoLeaders = facts.some(
     fact => fact.kind === 'violated' && fact.invariant === 'election-safety' && fact.values['term'] === values['term'],
   )
-  return hadTwoLeaders ? 'twoLeaders' : 'riskOfTwoLeaders'
+  return hadTwoLeaders ? t.raft.symptoms.twoLeaders : t.raft.symptoms.riskOfTwoLeaders
 }
 
 /** What differs between the mistakes. `wrong` names the nodes and the cell to mark in the decision's picture. */
-interface Story extends Pick<Explanation, 'rowsOf' | 'columns'> {
-  text: ReturnType<CauseText['secondVote']>
-  decision: Scene | undefined
+interface Story extends Pick<Pictures, 'rowsOf' | 'columns'> {
+  decision: Omit<Scene, 'sentence'> | undefined
   wrong: { nodes: readonly string[]; column: number }
-  context: Explanation['fault'] | undefined
+  context: Pictures['fault'] | undefined
   effect: Scene | undefined
 }
 
@@ -126,27 +145,34 @@ function leadStory(cause: Cause, self: Self, t: CauseText): Story {
   const start = facts
     .slice(0, decision.n)
     .findLast(fact => fact.kind === 'sent' && fact.node === node && fact.body.kind === 'request-vote')
-  const candidacy = start && { fact: start, title: t.asksForVotes(node), sentence: t.asked(node, disk.term) }
+  const candidacy = start && {
+    fact: start,
+    title: t.asksForVotes({ node }),
+    sentence: t.asked({ node, term: disk.term }),
+  }
   const hasRival = violation.invariant === 'election-safety'
   return {
-    text: t.noMajority(node, memory.votes.length, majority(self), self.peers.length + 1),
-    columns: [t.stateColumn, t.voteColumn],
-    rowsOf: voteRows(node, disk.term, t),
+    columns: [t.raft.stateColumn, t.raft.voteColumn],
+    rowsOf: voteRows(node, disk.term, t.raft),
     decision: electedScene(cause, decision, t),
     wrong: { nodes: memory.votes, column: 1 },
     context: hasRival ? rivalElection(cause, t) : (findFault(facts, OUTAGES, decision, decision) ?? candidacy),
     effect: hasRival
-      ? twoLeadersScene(cause, t)
-      : { fact: witness.at(-1) ?? violation, title: t.leads(node), sentence: t.ledUnelected(node, disk.term) },
+      ? twoLeadersScene(cause, t.raft)
+      : {
+          fact: witness.at(-1) ?? violation,
+          title: t.leads({ node }),
+          sentence: t.ledUnelected({ node, term: disk.term }),
+        },
   }
 }
 
-function serveStory(cause: Cause, { code }: Mistake, t: CauseText): Story {
+function serveStory(cause: Cause, t: CauseText): Story {
   const { node, decision, violation, witness, facts } = cause
   const request = 'request' in decision ? decision.request : null
   const own = facts.find(fact => fact.kind === 'replied' && fact.request === request)
   const arrival = facts.findLast(fact => fact.kind === 'requested' && fact.request === request)
-  const asked = arrival && { fact: arrival, title: t.requestArrives(node), sentence: t.clientAsked(node) }
+  const asked = arrival && { fact: arrival, title: t.requestArrives({ node }), sentence: t.clientAsked({ node }) }
   const served = servedScene(cause, own, t)
   const effects: { [invariant: string]: () => Scene | undefined } = {
     'no-stale-serve': () => {
@@ -154,75 +180,80 @@ function serveStory(cause: Cause, { code }: Mistake, t: CauseText): Story {
       const later = servedScene(cause, witness[0], t)
       return later?.evidence === undefined ? rivalElection(cause, t) : later
     },
-    'election-safety': () => twoLeadersScene(cause, t),
+    'election-safety': () => twoLeadersScene(cause, t.raft),
     'quorum-to-lead': () => ({
       fact: violation,
       title: t.clientRelies,
-      sentence: t.ledUnelected(node, Number(violation.values['term'])),
+      sentence: t.ledUnelected({ node, term: Number(violation.values['term']) }),
       ...(served?.outcome && { outcome: { ...served.outcome, isWrong: true } }),
     }),
   }
   const rival = violation.invariant === 'election-safety' ? rivalElection(cause, t) : undefined
   return {
-    text: code === 'no-lease' ? t.noLease(node) : t.notLeader(node),
     ...timingRows(t),
     // The reply may wait for an fsync, during which the node's state can change.
     decision: served && { ...served, fact: decision },
-    wrong: { nodes: [node], column: code === 'no-lease' ? 1 : 0 },
+    wrong: { nodes: [node], column: cause.mistake.code === 'noLease' ? 1 : 0 },
     context: rival ?? findFault(facts, OUTAGES, witness[0] ?? decision, decision) ?? asked,
     effect: effects[violation.invariant]?.(),
   }
 }
 
-function storyOf(cause: Cause, self: Self, mistake: Mistake, t: CauseText): Story | undefined {
-  const { node, decision, violation, witness, facts } = cause
-  const votes = { columns: [t.stateColumn, t.voteColumn], wrong: { nodes: [node], column: 0 } }
-  const deciding = (title: string, outcome: NonNullable<Scene['outcome']>) => ({
-    fact: decision,
-    title,
-    sentence: '',
-    outcome,
-  })
-  switch (mistake.code) {
-    case 'no-majority':
+/** Tells of a vote that let a new leader serve while the old one still did. */
+function voteStory(cause: Cause, candidate: string, t: CauseText): Story {
+  const { node, decision, violation, witness } = cause
+  const outcome = { node, sources: [node], heading: t.sendsOut, value: t.raft.forNode({ node: candidate }) }
+  return {
+    ...timingRows(t),
+    decision: { fact: decision, title: t.raft.votes({ node }), outcome },
+    wrong: { nodes: [node], column: 1 },
+    context: servedScene(cause, witness[0], t),
+    effect: violation.invariant === 'no-stale-serve' ? servedScene(cause, witness.at(-1), t) : undefined,
+  }
+}
+
+/** Returns the story for a kind of action, which serves every mistake that has none of its own. */
+function storyOfAction(cause: Cause, self: Self, action: Action, t: CauseText): Story | undefined {
+  switch (action.kind) {
+    case 'become-leader':
       return leadStory(cause, self, t)
-    case 'no-lease':
-    case 'not-leader':
-      return serveStory(cause, mistake, t)
-    case 'early-vote': {
-      const { candidate, waitedMs, delayMs } = mistake
-      const outcome = { node, sources: [node], heading: t.sendsOut, value: t.forNode(candidate) }
-      return {
-        text: t.earlyVote(node, seconds(waitedMs), seconds(delayMs), mistake.after === 'restart'),
-        ...timingRows(t),
-        decision: deciding(t.votes(node), outcome),
-        wrong: { nodes: [node], column: 1 },
-        context: servedScene(cause, witness[0], t),
-        effect: violation.invariant === 'no-stale-serve' ? servedScene(cause, witness.at(-1), t) : undefined,
-      }
-    }
-    case 'old-term': {
-      const { candidate, term, currentTerm } = mistake
+    case 'serve':
+      return serveStory(cause, t)
+    case 'start-election':
+      return voteStory(cause, self.id, t)
+    case 'grant-vote':
+      return voteStory(cause, messageOf(self, action.message).from, t)
+    default:
+      return undefined
+  }
+}
+
+function storyOf(cause: Cause, self: Self, action: Action, t: CauseText): Story | undefined {
+  const { node, decision, mistake, violation, facts } = cause
+  const votes = { columns: [t.raft.stateColumn, t.raft.voteColumn], wrong: { nodes: [node], column: 0 } }
+  const deciding = (title: string, outcome: NonNullable<Scene['outcome']>) => ({ fact: decision, title, outcome })
+  switch (mistake.code) {
+    case 'staleVote': {
+      const { candidate, term, currentTerm } = mistake.values
       const reached = facts.find(fact => fact.kind === 'stored' && fact.node === node && fact.disk.term === currentTerm)
       return {
         ...votes,
-        text: t.oldTerm(node, term, currentTerm),
-        rowsOf: voteRows(candidate, term, t),
-        decision: deciding(t.answersCandidate(node), voteOutcome(node, candidate, term, t)),
+        rowsOf: voteRows(candidate, term, t.raft),
+        decision: deciding(t.raft.answersCandidate({ node }), voteOutcome(node, candidate, term, t.raft)),
         context: reached && {
           fact: reached,
-          title: t.entersTerm(node, currentTerm),
-          sentence: t.entered(node, currentTerm),
+          title: t.entersTerm({ node, term: currentTerm }),
+          sentence: t.entered({ node, term: currentTerm }),
         },
-        effect: violation.invariant === 'election-safety' ? twoLeadersScene(cause, t) : contradictionScene(cause, t),
+        effect:
+          violation.invariant === 'election-safety' ? twoLeadersScene(cause, t.raft) : contradictionScene(cause, t),
       }
     }
-    case 'not-persisted':
+    case 'notPersisted':
       return {
         ...votes,
-        text: t.notPersisted(node, mistake.term),
-        rowsOf: voteRows(node, mistake.term, t),
-        decision: deciding(t.entersTerm(node, mistake.term), {
+        rowsOf: voteRows(node, mistake.values.term, t.raft),
+        decision: deciding(t.entersTerm({ node, term: mistake.values.term }), {
           node,
           sources: [node],
           heading: t.keptIn,
@@ -232,23 +263,20 @@ function storyOf(cause: Cause, self: Self, mistake: Mistake, t: CauseText): Stor
         effect: contradictionScene(cause, t),
       }
     default:
-      return undefined
+      return storyOfAction(cause, self, action, t)
   }
 }
 
-export function explainCause(cause: Cause, t: CauseText): Explanation | null {
-  const { node, decision, witness } = cause
-  const mistake = decision.kind === 'acted' ? decision.action.mistake : undefined
+export function explainCause(cause: Cause, t: CauseText): Pictures | null {
+  const { node, decision, mistake, witness } = cause
   const self = selfAt(cause, decision, node)
-  if (mistake === undefined || self === undefined) return null
-  if (mistake.code === 'second-vote') return explainSecondVote(cause, mistake, t)
-  const story = storyOf(cause, self, mistake, t)
+  if (decision.kind !== 'acted' || self === undefined) return null
+  if (mistake.code === 'secondVote') return explainSecondVote(cause, mistake.values, t.raft)
+  const story = storyOf(cause, self, decision.action, t)
   if (story?.decision === undefined || story.effect === undefined) return null
-  const { evidence, sentence, ...text } = story.text
-  const candidate = 'candidate' in mistake ? mistake.candidate : null
+  const candidate = 'candidate' in mistake.values ? mistake.values.candidate : null
   return {
-    ...t.symptoms[symptomOf(cause, mistake)],
-    ...text,
+    ...symptomOf(cause, t),
     otherNode: otherNodeOf(
       self,
       story.effect.outcome?.node,
@@ -258,7 +286,7 @@ export function explainCause(cause: Cause, t: CauseText): Explanation | null {
     ),
     columns: story.columns ?? [],
     rowsOf: story.rowsOf,
-    decision: { ...story.decision, sentence, evidence: { ...story.wrong, text: evidence, isCorrect: false } },
+    decision: { ...story.decision, evidence: story.wrong },
     ...(story.context && { fault: story.context }),
     effect: story.effect,
   }

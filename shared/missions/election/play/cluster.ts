@@ -1,6 +1,7 @@
 // The global view of an `election` cluster, for the coach and the debrief. Each node stands on a column whose height
 // shows its term, and every node that believes that it leads has a pennant.
 
+import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint } from '../../../sim/model/view/board.ts'
@@ -15,7 +16,6 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
-import type { PlayText } from './en.ts'
 import { pennant } from './pennant.ts'
 
 export interface Member {
@@ -75,7 +75,7 @@ export function drawCluster(
       const leaderInk = isOwn ? 'on-accent' : 'ground'
       const ink = isLeader ? leaderInk : 'ink'
       const healthyState = isOwn ? 'own' : 'known'
-      const vote = votedFor.length === 0 ? '' : t.vote(votedFor)
+      const vote = votedFor.length === 0 ? '' : t.vote({ candidates: votedFor.join('+') })
       const note = fault === undefined ? vote : t.fault[fault]
       const outline: Paint = isMistaken ? { stroke: 'fault', strokeWidth: 4 } : {}
       return [
@@ -90,7 +90,11 @@ export function drawCluster(
               { fill: isLeader ? leaderFill : 'line', ...outline },
               5,
             ),
-            text([0, step / 2 - height], size.isCompact ? t.shortTerm(term) : board.term(term), strong(fontPx, ink)),
+            text(
+              [0, step / 2 - height],
+              size.isCompact ? t.shortTerm({ term }) : board.term({ term }),
+              strong(fontPx, ink),
+            ),
             text([0, fontPx], note, { sizePx: size.fontPxMin, color: fault === undefined ? 'ink-2' : 'fault' }),
             ...(isLeader ? pennant([0, -height - 2 * radius - 4], pennantPx, isOwn ? 'accent-ink' : 'ink') : []),
           ],
@@ -133,7 +137,7 @@ export function drawCluster(
   return {
     summary: [
       ...members.map(({ id, term, isLeader = false, fault }) =>
-        fault === undefined ? t.member(id, term, isLeader) : `${id}: ${t.fault[fault]}.`,
+        fault === undefined ? t.member({ node: id, isLeader, term }) : `${id}: ${t.fault[fault]}.`,
       ),
       ...groups.map(({ label }) => `${label}.`),
     ].join(' '),

@@ -1,11 +1,11 @@
 // The coach of `election`: lead only with a majority, serve only with a lease, and vote once per term.
 
+import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import type { ElectionTypes } from '../state.ts'
 import { drawCluster } from './cluster.ts'
 import type { ClusterPicture, Member } from './cluster.ts'
-import type { PlayText } from './en.ts'
 
 type Step = ScriptStep<ElectionTypes>
 type Lesson = CoachLesson<ElectionTypes>
@@ -57,8 +57,8 @@ const doubleVote = ({ pictures: t }: PlayText): ClusterPicture => ({
     ...electorate(1, 'C', 'E').toReversed(),
   ],
   groups: [
-    { first: 0, count: 3, label: t.leadsWith('B', 3), color: 'ink' },
-    { first: 2, count: 3, label: t.leadsWith('C', 3), color: 'fault' },
+    { first: 0, count: 3, label: t.leadsWith({ node: 'B', votes: 3 }), color: 'ink' },
+    { first: 2, count: 3, label: t.leadsWith({ node: 'C', votes: 3 }), color: 'fault' },
   ],
 })
 
@@ -73,7 +73,11 @@ export function createLessons(t: PlayText): Lesson[] {
       success: majority.success,
       otherOptions: { 'become-leader': majority.lead, 'start-election': { ...majority.startAgain, isDetour: true } },
       drawRisk: (_self, context) =>
-        drawCluster(twoLeaders(1, pictures.leadsWith('A', 2), pictures.leadsWith('D', 3)), context, t),
+        drawCluster(
+          twoLeaders(1, pictures.leadsWith({ node: 'A', votes: 2 }), pictures.leadsWith({ node: 'D', votes: 3 })),
+          context,
+          t,
+        ),
     },
     {
       script: [...twoVotes, ...winElection, { afterMs: 10_000 }, ...acknowledges('B', 3), { afterMs: 3_000 }, REQUEST],
@@ -87,7 +91,11 @@ export function createLessons(t: PlayText): Lesson[] {
       },
       drawRisk: (_self, context, option) =>
         drawCluster(
-          twoLeaders(2, option === 'serve' ? pictures.serves('A') : pictures.sendsBack('B'), pictures.serves('D')),
+          twoLeaders(
+            2,
+            option === 'serve' ? pictures.serves({ node: 'A' }) : pictures.sendsBack({ node: 'B' }),
+            pictures.serves({ node: 'D' }),
+          ),
           context,
           t,
         ),

@@ -1,17 +1,17 @@
-// What the screens show of a node: only what that node knows.
+// Puts a node's state, its messages, the facts and a bot's moves into words. A node shows only what it knows.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { BadgesText, DebriefText, ElectionText, FactsText, ViewText } from '#text/missions/election'
+import type { KitText } from '#text/missions/kit'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { majority } from '../../kit/protocol.ts'
-import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeMissionFact } from '../../kit/view.ts'
-import type { ElectionText } from '../en.ts'
+import { majority, messageOf } from '../../kit/protocol.ts'
+import { conflictingVote, ROLE_FILL } from '../../kit/raft.ts'
+import { describeFactByKind } from '../../kit/view.ts'
 import { electionTimeoutMs, holdsLease, leaseExpiresAtMs } from '../protocol.ts'
-import type { ElectionTypes, Message, Self } from '../state.ts'
-
-type ViewText = ElectionText['view']
+import type { Action, ElectionTypes, Message, Self } from '../state.ts'
 
 /** Infers a peer's role and term from its latest message. */
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
@@ -22,10 +22,10 @@ function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
   const expectsMessages = lastMessage.kind === 'heartbeat' || self.memory.role === 'leader'
   const belief = self.clockMs - lastMessage.atMs <= suspectAfterMs ? 'alive' : expectsMessages ? 'suspected' : 'silent'
   const notes: { [K in Message['kind']]: string } = {
-    heartbeat: t.leaderIn(lastMessage.term),
-    'request-vote': t.candidateIn(lastMessage.term),
-    vote: t.inTerm(lastMessage.term),
-    'heartbeat-ack': t.followerIn(lastMessage.term),
+    heartbeat: t.leaderIn(lastMessage),
+    'request-vote': t.candidateIn(lastMessage),
+    vote: t.inTerm(lastMessage),
+    'heartbeat-ack': t.followerIn(lastMessage),
   }
   return { belief, lastHeardAtMs: lastMessage.atMs, note: notes[lastMessage.kind] }
 }
@@ -36,15 +36,16 @@ function roleRow(self: Self, t: ViewText): StudentView['statePanel'][number] {
   switch (memory.role) {
     case 'leader': {
       const remainingMs = (leaseExpiresAtMs(self) ?? 0) - self.clockMs
-      const value = holdsLease(self) ? t.timeLeft(formatSecondsWithUnit(remainingMs, 'whole')) : t.none
+      const value = holdsLease(self) ? t.timeLeft({ ms: remainingMs }) : t.none
       return { label: t.statePanel.lease, value, where: 'memory' }
     }
     case 'candidate': {
-      const value = t.voteCount(memory.votes.length, majority(self))
+      const votes = memory.votes.length
+      const value = votes > majority(self) ? String(votes) : t.voteCount({ votes, majority: majority(self) })
       return { label: t.statePanel.votes, value, note: memory.votes.join(' '), where: 'memory' }
     }
     case 'follower': {
-      const value = formatSecondsWithUnit(electionTimeoutMs(self), 'whole')
+      const value = t.timeout({ ms: electionTimeoutMs(self) })
       return { label: t.statePanel.timeout, value, where: disk.manualTimeoutMs === null ? 'memory' : 'disk' }
     }
   }
@@ -59,7 +60,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       {
         label: t.statePanel.votedFor,
         value: disk.votedFor ?? t.nobody,
-        note: t.inTerm(disk.term),
+        note: t.inTerm(disk),
         where: 'disk',
       },
       roleRow(self, t),
@@ -71,41 +72,98 @@ function studentView(self: Self, t: ViewText): StudentView {
 function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
   switch (body.kind) {
     case 'request-vote':
-      return t.voteRequested(from, body.term)
+      return t.voteRequested({ node: from, term: body.term })
     case 'vote':
-      return body.granted ? t.voteGranted(from, body.term) : t.voteDenied(from)
+      return body.granted ? t.voteGranted({ node: from, term: body.term }) : t.voteDenied({ node: from })
     case 'heartbeat':
-      return t.heartbeat(from, body.term)
+      return t.heartbeat({ node: from, term: body.term })
     case 'heartbeat-ack':
-      return t.heartbeatAcked(from, body.seq)
+      return t.heartbeatAcked({ node: from, seq: body.seq })
   }
 }
 
 /** Summarises a node's true state for the instructor view. A crashed node's memory is empty. */
 function badge(
-  state: { disk: ElectionTypes['disk']; memory: Partial<ElectionTypes['memory']> },
-  t: ViewText,
-): NodeBadge {
-  const role = state.memory.role ?? 'follower'
-  const summary =
-    role === 'leader'
-      ? t.leaderIn(state.disk.term)
-      : role === 'candidate'
-        ? t.candidateIn(state.disk.term)
-        : state.disk.votedFor === null
-          ? t.follower
-          : t.votedForBadge(state.disk.votedFor)
-  return { fill: ROLE_FILL[role], isLeader: role === 'leader', label: `T${state.disk.term}`, summary }
+  { disk: { term, votedFor }, memory }: { disk: Self['disk']; memory: Partial<Self['memory']> },
+  self: Self,
+): NodeBadge<Coded<BadgesText>> {
+  const { role = 'follower' } = memory
+  const following: Coded<BadgesText> = votedFor === null ? { code: 'follower' } : { code: 'voted', node: votedFor }
+  return {
+    fill: ROLE_FILL[role],
+    isLeader: role === 'leader',
+    label: `T${term}`,
+    summary: role === 'follower' ? following : { code: role, term },
+    quorumSize: majority(self),
+  }
 }
 
-export const createView = ({ view: t, facts, wrongMove }: ElectionText): ViewDefinition<ElectionTypes> => ({
+function describeFact(fact: Fact<ElectionTypes>, t: FactsText): string | null {
+  if (fact.kind !== 'timer') return describeFactByKind(t, fact)
+  const { name } = fact
+  return name === 'heartbeat' || name === 'vote-retry' || name === 'election' ? t.timers[name](fact) : null
+}
+
+/**
+ * Returns a bot's log entry about the action that it is about to take, or null. `mistake` is the code of that action's
+ * mistake. A line is a clue if it reveals that the bot follows one of the misconceptions.
+ */
+export function describeBotAction(
+  self: Self,
+  action: Action | null,
+  mistake: string | undefined,
+  { botLog: t }: DebriefText,
+): BotLogLine | null {
+  const { disk, memory } = self
+  if (action === null) {
+    const highestSeenTerm = Math.max(0, ...Object.values(memory.lastMessage).map(({ term }) => term))
+    return memory.role === 'leader' && highestSeenTerm > disk.term
+      ? { text: t.ignoreHigherTerm({ higherTerm: highestSeenTerm, term: disk.term }), isClue: true }
+      : null
+  }
+  switch (action.kind) {
+    case 'become-leader':
+      return {
+        text: t.becomeLeader({ votes: memory.votes.length, nodes: self.peers.length + 1 }),
+        isClue: mistake === 'noMajority',
+      }
+    case 'start-election':
+      return {
+        text: t.vote({ node: self.id, term: disk.term + 1, isDurable: action.durable }),
+        isClue: mistake === 'notPersisted',
+      }
+    case 'grant-vote': {
+      const message = messageOf(self, action.message)
+      const earlierVote = conflictingVote(self, message)
+      return earlierVote === null
+        ? {
+            text: t.vote({ node: message.from, term: message.body.term, isDurable: action.durable }),
+            isClue: mistake === 'notPersisted',
+          }
+        : {
+            text: t.voteAgain({ firstChoice: earlierVote, term: disk.term, node: message.from }),
+            isClue: mistake === 'secondVote',
+          }
+    }
+    case 'serve':
+      return { text: t.serve({ hasLease: holdsLease(self) }), isClue: mistake !== undefined }
+    case 'redirect':
+      return { text: t.redirect({ node: action.to }), isClue: false }
+    default:
+      return null
+  }
+}
+
+export const createView = (
+  { view: t, facts, invariants }: ElectionText,
+  kit: KitText,
+): ViewDefinition<ElectionTypes> => ({
   student: self => studentView(self, t),
   describeMessage: (_self, message) => describeMessage(message, t),
-  describeRequest: (_self, { operation }) => t.request(operation.id),
-  describeReply: reply => t.served(reply.id, reply.term),
-  describeOperation: operation => t.request(operation.id),
-  describeFact: fact => describeMissionFact(facts, fact),
-  describeWrongMove: ({ node, action: { kind, mistake } }) =>
-    mistake === undefined ? null : wrongMove(node, kind, mistake),
-  badge: (state, self) => ({ ...badge(state, t), quorumSize: majority(self) }),
+  describeRequest: (_self, { operation }) => t.request(operation),
+  describeReply: t.served,
+  describeOperation: t.request,
+  describeFact: fact => describeFact(fact, facts),
+  badge,
+  invariants: { ...kit.raft.invariants, ...invariants },
 })

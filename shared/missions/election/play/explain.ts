@@ -1,17 +1,20 @@
 // The debrief of one decision in `election`: what the node knew, who really led, and what a correct node does.
 
+import type { PlayText } from '#text/missions/election'
+import { messageOrOther } from '../../../i18n/message.ts'
 import { cloneJson } from '../../../sim/model/json.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
+  adoptTermIfHigher,
   becomeCandidate,
   becomeLeader,
-  adoptTermIfHigher,
   electionDueAtMs,
   hasWonElection,
   holdsLease,
@@ -23,17 +26,17 @@ import {
   voteDelayEndsAtMs,
   voteMistake,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { ElectionTypes, Message, Self } from '../state.ts'
 import { annotate } from './annotations.ts'
 import { drawBoard } from './board.ts'
 import { drawCluster } from './cluster.ts'
 import type { ClusterPicture, Group, Member } from './cluster.ts'
-import type { PlayText } from './en.ts'
 
-type Decision = ReviewedDecision<ElectionTypes>
+type Decision = ReviewedDecision<ElectionTypes, Mistake>
 type Context = BoardContext<ElectionTypes>
 type DebriefText = PlayText['debrief']
-type Advice = keyof DebriefText['advice']
+type Advice = keyof DebriefText['advice'] | 'persist'
 type Received = InboxMessage<Message>
 
 /** Returns the message that the decision was about, if any. */
@@ -48,8 +51,6 @@ function isAboutClient({ action, situation }: Decision): boolean {
   return action.kind === 'serve' || action.kind === 'redirect'
 }
 
-const isUnpersisted = ({ action }: Decision): boolean => action !== 'nothing' && 'durable' in action && !action.durable
-
 function adviceForClient(self: Self): Advice {
   if (isLeader(self)) return holdsLease(self) ? 'serve' : 'await-lease'
   return knowsLeader(self) ? 'redirect' : 'await-leader'
@@ -61,7 +62,9 @@ function adviceForMessage(self: Self, message: Received): Advice {
     return message.body.kind === 'vote' ? 'count-votes' : 'acknowledge'
   }
   const code = voteMistake(self, message)?.code
-  return code === 'second-vote' || code === 'old-term' || code === 'early-vote' ? code : 'grant'
+  if (code === undefined) return 'grant'
+  if (code === 'staleVote') return 'old-term'
+  return code === 'earlyVote' ? 'early-vote' : 'second-vote'
 }
 
 /** Returns what a correct node does in the situation of the decision. */
@@ -69,7 +72,7 @@ function adviceFor(decision: Decision): Advice {
   const { self, action } = decision
   const kind = kindOf(action)
   const message = messageIn(decision)
-  if (isUnpersisted(decision)) return 'persist'
+  if (decision.mistake?.code === 'notPersisted') return 'persist'
   if (kind === 'set-timeout' || kind === 'set-random-timeout') return 'vary-timeouts'
   if (isAboutClient(decision)) return adviceForClient(self)
   if (message !== undefined) return adviceForMessage(self, message)
@@ -107,21 +110,21 @@ const leadersIn = ({ truth }: Decision): Self[] =>
 function labelMove(decision: Decision, { move: t }: PlayText['pictures']): string {
   const { self, action } = decision
   if (action === 'nothing') return t.waited
-  if (isUnpersisted(decision)) return t.notPersisted
+  if (decision.mistake?.code === 'notPersisted') return t.notPersisted
   const from = messageIn(decision)?.from ?? ''
   switch (action.kind) {
     case 'serve':
       return t.served
     case 'redirect':
-      return t.redirected(action.to)
+      return t.redirected({ node: action.to })
     case 'start-election':
-      return t.startedElection(self.disk.term + 1)
+      return t.startedElection({ term: self.disk.term + 1 })
     case 'become-leader':
-      return t.becameLeader(self.memory.votes.length, self.peers.length + 1)
+      return t.becameLeader({ count: self.memory.votes.length, total: self.peers.length + 1 })
     case 'grant-vote':
-      return t.granted(from)
+      return t.granted({ node: from })
     case 'deny-vote':
-      return t.denied(from)
+      return t.denied({ node: from })
     default:
       return t.other
   }
@@ -160,14 +163,14 @@ function reasoningOf(advice: Advice, { cards: t }: PlayText): { option: string |
 
 /** Returns the node's board, on which a mistake is marked. */
 function drawSeen(decision: Decision, advice: Advice, context: Context, t: PlayText): Board {
-  const { self, action, isSound } = decision
+  const { self, action, mistake } = decision
   const board = drawBoard(self, context, t)
-  if (isSound) return board
+  if (mistake === null) return board
   const servedBy = kindOf(action) === 'serve' ? self.id : null
   return annotate(board, {
     isMistake: true,
     label: labelMove(decision, t.pictures),
-    term: t.board.term(self.disk.term),
+    term: t.board.term({ term: self.disk.term }),
     evidence: reasoningOf(advice, t).evidence,
     clientTo: action !== 'nothing' && action.kind === 'redirect' ? action.to : servedBy,
   })
@@ -183,14 +186,14 @@ function drawAdvice(decision: Decision, advice: Advice, context: Context, t: Pla
   return annotate(board, {
     isMistake: false,
     label: option,
-    term: t.board.term(self.disk.term),
+    term: t.board.term({ term: self.disk.term }),
     evidence,
     clientTo: advice === 'redirect' ? (self.memory.leader?.id ?? null) : servedBy,
   })
 }
 
 function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPicture {
-  const { self, truth, isSound } = decision
+  const { self, truth, mistake } = decision
   const { near, far } = sidesOf(truth, self.id)
   const leaders = leadersIn(decision)
   const members = [...near, ...far].flatMap(id =>
@@ -201,18 +204,19 @@ function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPict
         term: disk.term,
         votedFor: disk.votedFor === null ? [] : [disk.votedFor],
         isLeader: leaders.some(leader => leader.id === id),
-        isMistaken: id === self.id && !isSound,
+        isMistaken: id === self.id && mistake !== null,
         ...(state !== 'ok' && { fault: state }),
       })),
   )
   const leases = leaders.map((leader): Group => ({
     first: members.findIndex(({ id }) => id === leader.id),
     count: 1,
-    label: holdsLease(leader) ? t.hasLease(leader.id) : t.hasNoLease(leader.id),
+    label: holdsLease(leader) ? t.hasLease({ node: leader.id }) : t.hasNoLease({ node: leader.id }),
     color: holdsLease(leader) ? 'ink' : 'ink-2',
   }))
   // The student's node is the first member.
-  const mistakes: Group[] = isSound ? [] : [{ first: 0, count: 1, label: labelMove(decision, t), color: 'fault' }]
+  const mistakes: Group[] =
+    mistake === null ? [] : [{ first: 0, count: 1, label: labelMove(decision, t), color: 'fault' }]
   const groups = [...mistakes, ...leases].slice(0, 2)
   return { ownId: self.id, members, groups, ...(far.length > 0 && { partitionAfter: near.length }) }
 }
@@ -221,8 +225,8 @@ function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefTex
   const nameOf = ({ id }: Self): NodeId | null => (id === decision.self.id ? null : id)
   const [newest, older] = leadersIn(decision)
   return [
-    newest === undefined ? t.truth.noLeader : t.truth.leader(nameOf(newest), newest.disk.term),
-    ...(older === undefined ? [] : [t.truth.alsoLeader(nameOf(older), older.disk.term)]),
+    newest === undefined ? t.truth.noLeader : t.truth.leader({ node: nameOf(newest), term: newest.disk.term }),
+    ...(older === undefined ? [] : [t.truth.alsoLeader({ node: nameOf(older), term: older.disk.term })]),
     ...(isPartitioned ? [t.truth.partitioned] : []),
   ].join(' ')
 }
@@ -230,7 +234,9 @@ function describeTruth(decision: Decision, isPartitioned: boolean, t: DebriefTex
 function describeLease(self: Self, { saw: t }: DebriefText): string {
   const expiresAtMs = leaseExpiresAtMs(self)
   if (expiresAtMs === null) return t.noLease
-  return holdsLease(self) ? t.leaseLeft(expiresAtMs - self.clockMs) : t.leaseExpired(self.clockMs - expiresAtMs)
+  return holdsLease(self)
+    ? t.leaseLeft({ ms: expiresAtMs - self.clockMs })
+    : t.leaseExpired({ ms: self.clockMs - expiresAtMs })
 }
 
 function describeKnowledge(decision: Decision, t: DebriefText): string {
@@ -238,21 +244,23 @@ function describeKnowledge(decision: Decision, t: DebriefText): string {
   const { disk, memory, clockMs } = self
   const message = messageIn(decision)
   const delay = (): string =>
-    t.saw[memory.leader === null ? 'restarted' : 'heardLeader'](
-      clockMs - voteDelayEndsAtMs(self) + self.timings.voteDelayMs,
-    )
+    t.saw[memory.leader === null ? 'restarted' : 'heardLeader']({
+      ms: clockMs - voteDelayEndsAtMs(self) + self.timings.voteDelayMs,
+    })
   if (message !== undefined) {
-    if (voteMistake(self, message)?.code === 'early-vote' && message.body.kind === 'request-vote') return delay()
-    if (message.body.term !== disk.term) return t.saw.otherTerm(disk.term, message.from, message.body.term)
+    if (voteMistake(self, message)?.code === 'earlyVote' && message.body.kind === 'request-vote') return delay()
+    if (message.body.term !== disk.term)
+      return t.saw.otherTerm({ term: disk.term, node: message.from, otherTerm: message.body.term })
     return disk.votedFor === null
-      ? t.saw.notVoted(disk.term)
-      : t.saw.voted(disk.votedFor === self.id ? null : disk.votedFor, disk.term)
+      ? t.saw.notVoted({ term: disk.term })
+      : t.saw.voted({ node: disk.votedFor === self.id ? null : disk.votedFor, term: disk.term })
   }
   if (isLeader(self)) return describeLease(self, t)
-  if (isCandidate(self)) return t.saw.votes(memory.votes.length, self.peers.length + 1)
-  if (isAboutClient(decision)) return knowsLeader(self) ? t.saw.followed(memory.leader?.id ?? '') : t.saw.noLeader
+  if (isCandidate(self)) return t.saw.votes({ count: memory.votes.length, total: self.peers.length + 1 })
+  if (isAboutClient(decision))
+    return knowsLeader(self) ? t.saw.followed({ node: memory.leader?.id ?? '' }) : t.saw.noLeader
   if (isVoteDelayed(self)) return delay()
-  return clockMs >= electionDueAtMs(self) ? t.saw.timedOut : t.saw.timeoutLeft(electionDueAtMs(self) - clockMs)
+  return clockMs >= electionDueAtMs(self) ? t.saw.timedOut : t.saw.timeoutLeft({ ms: electionDueAtMs(self) - clockMs })
 }
 
 function describeDecision(decision: Decision, { decision: t }: DebriefText): string {
@@ -264,53 +272,57 @@ function describeDecision(decision: Decision, { decision: t }: DebriefText): str
       if (holdsLease(self)) return t.served
       return isLeader(self) ? t.servedWithoutLease : t.servedAsNonLeader
     case 'redirect':
-      return t.redirected(action.to)
+      return t.redirected({ node: action.to })
     case 'start-election':
-      return t.startedElection(self.disk.term + 1)
+      return t.startedElection({ term: self.disk.term + 1 })
     case 'become-leader':
-      return t.becameLeader(self.memory.votes.length, self.peers.length + 1)
+      return t.becameLeader({ count: self.memory.votes.length, total: self.peers.length + 1 })
     case 'grant-vote':
-      return t.granted(from, body.term)
+      return t.granted({ node: from, term: body.term })
     case 'deny-vote':
-      return t.denied(from, body.term)
+      return t.denied({ node: from, term: body.term })
     case 'set-timeout':
     case 'set-random-timeout':
-      return t.setTimeout(action.timeoutMs)
+      return t.setTimeout({ ms: action.timeoutMs })
     case 'adopt-term':
-      return t.adopted(body.term)
+      return t.adopted({ term: body.term })
     default:
       return t.other[action.kind]
   }
 }
 
-/** Says what a mistake cost, or why it violated no invariant. */
-function describeMistake(decision: Decision, advice: Advice, { mistake: t }: DebriefText): string {
-  const { self, action } = decision
-  const kind = kindOf(action)
+/** Says what followed the decision, unless the entry of its mistake does. */
+function describeConsequence(decision: Decision, { violated, sound, harmless: t }: DebriefText): string | undefined {
+  const { self, mistake, violation } = decision
+  if (violation !== null) return messageOrOther(violated, violation.invariant)
+  if (mistake === null) return sound
   const rivals = leadersIn(decision).filter(({ id }) => id !== self.id)
-  if (isUnpersisted(decision)) return t.notPersisted
-  if (kind === 'serve') {
-    const rival = rivals.find(({ disk }) => disk.term >= self.disk.term)
-    return rival === undefined ? t.noNewerLeader : t.rivalLed(rival.id, rival.disk.term)
+  switch (mistake.code) {
+    case 'noLease':
+    case 'notLeader': {
+      const rival = rivals.find(({ disk }) => disk.term >= self.disk.term)
+      return rival === undefined ? t.noNewerLeader : t.rivalLed({ node: rival.id, term: rival.disk.term })
+    }
+    case 'earlyVote':
+    case 'earlyElection': {
+      const holder = rivals.find(holdsLease)
+      return holder === undefined ? t.noLeaseHeld : t.leaseHeld({ node: holder.id })
+    }
+    case 'delay':
+      return isAboutClient(decision) ? t.delayedClient : t.delayedElection
+    default:
+      return undefined
   }
-  if (kind === 'start-election' || (kind === 'grant-vote' && advice === 'early-vote')) {
-    const holder = rivals.find(holdsLease)
-    return holder === undefined ? t.noLeaseHeld : t.leaseHeld(holder.id)
-  }
-  if (kind === 'nothing' && advice === 'adopt-term') return t.stayedBehind
-  if (isAboutClient(decision)) return t.delayedClient
-  return kind === 'nothing' || kind === 'deny-vote' ? t.delayedElection : t.riskedTwoLeaders
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
-  const { situation, isSound, violation } = decision
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+  const { situation } = decision
   const context = { size: COMPACT_BOARD, situation, explored: {}, names }
   const advice = adviceFor(decision)
   const picture = truePicture(decision, t)
-  const harmless = isSound ? t.debrief.sound : describeMistake(decision, advice, t.debrief)
   return {
     decision: describeDecision(decision, t.debrief),
-    consequence: violation === null ? harmless : t.debrief.violated(violation.invariant),
+    consequence: describeConsequence(decision, t.debrief),
     saw: { board: drawSeen(decision, advice, context, t), caption: describeKnowledge(decision, t.debrief) },
     truth: {
       board: drawCluster(picture, context, t),
@@ -318,7 +330,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     },
     advice: {
       board: drawAdvice(decision, advice, context, t),
-      caption: t.debrief.advice[advice],
+      caption: advice === 'persist' ? undefined : t.debrief.advice[advice],
     },
   }
 }

@@ -1,18 +1,20 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/election'
+import type { KitText } from '#text/missions/kit'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { ElectionTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<ElectionTypes> => ({
+export const createPlay = (t: PlayText, kit: KitText): PlayDefinition<ElectionTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
-  situations: self => listSituations(self, t),
+  situations: self => listSituations(self, t, kit),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: cause => explainCause(cause, t.cause),
+  explainCause: cause => explainCause(cause, { ...t.cause, raft: kit.raft }),
   closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 1 } },
 })

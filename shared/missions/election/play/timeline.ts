@@ -1,7 +1,7 @@
 // The timeline on the board of `election`: one row per node, on which bars move left past the present. A leader sees
 // how long each acknowledgement counts towards its lease. Other nodes see their timeout, and who may hold a lease.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/election'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -32,7 +32,6 @@ import {
   voteDelayEndsAtMs,
 } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Context = BoardContext<ElectionTypes>
 type BoardText = PlayText['board']
@@ -92,7 +91,7 @@ function followerRows(self: Self, dueMs: ClockMs, t: BoardText): Row[] {
   const delay = { fromMs: toMs - self.timings.voteDelayMs, toMs, color: 'edge' } as const
   const mayHoldLease = (peer: NodeId): boolean => (leader === null ? restartedAtMs !== null : peer === leader.id)
   const labelled = isVoteDelayed(self) ? self.peers.find(mayHoldLease) : undefined
-  const label = t.voteDelay(toMs - self.clockMs)
+  const label = t.voteDelay({ ms: toMs - self.clockMs })
   return [
     { id: self.id, bar: { fromMs: electionTimerStartedAtMs, toMs: dueMs, color: 'accent' } },
     ...self.peers.map(id => ({ id, bar: mayHoldLease(id) ? { ...delay, ...(id === labelled && { label }) } : null })),
@@ -223,7 +222,7 @@ function timeoutKnob(timeoutMs: number, x: number, layout: Layout, size: BoardSi
       size: [44, 44],
       name: 'timeoutMs',
       value: Math.max(MANUAL_TIMEOUT_MS_MIN, Math.round(timeoutMs / TIMEOUT_STEP_MS) * TIMEOUT_STEP_MS),
-      valueText: formatSecondsWithUnit(timeoutMs, 'whole'),
+      valueText: t.timeout({ ms: timeoutMs }),
       min: MANUAL_TIMEOUT_MS_MIN,
       max: MANUAL_TIMEOUT_MS_MAX,
       step: TIMEOUT_STEP_MS,
@@ -234,10 +233,10 @@ function timeoutKnob(timeoutMs: number, x: number, layout: Layout, size: BoardSi
 }
 
 function headlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
-  if (!isLeader(self)) return dueMs > self.clockMs ? t.timeoutIn(dueMs - self.clockMs) : t.timedOut
+  if (!isLeader(self)) return dueMs > self.clockMs ? t.timeoutIn({ ms: dueMs - self.clockMs }) : t.timedOut
   const expiresAtMs = leaseExpiresAtMs(self)
   if (expiresAtMs === null) return t.noLease
-  return holdsLease(self) ? t.leaseEndsIn(expiresAtMs - self.clockMs) : t.leaseExpired
+  return holdsLease(self) ? t.leaseEndsIn({ ms: expiresAtMs - self.clockMs }) : t.leaseExpired
 }
 
 export function drawTimeline(self: Self, context: Context, t: BoardText): Board {

@@ -1,26 +1,26 @@
 // The board of `replicated-log`: the node's own log, and below it what messages have revealed of each peer's. The peer
 // that the card is about moves next to the node's log, and frames mark the entries that Raft's rule compares.
 
+import type { PlayText } from '#text/missions/replicated-log'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import {
+  findConflict,
   hasEntry,
   heartbeatIntervalMs,
   isCandidate,
   isLeader,
   lastNewIndex,
-  findConflict,
   replicaCount,
   termAt,
 } from '../protocol.ts'
 import type { AppendMessage, Message, ReplicatedLogTypes, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
+import { commitCandidates, electionTimerSeconds, SILENT_HEARTBEATS } from './cards.ts'
 import { cellsOf, drawGrid, OWN_LOG_KEY } from './grid.ts'
 import type { LogGrid, Row } from './grid.ts'
-import { commitCandidates, electionTimerSeconds, SILENT_HEARTBEATS } from './cards.ts'
 
 /** The message on the decision card, if any. */
 type Focus = InboxMessage<Message> | undefined
@@ -44,7 +44,7 @@ function leaderCells(self: Self, appends: readonly AppendMessage[], focus: Focus
     if (incoming !== undefined && index > incoming.body.prevLog.index && index <= lastNewIndex(incoming.body)) {
       const action = { kind: 'accept', message: incoming.n }
       const targets = [{ key: OWN_LOG_KEY, label: t.cards.accept, action }]
-      const handle: Handle = { kind: 'drag', label: t.board.incomingEntry(index), size: [0, 0], targets }
+      const handle: Handle = { kind: 'drag', label: t.board.incomingEntry({ index }), size: [0, 0], targets }
       return { term: incoming.body.entriesTerm, isIncoming: true, handle }
     }
     const covering = appends.findLast(({ body }) => index >= body.prevLog.index && index <= lastNewIndex(body))?.body
@@ -87,7 +87,7 @@ function peerRow(self: Self, id: NodeId, focus: Focus, t: PlayText): Row {
       last.index === 0 && id === focus?.from ? t.board.emptyLog : undefined,
     )
   const vote = isCandidate(self) ? memory.votes[id] : undefined
-  return row(() => 'unknown', vote === undefined ? undefined : t.board.vote(vote))
+  return row(() => 'unknown', vote === undefined ? undefined : t.board.vote({ isGranted: vote }))
 }
 
 function ownRow(self: Self, t: PlayText): Row {
@@ -101,7 +101,7 @@ function ownRow(self: Self, t: PlayText): Row {
       if (cell === null || cell.isCommitted === true || !isLeader(self)) return cell
       return {
         ...cell,
-        handle: { kind: 'act', label: t.cards.commit(index), size: [0, 0], action: { kind: 'commit', index } },
+        handle: { kind: 'act', label: t.cards.commit({ index }), size: [0, 0], action: { kind: 'commit', index } },
       }
     },
   }
@@ -116,11 +116,18 @@ function truncationNote(self: Self, t: PlayText): LogGrid['highlight'] {
       ({ reply, isTruncated }) => isTruncated && reply.operation.kind === 'write' && (reply.index ?? 0) >= index,
     )?.reply.operation
     const label =
-      lostWrite?.kind === 'write' ? t.board.writeLost(lostWrite.key, lostWrite.value) : t.board.committedLost
+      lostWrite?.kind === 'write'
+        ? t.board.writeLost({ key: lostWrite.key, value: lostWrite.value })
+        : t.board.committedLost
     return { index, label, frames: [{ index, from: 0, to: 0 }], color: 'ink' }
   }
   if (lastTruncation === null || self.clockMs - lastTruncation.atMs > TRUNCATION_NOTICE_MS) return undefined
-  return { index: lastTruncation.index, label: t.board.truncated(lastTruncation.count), frames: [], color: 'ink' }
+  return {
+    index: lastTruncation.index,
+    label: t.board.truncated({ count: lastTruncation.count }),
+    frames: [],
+    color: 'ink',
+  }
 }
 
 /** Returns the columns that the decision needs, and the frames around what it compares. */
@@ -159,7 +166,7 @@ export function knownLogs(self: Self, focus: Focus, t: PlayText): LogGrid {
   const nearest = focus?.from ?? memory.leader
   const peers = self.peers.toSorted((a, b) => Number(b === nearest) - Number(a === nearest))
   return {
-    title: t.board.title(memory.role, disk.term),
+    title: t.board.title({ role: memory.role, term: disk.term }),
     rows: [ownRow(self, t), ...peers.map(id => peerRow(self, id, focus, t))],
     commitIndex: memory.commitIndex,
     footerAt: index =>
@@ -173,8 +180,8 @@ export function knownLogs(self: Self, focus: Focus, t: PlayText): LogGrid {
 /** Returns a bar that fills until the leader's next heartbeat, or else until the election timeout. */
 function timerMark(self: Self, { width, isCompact, fontPxMin }: BoardSize, t: PlayText): BoardMark {
   const sinceHeartbeatMs = Math.max(0, self.clockMs - self.memory.broadcastAtMs)
-  const [elapsed, total] = isLeader(self)
-    ? [Math.floor(sinceHeartbeatMs / 1_000), heartbeatIntervalMs(self) / 1_000]
+  const { elapsed, timeout: total } = isLeader(self)
+    ? { elapsed: Math.floor(sinceHeartbeatMs / 1_000), timeout: heartbeatIntervalMs(self) / 1_000 }
     : electionTimerSeconds(self)
   const [barWidth, barHeight, margin, y] = isCompact ? [64, 10, 6, 16] : [260, 16, 100, 34]
   const filledWidth = barWidth * Math.min(1, elapsed / total)
@@ -201,7 +208,7 @@ function leadershipNote(self: Self, t: PlayText): string | null {
   const silenceMs = (peer: NodeId): number =>
     self.clockMs - Math.max(lastMessage[peer]?.atMs ?? 0, electionTimerStartedAtMs)
   const silent = self.peers.filter(peer => silenceMs(peer) > SILENT_HEARTBEATS * heartbeatIntervalMs(self))
-  return silent.length === 0 ? null : t.board.silentPeers(silent)
+  return silent.length === 0 ? null : t.board.silentPeers({ peers: silent })
 }
 
 /** Returns the line above a wide grid: the note on the leadership, or else the legend. */
@@ -211,7 +218,7 @@ function captionMarks(self: Self, note: string | null, size: BoardSize, t: PlayT
   if (size.isCompact) return []
   if (note !== null) return [mark('leadership', at, [text([0, 0], note, strong(22, 'accent-ink'))])]
   if (newestTerm === undefined) return []
-  return [mark('legend', at, [text([0, 0], t.board.legend(newestTerm), { sizePx: size.fontPxMin })])]
+  return [mark('legend', at, [text([0, 0], t.board.legend({ term: newestTerm }), { sizePx: size.fontPxMin })])]
 }
 
 export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>, t: PlayText): Board {

@@ -1,16 +1,20 @@
 // The decision cards of `replicated-log`: AppendEntries, RequestVote, the commit index and the election timeout. Below
 // help level L2, client requests have cards too.
 
+import type { ButtonsText, PlayText } from '#text/missions/replicated-log'
+import { formatByKind } from '../../../i18n/message.ts'
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
 import { waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   appliedResult,
   electionDueAtMs,
   electionTimeoutMs,
+  hasUnappliedEntries,
   hasWonElection,
   heartbeatIntervalMs,
   isCandidate,
@@ -18,13 +22,15 @@ import {
   isLeader,
   lastNewIndex,
   majorityMatchIndex,
+  needsCatchUp,
   needsDecision,
   replicaCount,
+  timeoutMinMs,
   voteCount,
   wouldTruncate,
 } from '../protocol.ts'
 import type { Action, AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
+import { entriesAfter } from './describe.ts'
 
 type LogSituation = Situation<ReplicatedLogTypes>
 type Option = DecisionOption<ReplicatedLogTypes>
@@ -44,14 +50,18 @@ const option = (kind: Action['kind'], label: string, fields: { [name: string]: n
 /**
  * Returns how long the election timer has run and how long it lasts, in whole seconds. They are equal once it expires.
  */
-export function electionTimerSeconds(self: Self): [elapsed: number, timeout: number] {
+export function electionTimerSeconds(self: Self): { elapsed: number; timeout: number } {
   const timeout = Math.ceil(electionTimeoutMs(self) / 1_000)
   const remaining = Math.max(0, Math.ceil((electionDueAtMs(self) - self.clockMs) / 1_000))
-  return [Math.max(0, timeout - remaining), timeout]
+  return { elapsed: Math.max(0, timeout - remaining), timeout }
 }
 
 function appendCard({ disk }: Self, { n, from, body }: AppendMessage, t: CardText): Card {
-  const facts = t.appendEntries(from, body.term, body.prevLog.index + 1, lastNewIndex(body))
+  const facts = t.appendEntries({
+    node: from,
+    term: body.term,
+    ...entriesAfter(body.prevLog.index, body.commands.length),
+  })
   const options = [option('accept', t.accept, { message: n }), option('reject', t.reject, { message: n })]
   return wouldTruncate(disk.log, body)
     ? { facts, rule: t.truncateRule, options: [...options, option('truncate-and-accept', t.truncate, { message: n })] }
@@ -62,10 +72,10 @@ function voteCard(self: Self, message: InboxMessage<RequestVote>, t: CardText): 
   const { n, from, body } = message
   const votedFor = conflictingVote(self, message)
   const winner = body.term === self.disk.term ? self.memory.leader : null
-  const sentences = [(winner === null ? t.requestVote : t.lateRequestVote)(from, body.term)]
-  if (votedFor !== null) sentences.push(t.votedFor(votedFor))
-  else if (winner !== null) sentences.push(t.alreadyLeads(winner))
-  if (body.term < self.disk.term) sentences.push(t.ownTerm(self.disk.term))
+  const sentences = [(winner === null ? t.requestVote : t.lateRequestVote)({ node: from, term: body.term })]
+  if (votedFor !== null) sentences.push(t.votedFor({ node: votedFor }))
+  else if (winner !== null) sentences.push(t.alreadyLeads({ node: winner }))
+  if (body.term < self.disk.term) sentences.push(t.ownTerm({ term: self.disk.term }))
   return {
     facts: sentences.join(' '),
     rule: t.voteRule,
@@ -118,10 +128,15 @@ function commitSituation(self: Self, t: CardText): LogSituation[] {
       event: { on: 'timer', name: 'commit', dueMs: memory.majorityMatchAdvancedAtMs },
       sinceMs: memory.commitAdvancedAtMs,
       deadlineMs,
-      facts: t.replicated(disk.term, first, replicaCount(self, first), self.peers.length + 1),
+      facts: t.replicated({
+        term: disk.term,
+        index: first,
+        replicas: replicaCount(self, first),
+        nodes: self.peers.length + 1,
+      }),
       rule: t.commitRule,
       options: [
-        ...indexes.map(index => ({ ...option('commit', t.commit(index), { index }), id: `commit ${index}` })),
+        ...indexes.map(index => ({ ...option('commit', t.commit({ index }), { index }), id: `commit ${index}` })),
         waitOption(t.wait),
       ],
     },
@@ -134,8 +149,8 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
   const sinceMs = Math.min(dueMs, electionTimerStartedAtMs + SILENT_HEARTBEATS * heartbeatIntervalMs(self))
   const isExpired = self.clockMs >= dueMs
   if (isLeader(self) || self.clockMs < sinceMs || (hasWonElection(self) && !isExpired)) return []
-  const silence = leader === null ? t.noLeader : t.silentLeader(leader)
-  const state = isCandidate(self) ? t.votes(voteCount(self), majority(self)) : silence
+  const silence = leader === null ? t.noLeader : t.silentLeader({ node: leader })
+  const state = isCandidate(self) ? t.votes({ votes: voteCount(self), needed: majority(self) }) : silence
   return [
     {
       key: `election ${electionTimerStartedAtMs}`,
@@ -143,7 +158,7 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
       event: { on: 'timer', name: 'election', dueMs },
       sinceMs,
       deadlineMs: null,
-      facts: `${state} ${t.timer(...electionTimerSeconds(self))}`,
+      facts: `${state} ${t.timer(electionTimerSeconds(self))}`,
       rule: t.electionRule,
       options: [option('start-election', t.startElection), waitOption(t.wait)],
     },
@@ -155,13 +170,13 @@ function requestCard(self: Self, request: PendingRequest<Operation>, t: CardText
   const { leader } = self.memory
   const fields = { request: request.n }
   const reply = option('reply', t.reply, fields)
-  const facts = t.request(request.operation)
+  const facts = formatByKind(t.request, request.operation)
   if (appliedResult(self, request) !== null)
     return { facts: `${facts} ${t.applied}`, rule: t.requestRule, options: [reply] }
   if (isInLog(self, request) || leader === null) return null
   const forward = isLeader(self)
     ? option('append', t.append, fields)
-    : option('redirect', t.redirect(leader), { ...fields, to: leader })
+    : option('redirect', t.redirect({ node: leader }), { ...fields, to: leader })
   return { facts, rule: t.requestRule, options: [reply, forward] }
 }
 
@@ -179,3 +194,60 @@ export const listSituations = (self: Self, level: Level, { cards: t }: PlayText)
   ...electionSituation(self, t),
   ...(handlesMessagesManually(level) ? requestSituations(self, t) : []),
 ]
+
+/** Returns the buttons of the routine cards and the sliders. */
+export const createButtons = (t: ButtonsText): ActionButtons<ReplicatedLogTypes> => ({
+  accept: { label: t.accept },
+  reject: { label: t.reject },
+  'truncate-and-accept': {
+    label: t.truncate,
+    isOffered: ({ disk: { log } }, { body, handled }) => !handled && wouldTruncate(log, body),
+  },
+  commit: {
+    label: t.commit,
+    fields: { index: { label: t.indexField } },
+    isOffered: self => isLeader(self) && self.memory.commitIndex < self.disk.log.length,
+  },
+  'become-leader': {
+    label: t.lead,
+    isOffered: isCandidate,
+  },
+  append: {
+    label: t.append,
+    isOffered: (self, request) => isLeader(self) && !isInLog(self, request),
+  },
+  heartbeat: { label: t.heartbeat, isOffered: isLeader },
+  'catch-up': { label: t.catchUp, isOffered: needsCatchUp },
+  'grant-vote': { label: t.grant },
+  'deny-vote': { label: t.deny },
+  'start-election': {
+    label: t.startElection,
+    isOffered: self => !isLeader(self),
+  },
+  'resend-request-vote': {
+    label: t.requestAgain,
+    isOffered: isCandidate,
+  },
+  // Appears only as sliders, at help level L3. At lower levels, students decide for themselves when to start an
+  // election.
+  'set-timing': {
+    label: t.setTiming,
+    fields: { timeoutMinMs: { label: t.timeoutField }, heartbeatIntervalMs: { label: t.heartbeatField } },
+    tradeoff: t.timingTradeoff,
+    currentValues: self => ({ timeoutMinMs: timeoutMinMs(self), heartbeatIntervalMs: heartbeatIntervalMs(self) }),
+    isNeverOffered: true,
+  },
+  apply: {
+    label: t.apply,
+    isOffered: hasUnappliedEntries,
+  },
+  reply: {
+    label: t.reply,
+    // Also offered to a leader that has not appended the request yet, to tempt the student to bypass the log.
+    isOffered: (self, request) => appliedResult(self, request) !== null || (isLeader(self) && !isInLog(self, request)),
+  },
+  redirect: {
+    label: t.redirect,
+    isOffered: (self, request) => !isLeader(self) && self.memory.leader !== null && !isInLog(self, request),
+  },
+})

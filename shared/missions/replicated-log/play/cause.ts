@@ -1,30 +1,34 @@
 // The class's debrief of a violation in `replicated-log`: three indexes of the log on each node's disk. The entry that
 // the story is about is solid.
 
+import type { RaftText } from '#text/missions/kit'
+import type { PlayText } from '#text/missions/replicated-log'
+import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { CauseCell, CauseExplanation, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { InboxMessage } from '../../../sim/model/types.ts'
+import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { findFault, otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
-import { majority } from '../../kit/protocol.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { messageOf } from '../../kit/protocol.ts'
 import { explainSecondVote } from '../../kit/raft-cause.ts'
 import { asCommand } from '../invariants.ts'
-import { hasWonElection, isLeader, isUpToDate, majorityMatchIndex, termAt } from '../protocol.ts'
-import type { Command, Entry, Mistake, ReplicatedLogFactTypes, Self } from '../state.ts'
-import type { CauseText } from './cause-en.ts'
+import { hasWonElection, isLeader, isUpToDate, lastNewIndex, majorityMatchIndex, termAt } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
+import type { Action, Command, Entry, ReplicatedLogFactTypes, RequestVote, Self } from '../state.ts'
 
-type Cause = TracedCause<ReplicatedLogFactTypes>
+type CauseText = PlayText['cause'] & { raft: RaftText }
+type Cause = TracedCause<ReplicatedLogFactTypes, Mistake>
 type Scene = CauseScene<ReplicatedLogFactTypes>
-type Explanation = CauseExplanation<ReplicatedLogFactTypes>
+type Pictures = CausePictures<ReplicatedLogFactTypes>
 type LogFact = Fact<ReplicatedLogFactTypes>
 type Reply = FactOf<'replied', ReplicatedLogFactTypes>
 type Violation = FactOf<'violated'>
-type MistakeOf<Code> = Mistake & { code: Code }
 
 const COLUMN_COUNT = 3
 const OUTAGES = ['partition', 'crash', 'power-cut']
 
 /** What differs between the mistakes. */
 interface Story {
-  text: ReturnType<CauseText['secondVote']>
   /** The entry that the story is about, and its index. */
   index: number
   entry: Entry | undefined
@@ -33,7 +37,9 @@ interface Story {
   decision: Omit<Scene, 'fact' | 'sentence'>
   /** The nodes whose entry at `index` shows the mistake. */
   marked: readonly string[]
-  context: Explanation['fault'] | undefined
+  /** Replaces the mistake's evidence, where that depends on the entry in the picture. */
+  evidence?: string | undefined
+  context: Pictures['fault'] | undefined
   effect: Effect | undefined
 }
 
@@ -46,7 +52,7 @@ const isReply = (fact: LogFact | undefined): fact is Reply => fact?.kind === 're
 
 function formatCommand(command: Command, t: CauseText): string {
   if (command === null) return t.noOp
-  return command.kind === 'write' ? `${command.key} = ${command.value}` : t.readOf(command.key)
+  return command.kind === 'write' ? `${command.key} = ${command.value}` : t.readOf({ key: command.key })
 }
 
 const isSameEntry = (a: Entry, b: Entry | undefined): boolean =>
@@ -58,13 +64,13 @@ function replyScene(fact: Reply, isWrong: boolean, t: CauseText): Scene {
   const { node, reply } = fact
   const { client, key, kind } = reply.operation
   const result = `${key} = ${reply.value ?? 0}`
-  const outcome = { node, sources: [node], heading: t.client(client), isWrong }
+  const outcome = { node, sources: [node], heading: t.raft.client({ number: client }), isWrong }
   if (kind === 'write') {
-    const sentence = t.wrote(client, formatCommand(reply.operation, t))
-    return { fact, title: t.answersWrite(node), sentence, outcome: { ...outcome, value: t.stored } }
+    const sentence = t.wrote({ client, command: formatCommand(reply.operation, t) })
+    return { fact, title: t.answersWrite({ node }), sentence, outcome: { ...outcome, value: t.stored } }
   }
-  const sentence = (isWrong ? t.readStale : t.read)(client, result)
-  return { fact, title: t.answersRead(node), sentence, outcome: { ...outcome, value: result } }
+  const sentence = (isWrong ? t.readStale : t.read)({ client, result })
+  return { fact, title: t.answersRead({ node }), sentence, outcome: { ...outcome, value: result } }
 }
 
 const replicasOf = ({ id, memory }: Self, index: number): string[] => [
@@ -76,9 +82,9 @@ function commitScene(fact: LogFact, self: Self, index: number, t: CauseText): Sc
   const sources = replicasOf(self, index)
   return {
     fact,
-    title: t.commits(self.id),
-    sentence: t.committed(self.id, index, sources.length),
-    outcome: { node: self.id, sources, heading: t.committedHeading, value: t.index(index) },
+    title: t.commits({ node: self.id }),
+    sentence: t.committed({ node: self.id, index, count: sources.length }),
+    outcome: { node: self.id, sources, heading: t.committedHeading, value: t.index({ index }) },
   }
 }
 
@@ -93,10 +99,12 @@ function electedScene(cause: Cause, { n, values }: Violation, t: CauseText): Sce
   const voters = Object.keys(memory.votes).filter(voter => memory.votes[voter])
   return {
     fact,
-    title: t.becomesLeader(id),
-    sentence: t.electedWithout(id, disk.term, Number(values['index'])),
-    outcome: { node: id, sources: voters, heading: t.leaderOf, value: t.term(disk.term) },
-    ...(hasWonElection(self) && { evidence: { nodes: voters, text: t.hadMajority(id), isCorrect: true } }),
+    title: t.raft.becomesLeader({ node: id }),
+    sentence: t.electedWithout({ node: id, term: disk.term, index: Number(values['index']) }),
+    outcome: { node: id, sources: voters, heading: t.raft.leaderOf, value: t.raft.term({ term: disk.term }) },
+    ...(hasWonElection(self) && {
+      evidence: { nodes: voters, text: t.raft.hadMajority({ node: id }), isCorrect: true },
+    }),
   }
 }
 
@@ -116,18 +124,25 @@ function effectOf(cause: Cause, violation: Violation, t: CauseText): Effect | un
     }
     case 'state-machine-safety': {
       const value = formatCommand(asCommand(values['secondCommand']), t)
-      const outcome = { node: second, sources: [second], heading: t.index(index), value, isWrong: true }
-      const sentence = t.appliedDifferent(first, second, index)
-      return { symptom: 'differentCommands', scene: { fact: violation, title: t.applies(second), sentence, outcome } }
+      const outcome = { node: second, sources: [second], heading: t.index({ index }), value, isWrong: true }
+      const sentence = t.appliedDifferent({ first, second, index })
+      return {
+        symptom: 'differentCommands',
+        scene: { fact: violation, title: t.applies({ node: second }), sentence, outcome },
+      }
     }
     case 'log-matching':
       return {
         symptom: 'differentLogs',
-        scene: { fact: violation, title: t.persists(second), sentence: t.logsDiffer(first, second, index) },
+        scene: {
+          fact: violation,
+          title: t.persists({ node: second }),
+          sentence: t.logsDiffer({ first, second, index }),
+        },
       }
     case 'no-lost-commit': {
-      const sentence = values['conflictingTerm'] === null ? t.onMinority(index) : t.replaced(index)
-      return { symptom: 'unsafeCommit', scene: { fact: violation, title: t.countsAsCommitted(index), sentence } }
+      const sentence = values['conflictingTerm'] === null ? t.onMinority({ index }) : t.replaced({ index })
+      return { symptom: 'unsafeCommit', scene: { fact: violation, title: t.countsAsCommitted({ index }), sentence } }
     }
     default:
       return undefined
@@ -167,7 +182,7 @@ function consequenceOfCommit(cause: Cause, { disk }: Self, first: number, last: 
 
 function commitStory(cause: Cause, self: Self, last: number, t: CauseText): Story | undefined {
   const { node, decision, facts } = cause
-  const isOnMajority = last <= majorityMatchIndex(self)
+  const isOnMajority = cause.mistake.code !== 'tooFewReplicas'
   const first = Math.max(self.memory.commitIndex, isOnMajority ? 0 : majorityMatchIndex(self)) + 1
   const consequence = consequenceOfCommit(cause, self, first, last)
   if (consequence === undefined) return undefined
@@ -181,19 +196,19 @@ function commitStory(cause: Cause, self: Self, last: number, t: CauseText): Stor
   )
   const outcome = ack && replyScene(ack, false, t).outcome
   return {
-    text: isOnMajority
-      ? t.oldTermCommit(node, index, entry?.term ?? 0, self.disk.term)
-      : t.tooFewReplicas(node, index, marked.length, majority(self), self.peers.length + 1),
     index,
     entry,
+    // The mistake's sentence names the last entry of the commit.
+    otherIndex: last,
     decision:
       outcome === undefined || isImmediate || isOnMajority
-        ? { ...scene, ...(isOnMajority && { title: t.commitsInTerm(node, self.disk.term) }) }
-        : { title: t.answersWrite(node), outcome: { ...outcome, sources: marked } },
+        ? { ...scene, ...(isOnMajority && { title: t.commitsInTerm({ node, term: self.disk.term }) }) }
+        : { title: t.answersWrite({ node }), outcome: { ...outcome, sources: marked } },
     marked,
+    evidence: isOnMajority ? undefined : t.minority({ count: marked.length }),
     context:
       findFault(facts, OUTAGES, decision, violation) ??
-      (appended && { fact: appended, title: t.persists(node), sentence: t.appended(node, index) }),
+      (appended && { fact: appended, title: t.persists({ node }), sentence: t.appended({ node, index }) }),
     effect:
       ack !== undefined && isImmediate
         ? { symptom: 'unsafeCommit', scene: replyScene(ack, false, t) }
@@ -204,31 +219,34 @@ function commitStory(cause: Cause, self: Self, last: number, t: CauseText): Stor
 function voteStory(
   cause: Cause,
   self: Self,
-  mistake: MistakeOf<'outdated-candidate'>,
+  { from, body }: InboxMessage<RequestVote>,
   t: CauseText,
 ): Story | undefined {
   const { node, decision, facts } = cause
-  const { from, candidateLast, last } = mistake
   const violation = facts
     .slice(decision.n)
     .filter(fact => fact.kind === 'violated')
     .filter(({ invariant }) => invariant === 'leader-completeness')
     .find(({ values }) => values['node'] === from && values['term'] === self.disk.term)
   if (violation === undefined) return undefined
-  const index = Math.min(Number(violation.values['index']), last.index)
+  const index = Math.min(Number(violation.values['index']), self.disk.log.length)
   // The pictures end near `index`, so that entry alone must show that the candidate is behind.
-  if (isUpToDate(candidateLast, self.disk.log.slice(0, index))) return undefined
+  if (isUpToDate(body.lastLog, self.disk.log.slice(0, index))) return undefined
   const commit = violation.because.map(n => facts[n]).find(fact => fact?.kind === 'acted')
   const leader = commit && selfAt(cause, commit, commit.node)
   return {
-    text: t.outdatedCandidate(node, from),
     index,
     entry: self.disk.log[index - 1],
     otherIndex: Number(violation.values['index']),
     decision: {
-      title: t.answersCandidate(node),
-      outcome: { node, sources: [node], heading: t.term(self.disk.term), value: t.forNode(from) },
-      notes: { [from]: t.logEndsAt(candidateLast) },
+      title: t.raft.answersCandidate({ node }),
+      outcome: {
+        node,
+        sources: [node],
+        heading: t.raft.term({ term: self.disk.term }),
+        value: t.raft.forNode({ node: from }),
+      },
+      notes: { [from]: linesOf(t.logEndsAt(body.lastLog)) },
     },
     marked: [node, from],
     context: commit && leader && commitScene(commit, leader, Number(violation.values['index']), t),
@@ -236,44 +254,45 @@ function voteStory(
   }
 }
 
-/** Returns how a follower's wrong response to an AppendEntries is told, and the index at which it shows. */
-function describeAccept(node: string, mistake: Mistake, t: CauseText) {
-  switch (mistake.code) {
-    case 'no-previous-entry':
-      return { text: t.noPreviousEntry(node, mistake.prevLog), index: mistake.prevLog.index, value: t.accepted }
-    case 'kept-conflict':
-      return { text: t.keptConflict(node, mistake.entry.index), index: mistake.entry.index, value: t.keepsOwn }
-    case 'needless-truncation':
-      return { text: t.needlessTruncation(node, mistake.first), index: mistake.first, value: t.truncates }
-    case 'not-persisted':
-      return { text: t.notPersisted(node, mistake.index), index: mistake.index, value: t.inMemory }
+/** Returns what a follower did with an AppendEntries that it acknowledged. */
+function describeAccept({ code }: Mistake, t: CauseText): string {
+  switch (code) {
+    case 'keptConflict':
+      return t.keepsOwn
+    case 'needlessTruncation':
+      return t.truncates
+    case 'notPersisted':
+      return t.inMemory
     default:
-      return undefined
+      return t.accepted
   }
 }
 
-function acceptStory(cause: Cause, self: Self, mistake: Mistake, t: CauseText): Story | undefined {
-  const { node, decision, violation, facts } = cause
-  const described = describeAccept(node, mistake, t)
+function acceptStory(cause: Cause, self: Self, t: CauseText): Story | undefined {
+  const { node, decision, mistake, violation, facts } = cause
   const sent = facts.find(fact => fact.kind === 'sent' && 'message' in decision && fact.message === decision.message)
-  if (described === undefined || sent?.kind !== 'sent' || sent.body.kind !== 'append-entries') return undefined
-  const { text, index, value } = described
+  if (sent?.kind !== 'sent' || sent.body.kind !== 'append-entries') return undefined
   const { prevLog, commands } = sent.body
-  const notes = { [sent.node]: t.sendsEntries(commands.length, prevLog) }
-  const log = mistake.code === 'needless-truncation' ? self.disk.log : selfAt(cause, sent, sent.node)?.disk.log
+  const index = 'index' in mistake.values ? mistake.values.index : lastNewIndex(sent.body)
+  const notes = { [sent.node]: linesOf(t.sendsEntries({ ...prevLog, count: commands.length })) }
+  const log = mistake.code === 'needlessTruncation' ? self.disk.log : selfAt(cause, sent, sent.node)?.disk.log
   const otherIndex = violation.values['index']
   return {
-    text,
     index,
     entry: log?.[index - 1],
     ...(typeof otherIndex === 'number' && { otherIndex }),
     decision: {
-      title: t.answersLeader(node),
-      outcome: { node, sources: [node], heading: t.acknowledges, value },
+      title: t.answersLeader({ node }),
+      outcome: { node, sources: [node], heading: t.acknowledges, value: describeAccept(mistake, t) },
       notes,
     },
     marked: [node],
-    context: { fact: sent, title: t.sendsAppend(sent.node, node), sentence: t.sent(sent.node, node, prevLog), notes },
+    context: {
+      fact: sent,
+      title: t.sendsAppend({ from: sent.node, to: node }),
+      sentence: t.sent({ from: sent.node, to: node, ...prevLog }),
+      notes,
+    },
     effect: effectOf(cause, violation, t),
   }
 }
@@ -288,7 +307,6 @@ function readStory(cause: Cause, t: CauseText): Story | undefined {
   const isOwnRead = 'request' in decision && own?.request === decision.request && own.reply.operation.kind === 'read'
   if (!isOwnRead || missed === undefined || index === null) return undefined
   return {
-    text: t.notApplied(node),
     index,
     entry: selfAt(cause, missed, missed.node)?.disk.log[index - 1],
     decision: replyScene(own, true, t),
@@ -298,18 +316,19 @@ function readStory(cause: Cause, t: CauseText): Story | undefined {
   }
 }
 
-function storyOf(cause: Cause, self: Self, mistake: Mistake, t: CauseText): Story | undefined {
-  switch (mistake.code) {
-    case 'too-few-replicas':
-      return commitStory(cause, self, mistake.index, t)
-    case 'old-term-commit':
-      return commitStory(cause, self, mistake.entry.index, t)
-    case 'outdated-candidate':
-      return voteStory(cause, self, mistake, t)
-    case 'not-applied':
+function storyOf(cause: Cause, self: Self, action: Action, t: CauseText): Story | undefined {
+  switch (action.kind) {
+    case 'commit':
+      return commitStory(cause, self, action.index, t)
+    case 'grant-vote':
+      return voteStory(cause, self, messageOf(self, action.message), t)
+    case 'reply':
       return readStory(cause, t)
+    case 'accept':
+    case 'truncate-and-accept':
+      return acceptStory(cause, self, t)
     default:
-      return acceptStory(cause, self, mistake, t)
+      return undefined
   }
 }
 
@@ -321,40 +340,39 @@ function indexesOf({ index, otherIndex = index }: Story): number[] {
 
 function cellOf(entry: Entry | undefined, index: number, story: Story, t: CauseText): CauseCell {
   if (entry === undefined) return { label: '' }
-  const cell = { label: formatCommand(entry.command, t), note: t.entryTerm(entry.term) }
+  const cell = { label: formatCommand(entry.command, t), note: t.entryTerm({ term: entry.term }) }
   if (index === story.index && isSameEntry(entry, story.entry)) return { ...cell, fill: 'solid' }
   return { ...cell, fill: index < Math.min(story.index, story.otherIndex ?? Infinity) ? 'muted' : 'outlined' }
 }
 
-export function explainCause(cause: Cause, t: CauseText): Explanation | null {
-  const { node, decision } = cause
-  const mistake = decision.kind === 'acted' ? decision.action.mistake : undefined
+export function explainCause(cause: Cause, t: CauseText): Pictures | null {
+  const { node, decision, mistake } = cause
   const self = selfAt(cause, decision, node)
-  if (mistake === undefined || self === undefined) return null
-  if (mistake.code === 'second-vote')
-    return explainSecondVote(cause, { candidate: mistake.from, term: mistake.term }, t)
-  const story = storyOf(cause, self, mistake, t)
+  if (decision.kind !== 'acted' || self === undefined) return null
+  if (mistake.code === 'secondVote') return explainSecondVote(cause, mistake.values, t.raft)
+  // The logs do not show that a message's term was over.
+  if (mistake.code === 'staleVote' || mistake.code === 'staleAppend') return null
+  const { action } = decision
+  const story = storyOf(cause, self, action, t)
   if (story?.effect === undefined) return null
-  const { evidence, sentence, ...text } = story.text
+  const sender = self.inbox.find(({ n }) => 'message' in action && n === action.message)?.from
   const indexes = indexesOf(story)
   const column = indexes.indexOf(story.index)
   return {
     ...t.symptoms[story.effect.symptom],
-    ...text,
-    otherNode: otherNodeOf(self, story.effect.scene.outcome?.node, 'from' in mistake ? mistake.from : null),
-    columns: indexes.map(t.index),
+    otherNode: otherNodeOf(self, story.effect.scene.outcome?.node, sender),
+    columns: indexes.map(index => t.index({ index })),
     rowsOf: ({ nodes }) =>
       nodes.map(({ self: member, syncedDisk = member.disk }) => ({
         node: member.id,
         isLeader: isLeader(member),
         cells: indexes.map(index => cellOf(syncedDisk.log[index - 1], index, story, t)),
       })),
-    blockedNote: t.blocked(story.index),
+    blockedNote: linesOf(t.blocked(story)),
     decision: {
       ...story.decision,
       fact: decision,
-      sentence,
-      evidence: { nodes: story.marked, column, text: evidence, isCorrect: false },
+      evidence: { nodes: story.marked, column, text: story.evidence },
     },
     ...(story.context && { fault: story.context }),
     effect: story.effect.scene,

@@ -1,9 +1,9 @@
 // The coach of `replicated-log`: the consistency check, truncation at a conflict, and waiting for a majority.
 
+import type { PlayText } from '#text/missions/replicated-log'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { createDisk } from '../positions/logs.ts'
 import type { EntryId, ReplicatedLogTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { cellsOf, drawGrid } from './grid.ts'
 import type { Row } from './grid.ts'
 

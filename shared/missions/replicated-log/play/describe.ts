@@ -1,20 +1,57 @@
-// What the screens show during a round: a student's node, its inbox cards, and its badge in the instructor view.
+// Puts a node's state, its messages, the facts, the violations and a bot's moves into words.
 
+import type { KitText } from '#text/missions/kit'
+import type { BadgesText, ReplicatedLogText, ViewText } from '#text/missions/replicated-log'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { majority } from '../../kit/protocol.ts'
+import { linearizabilityText } from '../../kit/linearizability.ts'
+import { majority, messageOf, requestOf } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeMissionFact } from '../../kit/view.ts'
-import type { ReplicatedLogText } from '../en.ts'
-import { entryIdAt, isLeader, lastEntryId, lastNewIndex, termAt, timeoutMinMs } from '../protocol.ts'
-import type { Disk, ReplicatedLogFactTypes, Memory, Message, ReplicatedLogTypes, Self } from '../state.ts'
-
-type ViewText = ReplicatedLogText['view']
+import { describeFactByKind } from '../../kit/view.ts'
+import {
+  appliedResult,
+  entryIdAt,
+  isLeader,
+  lastEntryId,
+  lastNewIndex,
+  lengthAfterTruncation,
+  replicaCount,
+  termAt,
+  timeoutMinMs,
+} from '../protocol.ts'
+import type {
+  Action,
+  ActionInFact,
+  Command,
+  Disk,
+  Memory,
+  Message,
+  ReplicatedLogFactTypes,
+  ReplicatedLogTypes,
+  Reply,
+  Self,
+} from '../state.ts'
 
 /** Enough for the longest log in Figure 7 of the paper. */
 const BADGE_ENTRIES_MAX = 12
+
+/** Returns the arguments with which a message names the `count` entries that follow `index`. */
+export const entriesAfter = (index: number, count: number) => ({ first: index + 1, last: index + count, count })
+
+/** Quotes a command. Adds its client if it would look the same as `other`, as two reads can. */
+function quote(command: Command, t: ViewText, other: Command = null): string {
+  if (command === null) return t.noOp
+  const text = formatByKind(t.command, command)
+  const isAmbiguous = other !== null && text === formatByKind(t.command, other)
+  return isAmbiguous ? t.quotedWithClient({ ...command, command: text }) : t.quoted({ command: text })
+}
+
+const describeReply = ({ operation, value, index }: Reply, t: ViewText): string =>
+  formatByKind(t.reply, { ...operation, result: value ?? 0, index })
 
 /** Infers a peer's role from its latest message. Followers do not message each other, so they never suspect another. */
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
@@ -30,7 +67,7 @@ function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
   return {
     belief: self.clockMs - last.atMs <= suspectAfterMs ? 'alive' : expectsMessages ? 'suspected' : 'silent',
     lastHeardAtMs: last.atMs,
-    note: t.peerRole[role](last.term),
+    note: t.peerRole[role](last),
   }
 }
 
@@ -43,41 +80,60 @@ function studentView(self: Self, t: ViewText): StudentView {
       { label: t.statePanel.commitIndex, value: String(memory.commitIndex), where: 'memory' },
     ],
     peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
-    incorrectReplies: memory.recentReplies.flatMap(({ reply, isTruncated }) => (isTruncated ? t.reply(reply) : [])),
+    incorrectReplies: memory.recentReplies.flatMap(({ reply, isTruncated }) =>
+      isTruncated ? describeReply(reply, t) : [],
+    ),
   }
 }
 
 function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
   switch (body.kind) {
     case 'request-vote':
-      return t.requestVote(from, body.term)
+      return t.requestVote({ node: from, term: body.term })
     case 'vote':
-      return body.granted ? t.voteGranted(from) : t.voteDenied(from)
+      return body.granted ? t.voteGranted({ node: from }) : t.voteDenied({ node: from })
     case 'append-entries':
       return body.commands.length === 0
-        ? t.heartbeat(from)
-        : t.appendEntries(from, body.prevLog.index + 1, lastNewIndex(body), body.entriesTerm)
+        ? t.heartbeat({ node: from })
+        : t.appendEntries({
+            node: from,
+            ...entriesAfter(body.prevLog.index, body.commands.length),
+            term: body.entriesTerm,
+          })
     case 'append-accepted':
-      return t.appendAccepted(from, body.matchIndex)
+      return t.appendAccepted({ node: from, matchIndex: body.matchIndex })
     case 'append-rejected':
-      return t.appendRejected(from, body.prevLogIndex, body.term)
+      return t.appendRejected({ node: from, index: body.prevLogIndex, term: body.term })
   }
 }
 
 /** Summarises a node for the instructor view. The memory of a crashed node is empty. */
-function badge({ disk, memory }: { disk: Disk; memory: Partial<Memory> }, t: ViewText): NodeBadge {
+function badge({ disk, memory }: { disk: Disk; memory: Partial<Memory> }, self: Self): NodeBadge<Coded<BadgesText>> {
   const { role = 'follower', commitIndex = 0 } = memory
   const omitted = Math.max(0, disk.log.length - BADGE_ENTRIES_MAX)
   return {
     fill: ROLE_FILL[role],
     isLeader: role === 'leader',
     label: `T${disk.term}`,
-    summary: t.badge(role, disk.log.length),
+    summary: { code: role, length: disk.log.length },
+    quorumSize: majority(self),
     recentItems: disk.log.slice(omitted).map(({ term }, offset) => {
       const index = omitted + offset + 1
       return [index, term, index <= commitIndex]
     }),
   }
+}
+
+/** Returns an action's fields as its text names them. */
+const actionArguments = (action: ActionInFact) =>
+  action.kind === 'apply' ? { ...action, ...entriesAfter(action.lastApplied, action.commands.length) } : action
+
+/** Returns a message's fields as its text names them. */
+function messageArguments(message: Message, t: ViewText) {
+  if (message.kind === 'request-vote') return { ...message, log: t.log(message.lastLog) }
+  if (message.kind !== 'append-entries') return message
+  const prevLogIndex = message.prevLog.index
+  return { ...message, prevLogIndex, ...entriesAfter(prevLogIndex, message.commands.length) }
 }
 
 /**
@@ -87,7 +143,7 @@ function badge({ disk, memory }: { disk: Disk; memory: Partial<Memory> }, t: Vie
 function describeFact(
   fact: Fact<ReplicatedLogFactTypes>,
   violation: FactOf<'violated'> | undefined,
-  t: ReplicatedLogText['facts'],
+  { facts: t, view }: ReplicatedLogText,
 ): string | null {
   const { index, term, entryTerm = term } = violation?.values ?? {}
   if (fact.kind === 'stored') {
@@ -95,29 +151,114 @@ function describeFact(
       node,
       disk: { log },
     } = fact
-    if (log.length === 0) return t.storedNothing(node)
-    if (typeof index !== 'number') return t.storedLog(node, lastEntryId(log))
+    if (log.length === 0) return t.storedNothing({ node })
+    if (typeof index !== 'number') return t.storedLog({ node, ...lastEntryId(log) })
     const entry = log[index - 1]
-    if (entry === undefined) return t.storedTooFew(node, log.length, index)
+    if (entry === undefined) return t.storedTooFew({ node, length: log.length, index })
     return entry.term === entryTerm
-      ? t.storedEntry(node, entryIdAt(log, index), entry.command, termAt(log, index - 1) ?? 0)
-      : t.storedOtherTerm(node, entryIdAt(log, index), Number(entryTerm))
+      ? t.storedEntry({
+          node,
+          ...entryIdAt(log, index),
+          command: quote(entry.command, view),
+          previousTerm: termAt(log, index - 1) ?? 0,
+        })
+      : t.storedOtherTerm({ node, ...entryIdAt(log, index), expectedTerm: Number(entryTerm) })
   }
   if (fact.kind === 'acted' && fact.action.kind === 'apply' && typeof index === 'number') {
     const command = fact.action.commands[index - fact.action.lastApplied - 1]
-    if (command !== undefined) return t.appliedEntry(fact.node, index, command)
+    if (command !== undefined) return t.appliedEntry({ node: fact.node, index, command: quote(command, view) })
   }
-  return describeMissionFact<ReplicatedLogFactTypes>(t, fact)
+  if (fact.kind === 'timer') return fact.name === 'commit' || fact.name === 'apply' ? t.timers[fact.name](fact) : null
+  return describeFactByKind(t, fact, {
+    action: actionArguments,
+    message: (message: Message) => messageArguments(message, view),
+  })
 }
 
-export const createView = ({ view: t, facts, wrongMove }: ReplicatedLogText): ViewDefinition<ReplicatedLogTypes> => ({
-  student: self => studentView(self, t),
-  describeMessage: (_self, message) => describeMessage(message, t),
-  describeRequest: (_self, { operation }) => t.command(operation),
-  describeReply: t.reply,
-  describeOperation: t.command,
-  describeFact: (fact: Fact<ReplicatedLogFactTypes>, violation) => describeFact(fact, violation, facts),
-  describeWrongMove: ({ node, action: { mistake } }: FactOf<'acted', ReplicatedLogFactTypes>) =>
-    mistake === undefined ? null : wrongMove(node, mistake),
-  badge: (state, self) => ({ ...badge(state, t), quorumSize: majority(self) }),
+/** The values of a violation in which two nodes disagree about an index. */
+interface Disagreement {
+  index: number
+  first: NodeId
+  second: NodeId
+  firstCommand: Command
+  secondCommand: Command
+}
+
+function invariantText({ invariants: t, view }: ReplicatedLogText, kit: KitText) {
+  const quoteBoth = ({ firstCommand, secondCommand }: Disagreement) => ({
+    firstCommand: quote(firstCommand, view, secondCommand),
+    secondCommand: quote(secondCommand, view, firstCommand),
+  })
+  return {
+    ...kit.raft.invariants,
+    ...t,
+    'log-matching': {
+      ...t['log-matching'],
+      sentence: (values: Disagreement & { term: number; firstPrevTerm: number; secondPrevTerm: number }) =>
+        values.firstPrevTerm === values.secondPrevTerm
+          ? t['log-matching'].sentence({ ...values, ...quoteBoth(values) })
+          : t['log-matching'].differentPredecessors({ ...values, isSameNode: values.first === values.second }),
+    },
+    'state-machine-safety': {
+      ...t['state-machine-safety'],
+      sentence: (values: Disagreement) => t['state-machine-safety'].sentence({ ...values, ...quoteBoth(values) }),
+    },
+    linearizable: linearizabilityText(kit, t.linearizable),
+  }
+}
+
+/** Returns a bot's explanation of its action, or null for a routine one. */
+function explainAction(self: Self, action: Action, { debrief: { botLog: t }, view }: ReplicatedLogText): string | null {
+  const { log, term } = self.disk
+  const ownLog = view.log(lastEntryId(log))
+  switch (action.kind) {
+    case 'grant-vote':
+    case 'deny-vote': {
+      const { from, body } = messageOf(self, action.message)
+      if (body.term < term) return null
+      const situation = t.compareLogs({ node: from, log: view.log(body.lastLog), ownLog })
+      return `${situation} ${action.kind === 'grant-vote' ? t.grant : t.deny}`
+    }
+    case 'accept':
+    case 'truncate-and-accept':
+    case 'reject': {
+      const { body } = messageOf(self, action.message)
+      const deletedCount = action.kind === 'truncate-and-accept' ? log.length - lengthAfterTruncation(log, body) : 0
+      if (body.commands.length === 0 && deletedCount === 0) return null
+      const situation = t.appendEntries({ ...body.prevLog, last: lastNewIndex(body), ownLog })
+      if (action.kind === 'reject') return `${situation} ${t.reject}`
+      if (deletedCount > 0) return `${situation} ${t.truncate({ length: deletedCount })}`
+      return `${situation} ${action.durable ? t.accept : t.acceptWithoutSync}`
+    }
+    case 'commit':
+      return t.commit({ ...entryIdAt(log, action.index), replicas: replicaCount(self, action.index), leaderTerm: term })
+    case 'reply': {
+      const request = requestOf(self, action.request)
+      return t.reply({ command: quote(request.operation, view), index: appliedResult(self, request)?.index ?? null })
+    }
+    default:
+      return null
+  }
+}
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  isClue: boolean,
+  t: ReplicatedLogText,
+): BotLogLine | null {
+  const text = explainAction(self, action, t)
+  return text === null ? null : { text, isClue }
+}
+
+export const createView = (t: ReplicatedLogText, kit: KitText): ViewDefinition<ReplicatedLogTypes> => ({
+  student: self => studentView(self, t.view),
+  describeMessage: (_self, message) => describeMessage(message, t.view),
+  describeRequest: (_self, { operation }) => formatByKind(t.view.command, operation),
+  describeReply: reply => describeReply(reply, t.view),
+  describeOperation: operation => formatByKind(t.view.command, operation),
+  describeFact: (fact: Fact<ReplicatedLogFactTypes>, violation) => describeFact(fact, violation, t),
+  badge,
+  invariants: invariantText(t, kit),
 })

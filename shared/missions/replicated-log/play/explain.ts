@@ -1,15 +1,17 @@
 // The debrief of one decision in `replicated-log`: what the node knew of the logs, what they really held, and what Raft
 // prescribes.
 
+import type { PlayText } from '#text/missions/replicated-log'
+import { messageOrOther } from '../../../i18n/message.ts'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
-import { actualReplicaCount, lastCommittedEntry, latestLeader } from './bets.ts'
 import {
   appliedResult,
   correctResponse,
@@ -28,20 +30,22 @@ import {
   replicaCount,
   voteCount,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
+import { actualReplicaCount, lastCommittedEntry, latestLeader } from './bets.ts'
 import { knownLogs } from './board.ts'
-import type { PlayText } from './en.ts'
+import { commitCandidates, electionTimerSeconds } from './cards.ts'
+import { entriesAfter } from './describe.ts'
 import { cellsOf, drawGrid } from './grid.ts'
 import type { LogGrid, Row } from './grid.ts'
-import { commitCandidates, electionTimerSeconds } from './cards.ts'
 
-type Decision = ReviewedDecision<ReplicatedLogTypes>
+type Decision = ReviewedDecision<ReplicatedLogTypes, Mistake>
 
 /** The parts of a debrief that depend on the kind of decision. */
 interface Review {
   /** Replaces the general sentence for the action. */
   decision?: string | undefined
-  /** Replaces the general sentence on why a mistake did no harm. */
+  /** Why a mistake did no harm, if that depends on the true state. */
   harmless?: string | undefined
   saw: string
   /** Default: who led. */
@@ -64,27 +68,35 @@ function afterAccepting(self: Self, { body }: AppendMessage): Self {
 }
 
 function reviewAppend(decision: Decision, message: AppendMessage, { debrief: t }: PlayText): Review {
-  const { self, action } = decision
+  const { self } = decision
   const { from, body } = message
   const { log, term } = self.disk
   const kind = kindOf(decision.action)
   const conflictIndex = findConflict(log, body)
   const remaining = lengthAfterTruncation(log, body)
   const response = correctResponse(self, body)
-  const isUnsynced = action !== 'nothing' && 'durable' in action && !action.durable
   const describeDecision = (): string | undefined => {
     if (kind === 'nothing') return undefined
-    if (kind === 'truncate-and-accept' && remaining < log.length) return t.truncated(remaining + 1, log.length)
-    return t.answered(kind !== 'reject', from, body.prevLog.index + 1, lastNewIndex(body))
+    if (kind === 'truncate-and-accept' && remaining < log.length)
+      return t.truncated(entriesAfter(remaining, log.length - remaining))
+    return t.answered({
+      isAccepted: kind !== 'reject',
+      ...entriesAfter(body.prevLog.index, body.commands.length),
+      node: from,
+    })
   }
   const common = { decision: describeDecision(), index: body.prevLog.index }
-  if (body.term < term) return { ...common, saw: t.saw.staleTerm(body.term, term), advice: 'stale-term' }
+  if (body.term < term)
+    return { ...common, saw: t.saw.staleTerm({ messageTerm: body.term, term }), advice: 'stale-term' }
   if (response === 'reject') return { ...common, saw: t.saw.noPrevious(body.prevLog), advice: 'reject' }
   return {
     ...common,
     index: conflictIndex ?? lastNewIndex(body),
-    saw: conflictIndex === null ? t.saw.noConflict : t.saw.conflict(entryIdAt(log, conflictIndex), body.entriesTerm),
-    advice: isUnsynced ? 'persist' : response,
+    saw:
+      conflictIndex === null
+        ? t.saw.noConflict
+        : t.saw.conflict({ ...entryIdAt(log, conflictIndex), leaderTerm: body.entriesTerm }),
+    advice: response,
     after: afterAccepting(self, message),
   }
 }
@@ -94,17 +106,23 @@ function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { de
   const { from, body } = message
   const kind = kindOf(decision.action)
   const votedFor = conflictingVote(self, message)
-  const common = { decision: kind === 'nothing' ? undefined : t.voted(kind === 'grant-vote', from) }
+  const common = {
+    decision: kind === 'nothing' ? undefined : t.voted({ isGranted: kind === 'grant-vote', node: from }),
+  }
   if (body.term < self.disk.term)
-    return { ...common, saw: t.saw.staleTerm(body.term, self.disk.term), advice: 'stale-term' }
-  if (votedFor !== null) return { ...common, saw: t.saw.votedFor(votedFor), advice: 'one-vote' }
+    return { ...common, saw: t.saw.staleTerm({ messageTerm: body.term, term: self.disk.term }), advice: 'stale-term' }
+  if (votedFor !== null) return { ...common, saw: t.saw.votedFor({ node: votedFor }), advice: 'one-vote' }
   const committed = lastCommittedEntry(truth)
   const hasCommitted = truth.nodes.some(({ self: node }) => node.id === from && hasEntry(node.disk.log, committed))
+  const harmless = hasCommitted ? t.harmless.candidateWasComplete({ node: from }) : t.harmless.notElected
+  const own = lastEntryId(self.disk.log)
   return {
     ...common,
-    saw: t.saw.lastEntries(from, body.lastLog, lastEntryId(self.disk.log)),
-    truth: hasCommitted ? t.truth.hadCommitted(from) : t.truth.lackedCommitted(from, committed.index),
-    harmless: kind === 'grant-vote' && hasCommitted ? t.candidateWasComplete(from) : undefined,
+    saw: t.saw.lastEntries({ node: from, ...body.lastLog, ownIndex: own.index, ownTerm: own.term }),
+    truth: hasCommitted
+      ? t.truth.hadCommitted({ node: from })
+      : t.truth.lackedCommitted({ node: from, index: committed.index }),
+    harmless: decision.mistake?.code === 'outdatedCandidate' ? harmless : undefined,
     index: committed.index,
     advice: isUpToDate(body.lastLog, self.disk.log) ? 'grant-vote' : 'deny-vote',
   }
@@ -118,21 +136,22 @@ function afterCommitting(self: Self, index: number): Self {
   return { ...self, memory: { ...self.memory, matchIndex, commitIndex: index } }
 }
 
-function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayText): Review {
+function reviewCommit({ self, action, mistake, truth }: Decision, { debrief: t }: PlayText): Review {
   const { disk } = self
   const majorityIndex = majorityMatchIndex(self)
   const chosen = action !== 'nothing' && action.kind === 'commit' ? action.index : null
   const index = chosen ?? Math.max(majorityIndex, commitCandidates(self)[0] ?? 0)
   const entry = entryIdAt(disk.log, index)
   const replicas = actualReplicaCount(truth, entry)
-  const known = t.saw.replicas(index, replicaCount(self, index))
+  const known = t.saw.replicas({ count: replicaCount(self, index), index })
   const wasSafe = replicas >= majority(self) && entry.term === disk.term
+  const harmless = wasSafe ? t.harmless.majorityHadIt : t.harmless.notOverwritten
   const reasonToWait = index > majorityIndex ? 'await-majority' : 'await-own-term'
   return {
     decision: chosen === null ? undefined : t.committed(entry),
-    harmless: chosen !== null && wasSafe ? t.majorityHadIt : undefined,
-    saw: entry.term === disk.term ? known : `${known} ${t.saw.olderTerm(entry.term, disk.term)}`,
-    truth: t.truth.replicas(index, replicas, truth.nodes.length),
+    harmless: mistake?.code === 'tooFewReplicas' ? harmless : undefined,
+    saw: entry.term === disk.term ? known : `${known} ${t.saw.olderTerm({ term: entry.term, leaderTerm: disk.term })}`,
+    truth: t.truth.replicas({ index, count: replicas, nodes: truth.nodes.length }),
     index,
     advice: mayCommit(self, index) ? 'commit' : reasonToWait,
     after: afterCommitting(self, mayCommit(self, index) || entry.term === disk.term ? index : disk.log.length),
@@ -141,7 +160,7 @@ function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayTex
 
 function reviewRequest({ self }: Decision, request: PendingRequest<Operation>, { debrief: t }: PlayText): Review {
   const isApplied = appliedResult(self, request) !== null
-  return { saw: t.saw.request(isApplied), advice: isApplied ? 'reply' : 'use-log' }
+  return { saw: t.saw.request({ isApplied }), advice: isApplied ? 'reply' : 'use-log' }
 }
 
 function reviewOther(decision: Decision, { debrief: t }: PlayText): Review {
@@ -149,13 +168,16 @@ function reviewOther(decision: Decision, { debrief: t }: PlayText): Review {
   const kind = kindOf(decision.action)
   const isElectionTimer = situation?.event.on === 'timer' && situation.event.name === 'election'
   if (kind === 'become-leader')
-    return { saw: t.saw.votes(voteCount(self), majority(self)), advice: hasWonElection(self) ? 'lead' : 'await-votes' }
+    return {
+      saw: t.saw.votes({ needed: majority(self), votes: voteCount(self) }),
+      advice: hasWonElection(self) ? 'lead' : 'await-votes',
+    }
   if (!isLeader(self) && (kind === 'start-election' || (kind === 'nothing' && isElectionTimer))) {
-    const isDue = self.clockMs >= electionDueAtMs(self) || (kind === 'start-election' && decision.isSound)
-    return { saw: t.saw.timer(...electionTimerSeconds(self)), advice: isDue ? 'start-election' : 'await-timeout' }
+    const isDue = self.clockMs >= electionDueAtMs(self) || (kind === 'start-election' && decision.mistake === null)
+    return { saw: t.saw.timer(electionTimerSeconds(self)), advice: isDue ? 'start-election' : 'await-timeout' }
   }
   return {
-    saw: t.saw.log(self.disk.log.length, self.memory.commitIndex),
+    saw: t.saw.log({ length: self.disk.log.length, commitIndex: self.memory.commitIndex }),
     advice: kind === 'set-timing' ? 'timing' : 'routine',
   }
 }
@@ -211,18 +233,22 @@ function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayTe
     highlight:
       index === 0
         ? undefined
-        : { index, label: t.pictures.entry(index), frames, color: violation === null ? 'ink' : 'fault' },
+        : { index, label: t.pictures.entry({ index }), frames, color: violation === null ? 'ink' : 'fault' },
     partitionAfter: far.length > 0 ? near.length : undefined,
   }
 }
 
-function describeConsequence(decision: Decision, review: Review, { debrief: t }: PlayText): string {
-  if (decision.violation !== null) return t.violated[decision.violation.invariant] ?? t.otherViolation
-  if (decision.isSound) return t.sound
-  return review.harmless ?? t.mistakes[kindOf(decision.action)] ?? t.otherMistake
+function describeConsequence(
+  { mistake, violation }: Decision,
+  review: Review,
+  { debrief: t }: PlayText,
+): string | undefined {
+  if (violation !== null) return messageOrOther(t.violated, violation.invariant)
+  if (mistake === null) return t.sound
+  return mistake.code === 'delay' ? t.harmless.delayed : review.harmless
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self, truth } = decision
   const review = reviewOf(decision, t)
   const { message } = subjectOf(decision)
@@ -238,16 +264,18 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const draw = (grid: LogGrid) => drawGrid({ ...grid, ...columns }, { size: COMPACT_BOARD, names }, t)
   const leader = latestLeader(truth)
   const leadership =
-    leader === undefined ? t.debrief.truth.noLeader : t.debrief.truth.leader(leader.id, leader.disk.term)
+    leader === undefined
+      ? t.debrief.truth.noLeader
+      : t.debrief.truth.leader({ node: leader.id, term: leader.disk.term })
   const partition = actual.partitionAfter === undefined ? [] : [t.debrief.truth.partition]
   const advice = t.debrief.advice[review.advice]
   return {
-    decision: review.decision ?? t.debrief.actions[kindOf(decision.action)] ?? t.debrief.otherAction,
+    decision: review.decision ?? messageOrOther(t.debrief.actions, kindOf(decision.action)),
     consequence: describeConsequence(decision, review, t),
     saw: { board: draw(known), caption: review.saw },
     truth: { board: draw(actual), caption: [review.truth ?? leadership, ...partition].join(' ') },
     advice: {
-      board: draw({ ...advised, title: advice.title }),
+      board: draw({ ...advised, title: decision.mistake?.code === 'notPersisted' ? t.pictures.persist : advice.title }),
       caption: `**${advice.title}.** ${advice.text}`,
     },
   }

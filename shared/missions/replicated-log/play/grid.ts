@@ -1,6 +1,8 @@
 // Draws logs as a grid, with one row per node and one column per index. Each term has a colour, and committed entries
 // are solid. The board, the coach and the debrief all describe their pictures as a `LogGrid`.
 
+import type { PlayText } from '#text/missions/replicated-log'
+import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
@@ -22,7 +24,6 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { Command, Log } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 /** An entry, as far as it is known. An incoming one is in the AppendEntries on the card. */
 export interface Cell {
@@ -129,11 +130,14 @@ function cellShapes(cell: Cell, row: number, { size, cellWidth, heightOf, pad }:
         ]
   const termFont = strong(size.isCompact ? 15 : 26, color)
   if (size.isCompact || row > 0 || cell.command === undefined)
-    return [...body, text([0, 0], t.board.term(cell.term), termFont)]
+    return [...body, text([0, 0], t.board.term({ term: cell.term }), termFont)]
   return [
     ...body,
-    text([0, -12], t.board.term(cell.term), termFont),
-    text([0, 16], t.board.command(cell.command), { sizePx: size.fontPxMin, color }),
+    text([0, -12], t.board.term({ term: cell.term }), termFont),
+    text([0, 16], cell.command === null ? t.board.noOp : formatByKind(t.board.command, cell.command), {
+      sizePx: size.fontPxMin,
+      color,
+    }),
   ]
 }
 
@@ -289,7 +293,7 @@ function partitionMarks({ partitionAfter }: LogGrid, { size, yOf, gapY }: Layout
 function describeRow({ id, cellAt, note }: Row, indexes: readonly number[], t: PlayText): string {
   const entries = indexes.flatMap(index => {
     const cell = cellAt(index)
-    return cell === null || cell === 'unknown' ? [] : [t.summary.entry(index, cell.term)]
+    return cell === null || cell === 'unknown' ? [] : [t.summary.entry({ index, term: cell.term })]
   })
   if (entries.length > 0) return `${id}: ${entries.join(', ')}.`
   return `${id}: ${note ?? (indexes.some(index => cellAt(index) === 'unknown') ? t.summary.unknown : t.summary.empty)}.`
@@ -314,8 +318,8 @@ export function drawGrid(grid: LogGrid, context: Pick<BoardContext, 'size' | 'na
     summary: [
       `${grid.title}.`,
       ...grid.rows.map(row => describeRow(row, layout.indexes, t)),
-      ...grid.rows.filter(row => row.hasOwnVote).map(({ id }) => t.summary.votedFor(id)),
-      t.summary.commitIndex(grid.commitIndex),
+      ...grid.rows.filter(row => row.hasOwnVote).map(({ id }) => t.summary.votedFor({ node: id })),
+      t.summary.commitIndex({ index: grid.commitIndex }),
     ].join(' '),
     marks: [
       mark(

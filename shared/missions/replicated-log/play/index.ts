@@ -1,19 +1,22 @@
+import type { KitText } from '#text/missions/kit'
+import type { PlayText } from '#text/missions/replicated-log'
 import type { TracedCause } from '../../../sim/model/view/cause.ts'
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<ReplicatedLogTypes> => ({
+export const createPlay = (t: PlayText, kit: KitText): PlayDefinition<ReplicatedLogTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: (self, level) => listSituations(self, level, t),
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
-  explainCause: (cause: TracedCause<ReplicatedLogFactTypes>) => explainCause(cause, t.cause),
+  explainCause: (cause: TracedCause<ReplicatedLogFactTypes, Mistake>) =>
+    explainCause(cause, { ...t.cause, raft: kit.raft }),
   closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 1 } },
 })

@@ -3,14 +3,12 @@
 
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import { lastEntryId } from '../protocol.ts'
-import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
-import type { PositionText } from './en.ts'
+import type { ReplicatedLogFactTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
-import type { LogTerms } from './logs.ts'
+import type { LogTerms, PositionSetup } from './logs.ts'
 
-const LOGS: LogTerms = {
+export const FIGURE_7_LOGS: LogTerms = {
   A: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
   B: [1, 1, 1, 4, 4, 5, 5, 6, 6],
   C: [1, 1, 1, 4],
@@ -23,13 +21,13 @@ const INITIAL_TERM = 7
 /** The nodes whose logs are at least as up to date as those of a majority. */
 const ELECTABLE: readonly NodeId[] = ['A', 'B', 'D', 'E']
 /** The entries that all electable nodes have. */
-const COMMON_PREFIX = LOGS['B'] ?? []
+const COMMON_PREFIX = FIGURE_7_LOGS['B'] ?? []
 
 /** A head start on the election timer for two nodes that cannot win, so that every voter has to compare logs. */
 const HEAD_START_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
 
-const initialState: StartPosition<ReplicatedLogTypes>['initialState'] = (id, { memory, clockMs }) => {
-  const disk = createDisk(LOGS[id] ?? [], INITIAL_TERM, null)
+const initialState: PositionSetup['initialState'] = (id, { memory, clockMs }) => {
+  const disk = createDisk(FIGURE_7_LOGS[id] ?? [], INITIAL_TERM, null)
   const headStartMs = HEAD_START_MS[id]
   if (headStartMs === undefined) return { disk, memory }
   const jitterPercents = [0, id === 'F' ? 0 : 100, 100]
@@ -39,8 +37,9 @@ const initialState: StartPosition<ReplicatedLogTypes>['initialState'] = (id, { m
   }
 }
 
-function watchOutcome(t: PositionText['figure7']): ReturnType<ClosingQuestion['watch']> {
-  const tracker = new LogTracker(LOGS)
+/** Watches the facts of a round for who was elected, and what was truncated. */
+export function watchFigure7() {
+  const tracker = new LogTracker(FIGURE_7_LOGS)
   /** The nodes that started an election before the first leader was elected. */
   const candidates = new Set<NodeId>()
   return {
@@ -53,27 +52,18 @@ function watchOutcome(t: PositionText['figure7']): ReturnType<ClosingQuestion['w
       const { lostFrom } = tracker
       const [winner, ...laterLeaders] = tracker.leaders.map(({ node }) => node)
       const losers = [...candidates].filter(node => node !== winner)
-      const truncations = Object.entries(LOGS).flatMap(([node, terms]) => {
+      const truncations = Object.entries(FIGURE_7_LOGS).flatMap(([node, terms]) => {
         const offset = lostFrom[node]
         if (offset === undefined) return []
         return [{ node, count: terms.length - offset, isInCommonPrefix: terms[offset] === COMMON_PREFIX[offset] }]
       })
-      return {
-        verdict: winner === undefined ? t.noWinner : ELECTABLE.includes(winner) ? t.won(winner) : t.wonWrongly(winner),
-        story: [
-          ...(losers.length === 0 ? [] : [t.losers(losers)]),
-          ...(laterLeaders.length === 0 ? [] : [t.laterLeaders(laterLeaders)]),
-          t.truncations(truncations),
-          truncations.some(({ isInCommonPrefix }) => isInCommonPrefix) ? t.prefixTruncated : t.prefixSurvived,
-        ].join(' '),
-        lostFrom,
-      }
+      const wasElectable = winner !== undefined && ELECTABLE.includes(winner)
+      return { winner, wasElectable, losers, laterLeaders, truncations, lostFrom }
     },
   }
 }
 
-export const createFigure7Position = ({ figure7: t, picture }: PositionText): StartPosition<ReplicatedLogTypes> => ({
-  ...t.intro,
+export const figure7: PositionSetup = {
   nodes: 7,
   minutes: 3,
   seats: ['F', 'G', 'A', 'E', 'C'],
@@ -92,5 +82,4 @@ export const createFigure7Position = ({ figure7: t, picture }: PositionText): St
   milestones: {
     'logs-repaired': { isReached: disks => disks.every(({ log }) => lastEntryId(log).term > INITIAL_TERM) },
   },
-  closing: { ...t.closing, picture: { ...picture, rows: LOGS }, watch: () => watchOutcome(t) },
-})
+}

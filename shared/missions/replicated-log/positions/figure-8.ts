@@ -6,20 +6,15 @@
 // take 2 s or 20 s for a step. A is partitioned where the paper crashes it, so that it still remembers what it
 // committed when the entry is overwritten.
 
-import { formatClock } from '../../../i18n/format.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import { lastEntryId } from '../protocol.ts'
-import type { Disk, EntryId, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
-import type { PositionText } from './en.ts'
+import type { Disk, EntryId, ReplicatedLogFactTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
-import type { LogTerms } from './logs.ts'
+import type { LogTerms, PositionSetup } from './logs.ts'
 
-type Position = StartPosition<ReplicatedLogTypes>
-
-const LOGS: LogTerms = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
+export const FIGURE_8_LOGS: LogTerms = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
 const INITIAL_TERM = 4
 const MAJORITY = 3
 /** The entry that A is tempted to commit by counting its replicas. */
@@ -56,7 +51,7 @@ const faultPlanE: readonly PlanStep[] = [
 ]
 
 /** Delays the first requests until `node` can serve them, so that A loses no client by waiting to commit. */
-const firstRequestsTo = (node: NodeId): NonNullable<Position['firstRequests']> =>
+const firstRequestsTo = (node: NodeId): NonNullable<PositionSetup['firstRequests']> =>
   [1, 2, 3].map(client => ({
     atMs: SHORT_PARTITION_MS + client * 5_000,
     node,
@@ -67,8 +62,8 @@ const firstRequestsTo = (node: NodeId): NonNullable<Position['firstRequests']> =
  * E times out as its partition heals in (d), and then waits a minute for votes. B, C and D wait two minutes. With the
  * default timeouts, students who take 20 s to vote would keep starting elections of their own before E had won.
  */
-const initialState: Position['initialState'] = (id, { memory: defaults, clockMs, timings }) => {
-  const disk = createDisk(LOGS[id] ?? [], INITIAL_TERM, id === 'E' ? null : 'A')
+const initialState: PositionSetup['initialState'] = (id, { memory: defaults, clockMs, timings }) => {
+  const disk = createDisk(FIGURE_8_LOGS[id] ?? [], INITIAL_TERM, id === 'E' ? null : 'A')
   const memory = { ...defaults, commitIndex: 1, lastApplied: 1 }
   const diskWithTimeout = (timeoutMinMs: number): Disk => ({
     ...disk,
@@ -104,31 +99,20 @@ const initialState: Position['initialState'] = (id, { memory: defaults, clockMs,
   }
 }
 
-const formatTime = (atMs: SimMs): string => formatClock(atMs, 'm:ss')
+type Verdict = 'undecided' | 'overwrittenUncommitted' | 'safeCommit' | 'unsafeCommitSurvived' | 'unsafeCommitLost'
 
-function watchOutcome(t: PositionText['figure8']): ReturnType<ClosingQuestion['watch']> {
-  const tracker = new LogTracker(LOGS)
+/** Watches the facts of a round for what became of the old entry. */
+export function watchFigure8() {
+  const tracker = new LogTracker(FIGURE_8_LOGS)
   const replicas = (): NodeId[] => tracker.nodesWith(OLD_ENTRY)
   /** The first commit that covers the old entry. It is safe if a majority had an entry of term 4 or later by then. */
   let commit: { node: NodeId; atMs: SimMs; isSafe: boolean } | null = null
   let lostMajorityAtMs: SimMs | null = null
 
-  function verdict(): string {
-    if (commit === null) return lostMajorityAtMs === null ? t.verdicts.undecided : t.verdicts.overwrittenUncommitted
-    if (commit.isSafe) return t.verdicts.safeCommit
-    return lostMajorityAtMs === null ? t.verdicts.unsafeCommitSurvived : t.verdicts.unsafeCommitLost
-  }
-
-  function story(): string {
-    const [leader] = tracker.leaders
-    const events: { atMs: SimMs; text: string }[] = []
-    if (commit !== null) events.push({ atMs: commit.atMs, text: t.committed(commit.node, formatTime(commit.atMs)) })
-    if (leader !== undefined)
-      events.push({ atMs: leader.atMs, text: t.elected(leader.node, leader.term, formatTime(leader.atMs)) })
-    if (lostMajorityAtMs !== null)
-      events.push({ atMs: lostMajorityAtMs, text: t.lostMajority(formatTime(lostMajorityAtMs)) })
-    const sentences = events.toSorted((a, b) => a.atMs - b.atMs).map(({ text }) => text)
-    return [...sentences, t.finalReplicas(replicas().length)].join(' ')
+  function verdict(): Verdict {
+    if (commit === null) return lostMajorityAtMs === null ? 'undecided' : 'overwrittenUncommitted'
+    if (commit.isSafe) return 'safeCommit'
+    return lostMajorityAtMs === null ? 'unsafeCommitSurvived' : 'unsafeCommitLost'
   }
 
   return {
@@ -144,12 +128,18 @@ function watchOutcome(t: PositionText['figure8']): ReturnType<ClosingQuestion['w
         tracker.nodesWith({ index: action.index, term: action.entryTerm }).length >= MAJORITY
       commit ??= { node, atMs, isSafe }
     },
-    outcome: () => ({ verdict: verdict(), story: story(), lostFrom: tracker.lostFrom }),
+    outcome: () => ({
+      verdict: verdict(),
+      commit,
+      leader: tracker.leaders[0],
+      lostMajorityAtMs,
+      replicas: replicas().length,
+      lostFrom: tracker.lostFrom,
+    }),
   }
 }
 
-export const createFigure8Position = ({ figure8: t, picture }: PositionText): Position => ({
-  ...t.intro,
+export const figure8: PositionSetup = {
   nodes: 5,
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
@@ -161,24 +151,17 @@ export const createFigure8Position = ({ figure8: t, picture }: PositionText): Po
       isReached: disks => disks.filter(({ log }) => lastEntryId(log).term > INITIAL_TERM).length >= MAJORITY,
     },
   },
-  closing: { ...t.closing, picture: { ...picture, rows: LOGS }, watch: () => watchOutcome(t) },
-})
+}
 
-export function createFigure8ePosition(t: PositionText): Position {
-  const figure8 = createFigure8Position(t)
-  const { answer, ...intro } = t.figure8e
-  return {
-    ...figure8,
-    ...intro,
-    minutes: 3,
-    seats: ['A', 'B', 'C', 'D'],
-    firstRequests: firstRequestsTo('A'),
-    faultPlan: faultPlanE,
-    milestones: {
-      'current-term-on-majority': {
-        isReached: disks => disks.filter(({ log }) => lastEntryId(log).term >= INITIAL_TERM).length >= MAJORITY,
-      },
+export const figure8e: PositionSetup = {
+  ...figure8,
+  minutes: 3,
+  seats: ['A', 'B', 'C', 'D'],
+  firstRequests: firstRequestsTo('A'),
+  faultPlan: faultPlanE,
+  milestones: {
+    'current-term-on-majority': {
+      isReached: disks => disks.filter(({ log }) => lastEntryId(log).term >= INITIAL_TERM).length >= MAJORITY,
     },
-    closing: { ...figure8.closing, answer },
-  }
+  },
 }

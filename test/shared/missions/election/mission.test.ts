@@ -1,18 +1,20 @@
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { faults } from '#shared/faults/index.ts'
-import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
-import { majority } from '#shared/missions/kit/protocol.ts'
-import { holdsLease, leaseExpiresAtMs, isVoteDelayed } from '#shared/missions/election/protocol.ts'
+import { holdsLease, isVoteDelayed, leaseExpiresAtMs } from '#shared/missions/election/protocol.ts'
 import type { Action, Message, Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
+import { majority } from '#shared/missions/kit/protocol.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
+import { texts } from '#text/missions/election'
 import { messageEvent, nodeA } from './node.ts'
+import fc from 'fast-check'
 
 const mission = missions['election'] as Mission
 
@@ -83,7 +85,7 @@ describe('a voter', () => {
       false,
     ],
   ])(
-    'gets the same decision from the grant-vote rule and from `allows` on a RequestVote for %s',
+    'gets the same decision from the grant-vote rule and from `judge` on a RequestVote for %s',
     (_case, overrides, message, mayGrant) => {
       const self = nodeA(5, overrides)
       const event = messageEvent('B', message)
@@ -98,11 +100,7 @@ describe('a voter', () => {
 })
 
 describe('a button', () => {
-  const warn = (self: Self, action: Action): string | null =>
-    (election.protocol.actions[action.kind] as { warning?(self: Self, action: Action): string | null }).warning?.(
-      self,
-      action,
-    ) ?? null
+  const warn = (self: Self, action: Action): string | null => warningFor(missions['election']!, self, action)
   const withRequest = (self: Self): Self => ({
     ...self,
     requests: [{ n: 1, operation: { kind: 'request', id: 1 }, atMs: 100_000, deadlineAtMs: 120_000 }],
@@ -114,8 +112,8 @@ describe('a button', () => {
 
   test('warns before an action that violates the protocol', () => {
     const voted = withMessage(nodeA(5, { disk: { term: 3, votedFor: 'C' } }), 'B', { kind: 'request-vote', term: 3 })
-    expect(warn(voted, { kind: 'grant-vote', message: 1, durable: true })).toBe(
-      'You voted for C in term 3. Press again to vote twice.',
+    expect(warn(voted, { kind: 'grant-vote', message: 1, durable: true })).toContain(
+      texts.mistakes.secondVote.warning({ firstChoice: 'C', term: 3 }),
     )
     expect(
       warn(withMessage(nodeA(5, { disk: { term: 3 } }), 'B', { kind: 'request-vote', term: 2 }), {
@@ -123,11 +121,11 @@ describe('a button', () => {
         message: 1,
         durable: true,
       }),
-    ).toMatch(/^Term 2 is over/)
-    expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B'] } }), { kind: 'become-leader' })).toMatch(
-      /^You have 2 of 3 votes/,
+    ).toContain(texts.mistakes.staleVote.warning({ term: 2 }))
+    expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B'] } }), { kind: 'become-leader' })).toContain(
+      texts.mistakes.noMajority.warning({ votes: 2, majority: 3 }),
     )
-    expect(warn(withRequest(nodeA(5)), { kind: 'serve', request: 1 })).toMatch(/^You do not lead/)
+    expect(warn(withRequest(nodeA(5)), { kind: 'serve', request: 1 })).toContain(texts.mistakes.notLeader.warning)
     expect(
       warn(nodeA(5, { memory: { leader: { id: 'B', term: 0, atMs: 99_000 } } }), {
         kind: 'start-election',

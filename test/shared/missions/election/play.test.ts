@@ -83,7 +83,8 @@ test('the debrief marks a mistake in the first two pictures, and a sound move in
   const picturesOf = (to: string) => {
     const action = { kind: 'redirect', request: 1, to } as const
     const situation = play.situations(self, 'L2')[0]!
-    const explanation = play.explain({ self, situation, action, isSound: to === 'C', violation: null, truth }, {})
+    const mistake = election.protocol.judge(self, situation.event, action)
+    const explanation = play.explain({ self, situation, action, mistake, violation: null, truth }, {})
     return [explanation.saw, explanation.truth, explanation.advice].map(({ board }) => board)
   }
   const hasFaultColor = (board: Board): boolean => JSON.stringify(board.marks).includes('"fault"')

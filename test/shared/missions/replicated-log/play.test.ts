@@ -3,11 +3,12 @@ import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Self } from '#shared/missions/replicated-log/state.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { texts } from '#text/missions/replicated-log'
+import { isOptionAllowed } from '../../analysis/decisions.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { PLAYER_NAMES } from '../play-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { appendEntries, createNode, mission } from './node.ts'
-import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const cardsOf = (self: Self) => situationsOf(mission, 'L2', self)
 
@@ -137,15 +138,16 @@ describe('the debrief of a decision', () => {
       link: () => 'open' as const,
     }
     const action = { kind: 'commit', index: 2 } as const
+    const mistake = replicatedLog.protocol.judge(self, { on: 'timer', name: 'commit', dueMs: 0 }, action)
     const explanation = replicatedLog.play.explain(
-      { self, situation: null, action, isSound: false, violation: null, truth },
+      { self, situation: null, action, mistake, violation: null, truth },
       {},
     )
     expect(explanation).toMatchObject({
       decision: 'You committed entry 2 of term 2.',
-      consequence: expect.stringContaining('no later leader overwrote'),
+      consequence: texts.mistakes.oldTermCommit.consequence,
       truth: { caption: 'Entry 2 was on **3 of 5** nodes.' },
-      advice: { caption: expect.stringContaining('Wait for an entry of your term') },
+      advice: { caption: texts.mistakes.oldTermCommit.advice },
     })
   })
 })

@@ -1,27 +1,27 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
+import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
+import { createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
+import { missions } from '#shared/missions/index.ts'
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { english } from '#shared/missions/replicated-log/positions/en.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { StartPositionOutcome } from '#shared/sim/model/start-position.ts'
+import { texts } from '#text/missions/replicated-log'
+import { replay } from '../../../recordings.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import type { StudentSetup } from '../../debrief/students.ts'
 import { playChecked } from '../contract/rounds.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { countingOldTerms, mission } from './counting.ts'
-import { replay } from '../../../recordings.ts'
-import { createFutureRunner } from '#shared/fork/futures.ts'
-import { forkOriginOf } from '#shared/fork/run.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
-import { missions } from '#shared/missions/index.ts'
 
 const positions = mission.setup.positions!
-const { verdicts } = english.figure8
+const { verdicts } = texts.positions.figure8
 
 interface Outcome extends StartPositionOutcome {
   violated: string[]
@@ -174,7 +174,7 @@ describe('figure 8', () => {
         durationMs: 90_000,
       })
       const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, 0))
-      return reviews.filter(({ decision }) => !decision.isSound && decision.action !== 'nothing')
+      return reviews.filter(({ decision }) => decision.mistake !== null && decision.action !== 'nothing')
     }
     expect(mistakesOf(mission)).toEqual([])
     expect(mistakesOf(countingOldTerms)).not.toEqual([])
@@ -209,18 +209,18 @@ describe('figure 7', () => {
         { verdict, lostFrom: isReplaced ? { F: lostFrom['F'], G: lostFrom['G'] } : lostFrom, violated },
         `seed ${seed}`,
       ).toEqual({
-        verdict: english.figure7.won(winner),
+        verdict: texts.positions.figure7.won({ node: winner }),
         lostFrom: isReplaced ? { F: 5, G: 3 } : TRUNCATIONS_BY_WINNER[winner],
         violated: [],
       })
-      expect(story).toContain(english.figure7.prefixSurvived)
+      expect(story).toContain(texts.positions.figure7.prefixSurvived)
     }
     expect([...winners].toSorted()).toEqual(['A', 'B', 'D', 'E'])
   })
 
   test('elects G and loses a majority’s entries if voters do not compare logs', () => {
     const { verdict, story } = playBots('figure-7', { rules: 'any-log' })
-    expect(verdict).toBe(english.figure7.wonWrongly('G'))
-    expect(story).toContain(english.figure7.prefixTruncated)
+    expect(verdict).toBe(texts.positions.figure7.wonWrongly({ node: 'G' }))
+    expect(story).toContain(texts.positions.figure7.prefixTruncated)
   })
 })

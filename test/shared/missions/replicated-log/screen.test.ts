@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import type { Action } from '#shared/missions/replicated-log/state.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
@@ -12,8 +13,8 @@ describe('what a student is offered', () => {
     a.winElection()
     a.self.memory.commitIndex = 1
     for (const peer of ['B', 'C']) a.deliver(peer, { kind: 'append-accepted', term: 4, matchIndex: 2 })
-    const { warning } = mission.protocol.actions['commit']!
-    const isWarned = (index: number): boolean => warning!(a.self, { kind: 'commit', index } as Action) !== null
+    const isWarned = (index: number): boolean =>
+      warningFor(mission, a.self, { kind: 'commit', index } as Action) !== null
     expect([isWarned(2), isWarned(3)]).toEqual([false, true])
   })
 

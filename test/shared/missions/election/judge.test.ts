@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest'
+import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { Action, Message, Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts } from '#text/missions/election'
 import { spanishMissions } from '../spanish-missions.ts'
 import { messageEvent, nodeA } from './node.ts'
 
@@ -21,62 +23,57 @@ const grant: Action = { kind: 'grant-vote', message: 1, durable: true }
 const afterHeartbeat = { memory: { leader: { id: 'C', term: 0, atMs: 95_000 } } }
 const inTerm3 = (memory: Partial<Self['memory']>) => ({ disk: { term: 3 }, memory })
 
-describe('a wrong move', () => {
-  test.each<[string, Message, Parameters<typeof nodeA>[1], Action]>([
-    ['A voted in term 3 without writing that to disk.', requestVote, {}, { ...grant, durable: false }],
-    ['A voted in term 1 without writing that to disk.', ack, {}, { kind: 'start-election', durable: false }],
-    ['A adopted term 3 without writing that to disk.', ack, {}, { kind: 'adopt-term', message: 1, durable: false }],
+const serve: Action = { kind: 'serve', request: 1 }
+const start: Action = { kind: 'start-election', durable: true }
+const adopt: Action = { kind: 'adopt-term', message: 1, durable: true }
+
+type Overrides = Parameters<typeof nodeA>[1]
+
+const judge = (body: Message, overrides: Overrides, action: Action | 'nothing') =>
+  election.protocol.judge(nodeWith(body, overrides), messageEvent('B', body), action)
+
+describe('judge', () => {
+  test.each<[string, object, Message, Overrides, Action]>([
+    ['notPersisted', { term: 3 }, requestVote, {}, { ...grant, durable: false }],
+    ['notPersisted', { term: 1 }, ack, {}, { ...start, durable: false }],
+    ['notPersisted', { term: 3 }, ack, {}, { ...adopt, durable: false }],
+    ['earlyVote', { after: 'heartbeat', waitedMs: 5_000, delayMs: 18_000 }, requestVote, afterHeartbeat, grant],
+    ['earlyElection', { after: 'restart', waitedMs: 2_000 }, ack, { memory: { restartedAtMs: 98_000 } }, start],
+    ['secondVote', { candidate: 'B', firstChoice: 'C' }, requestVote, { disk: { term: 3, votedFor: 'C' } }, grant],
+    ['staleVote', { term: 3, currentTerm: 4 }, requestVote, { disk: { term: 4 } }, grant],
     [
-      "A voted for B only 5 s after a heartbeat, but had to wait 18 s for the leader's lease to expire.",
-      requestVote,
-      afterHeartbeat,
-      grant,
-    ],
-    [
-      "A started an election only 2 s after its restart, but had to wait 18 s for the leader's lease to expire.",
-      ack,
-      { memory: { restartedAtMs: 98_000 } },
-      { kind: 'start-election', durable: true },
-    ],
-    [
-      'A voted for B in term 3, although it had already voted for C.',
-      requestVote,
-      { disk: { term: 3, votedFor: 'C' } },
-      grant,
-    ],
-    ['A voted for B in term 3, although it was already in term 4.', requestVote, { disk: { term: 4 } }, grant],
-    [
-      'A counted a reply from B that did not grant it a vote in term 3.',
+      'invalidVote',
+      { voter: 'B', term: 3 },
       { kind: 'vote', term: 2, granted: true },
       inTerm3({ role: 'candidate' }),
       { kind: 'count-vote', message: 1 },
     ],
     [
-      'A became leader of term 3 with 2 of the 3 votes that it needed.',
+      'noMajority',
+      { votes: 2, majority: 3 },
       ack,
       inTerm3({ role: 'candidate', votes: ['A', 'B'] }),
       { kind: 'become-leader' },
     ],
-    ['A sent a heartbeat in term 3, although it was not the leader.', ack, inTerm3({}), { kind: 'heartbeat' }],
-    [
-      'A served a request in term 3, 6 s after its lease had expired.',
-      ack,
-      inTerm3({ role: 'leader', acks: { B: 80_000, C: 80_000 } }),
-      { kind: 'serve', request: 1 },
-    ],
-    [
-      'A served a request in term 3, before a majority had acknowledged a heartbeat.',
-      ack,
-      inTerm3({ role: 'leader' }),
-      { kind: 'serve', request: 1 },
-    ],
-  ])('is rejected by `allows` and explained: %s', (sentence, body, overrides, action) => {
-    const self = nodeWith(body, overrides)
-    expect(election.protocol.judge(self, messageEvent('B', body), action) === null).toBe(false)
-    const fields = mission.protocol.actions[action.kind]?.extraFactFields?.(self, action)
-    const move = { kind: 'acted', node: 'A', action: { ...action, ...fields } } as never
-    expect(mission.view.describeWrongMove?.(move)).toBe(sentence)
-    expect(spanishMissions['election']?.view.describeWrongMove?.(move)?.match(/\d+/g)).toEqual(sentence.match(/\d+/g))
+    ['heartbeatAsNonLeader', { term: 3 }, ack, inTerm3({}), { kind: 'heartbeat' }],
+    ['notLeader', { term: 3 }, ack, inTerm3({}), serve],
+    ['noLease', { expiredForMs: 6_000 }, ack, inTerm3({ role: 'leader', acks: { B: 80_000, C: 80_000 } }), serve],
+    ['noLease', { expiredForMs: null }, ack, inTerm3({ role: 'leader' }), serve],
+  ])('finds the unsafe mistake %s with %j', (code, values, body, overrides, action) => {
+    const mistake = judge(body, overrides, action)
+    expect(mistake).toMatchObject({ code, severity: 'unsafe', values })
+    const numbersIn = ({ view }: Mission) => view.describeMistake('A', mistake!).sentence.match(/\d+/g)
+    expect(numbersIn(spanishMissions['election']!)).toEqual(numbersIn(mission))
+  })
+
+  test.each<[string, Message, Overrides, Action | 'nothing']>([
+    ['needlessDenial', requestVote, {}, { kind: 'deny-vote', message: 1 }],
+    ['wrongRedirect', ack, afterHeartbeat, { kind: 'redirect', request: 1, to: 'B' }],
+    ['ignoredHigherTerm', { ...ack, term: 4 }, inTerm3({ role: 'leader' }), 'nothing'],
+    ['delay', requestVote, {}, 'nothing'],
+    ['needless', ack, inTerm3({}), adopt],
+  ])('finds the wasteful mistake %s', (code, body, overrides, action) => {
+    expect(judge(body, overrides, action)).toMatchObject({ code, severity: 'wasteful' })
   })
 })
 
@@ -103,6 +100,6 @@ test('an acknowledgement from a follower in an earlier term does not count towar
 describe('during the vote delay, the screen', () => {
   test('warns before the vote is granted', () => {
     const self = nodeWith(requestVote, afterHeartbeat)
-    expect(mission.protocol.actions['grant-vote']?.warning?.(self, grant)).toMatch(/lease may still be valid/)
+    expect(warningFor(mission, self, grant)).toContain(texts.mistakes.earlyVote.warning)
   })
 })
