@@ -4,7 +4,8 @@ import type { DebriefText } from '#text/missions/replicated-log'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
 import { majority } from '../../kit/protocol.ts'
-import { entryIdAt, hasEntry, isLeader, lastEntryId } from '../protocol.ts'
+import { entryIdAt, hasEntry, lastEntryId } from '../log.ts'
+import { isLeader } from '../protocol.ts'
 import type { EntryId, ReplicatedLogTypes, Self } from '../state.ts'
 
 type Cluster = GlobalState<ReplicatedLogTypes>

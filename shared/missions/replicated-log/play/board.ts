@@ -7,16 +7,8 @@ import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/vie
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { isMessage } from '../../kit/protocol.ts'
-import {
-  findConflict,
-  hasEntry,
-  heartbeatIntervalMs,
-  isCandidate,
-  isLeader,
-  lastNewIndex,
-  replicaCount,
-  termAt,
-} from '../protocol.ts'
+import { findConflict, hasEntry, lastNewIndex, termAt } from '../log.ts'
+import { heartbeatIntervalMs, isCandidate, isLeader, replicaCount } from '../protocol.ts'
 import type { AppendMessage, Message, ReplicatedLogTypes, Self } from '../state.ts'
 import { commitCandidates, electionTimerSeconds, SILENT_HEARTBEATS } from './cards.ts'
 import { cellsOf, drawGrid, OWN_LOG_KEY } from './grid.ts'

@@ -10,6 +10,7 @@ import { waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import type { ActionButtons } from '../../kit/view.ts'
+import { lastNewIndex } from '../log.ts'
 import {
   appliedResult,
   electionDueAtMs,
@@ -20,7 +21,6 @@ import {
   isCandidate,
   isInLog,
   isLeader,
-  lastNewIndex,
   majorityMatchIndex,
   needsCatchUp,
   needsDecision,

@@ -12,17 +12,8 @@ import { linearizabilityText } from '../../kit/linearizability.ts'
 import { majority, messageOf, requestOf } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
 import { describeFactByKind } from '../../kit/view.ts'
-import {
-  appliedResult,
-  entryIdAt,
-  isLeader,
-  lastEntryId,
-  lastNewIndex,
-  lengthAfterTruncation,
-  replicaCount,
-  termAt,
-  timeoutMinMs,
-} from '../protocol.ts'
+import { entryIdAt, lastEntryId, lastNewIndex, lengthAfterTruncation, termAt } from '../log.ts'
+import { appliedResult, isLeader, replicaCount, timeoutMinMs } from '../protocol.ts'
 import type {
   Action,
   ActionInFact,

@@ -13,18 +13,20 @@ import { kindOf } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import {
-  appliedResult,
-  correctResponse,
-  electionDueAtMs,
   entryIdAt,
   findConflict,
   hasEntry,
-  hasWonElection,
-  isLeader,
   isUpToDate,
   lastEntryId,
   lastNewIndex,
   lengthAfterTruncation,
+} from '../log.ts'
+import {
+  appliedResult,
+  correctResponse,
+  electionDueAtMs,
+  hasWonElection,
+  isLeader,
   majorityMatchIndex,
   mayCommit,
   replicaCount,

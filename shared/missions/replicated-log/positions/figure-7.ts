@@ -3,7 +3,7 @@
 
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { lastEntryId } from '../protocol.ts'
+import { lastEntryId } from '../log.ts'
 import type { ReplicatedLogFactTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
 import type { LogTerms, PositionSetup } from './logs.ts'

@@ -9,7 +9,7 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import { lastEntryId } from '../protocol.ts'
+import { lastEntryId } from '../log.ts'
 import type { Disk, EntryId, ReplicatedLogFactTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
 import type { LogTerms, PositionSetup } from './logs.ts'

@@ -3,9 +3,9 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
-import { hasEntry } from '../protocol.ts'
+import { hasEntry } from '../log.ts'
 import { JITTER_COUNT } from '../state.ts'
-import type { Disk, Entry, EntryId, ReplicatedLogFactTypes, Log, Memory, ReplicatedLogTypes } from '../state.ts'
+import type { Disk, Entry, EntryId, Log, Memory, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 
 /** A start position without its text. */
 export type PositionSetup = Omit<StartPosition<ReplicatedLogTypes>, 'title' | 'brief' | 'runbook' | 'closing'>

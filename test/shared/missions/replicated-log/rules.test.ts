@@ -1,16 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { playHeadlessRound } from '#shared/recording/play-headless.ts'
-import { findOperation, needsCatchUp } from '#shared/missions/replicated-log/protocol.ts'
-import { metrics } from '#shared/missions/replicated-log/metrics.ts'
 import { messageOf } from '#shared/missions/kit/protocol.ts'
+import { findOperation } from '#shared/missions/replicated-log/log.ts'
+import { metrics } from '#shared/missions/replicated-log/metrics.ts'
+import { needsCatchUp } from '#shared/missions/replicated-log/protocol.ts'
 import type {
-  ActionInFact,
   Action,
+  ActionInFact,
   AppendEntries,
   Disk,
   Message,
   Operation,
 } from '#shared/missions/replicated-log/state.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
