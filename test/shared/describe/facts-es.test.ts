@@ -148,7 +148,7 @@ test('describing a recording in Spanish changes neither the recording nor its fa
       sentence => sentence.includes('Solo un candidato') || sentence.includes('El puente no puede estar'),
     ),
   ).toHaveLength(2)
-  expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createReplayCursor(replayed).at(30_000).badges))
+  expect(badges).toEqual(createReplayCursor(replayed).at(30_000).badges)
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])
   expect(factsJson).toContain('{"code":"not-candidate"}')
   expect(replay(recording)).toMatchObject({ digestOk: true, digest: replayed.digest })

@@ -31,7 +31,7 @@ import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badge: NodeBadge = { fill: 'empty', isLeader: false, label: 'T0', summary: 'follows' }
-const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, label: 'T2', summary: 'leads term 2' }
+const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, label: 'T2', summary: { code: 'leader' } }
 
 function simulate(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []
