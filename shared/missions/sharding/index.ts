@@ -1,18 +1,22 @@
 // The mission `sharding`: key-range shards, rebalancing and a hot spot. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/sharding'
+import type { ShardingText } from '#text/missions/sharding'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { ShardingText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { ShardingTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -29,8 +33,8 @@ const faultPlan: readonly MissionStep[] = [
   { ...messageLoss, atMs: 200_000, jitterMs: 10_000, durationMs: 60_000 },
 ]
 
-export function createMission(t: ShardingText): Mission<ShardingTypes> {
-  const mission: Mission<ShardingTypes> = defineMission<ShardingTypes>(t, {
+export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
+  const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
     version: 5,
     setup: {
@@ -49,12 +53,15 @@ export function createMission(t: ShardingText): Mission<ShardingTypes> {
     },
     scoring: { invariants, metrics, couldCause },
     buttons: createButtons(t.buttons),
-    view: createView(t),
+    lesson: createLesson(t.lesson),
+    view: createView(t, kit),
     play: createPlay(t.play),
     debrief: {
-      ...createDebrief(t.debrief),
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
       counterfactual: {
-        ...t.counterfactual,
+        question: t.counterfactual.question,
+        answer: (round, fork) => t.counterfactual.answer({ ...round, forkRight: fork.right, forkWrong: fork.wrong }),
         load: async () => (await import('./replication.ts')).withReplication(mission),
       },
     },
@@ -62,5 +69,5 @@ export function createMission(t: ShardingText): Mission<ShardingTypes> {
   return mission
 }
 
-export const sharding = createMission(english)
+export const sharding = createMission(texts, kitTexts)
 export { sharding as mission }

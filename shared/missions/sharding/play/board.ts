@@ -2,6 +2,7 @@
 // their load stacked on top. The peers hold the other shards above, and the queue of clients is below. A shard keeps
 // its mark wherever it is, so it travels between a slot and a peer.
 
+import type { PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -21,7 +22,6 @@ import {
 import { LOAD_WINDOW_MS } from '../protocol.ts'
 import { OVERLOAD_THRESHOLD_MAX, SHARD_IDS } from '../state.ts'
 import type { Self, ShardId, ShardingTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { knownPicture } from './picture.ts'
 import type { PeerPicture, ShardPicture, Slot } from './picture.ts'
 
@@ -209,13 +209,13 @@ function loadShapes(scene: Scene, { shardId, content, load }: Slot): Shape[] {
       2,
     ),
   )
-  const label = isHot && !isCompact ? t.hot(load) : String(load)
+  const label = isHot && !isCompact ? t.hot({ load }) : String(load)
   return [...bars, text([0, baseY - barCount * barPitch - 0.7 * fontPx], label, strong(fontPx))]
 }
 
 /** Returns the epoch where it must be compared with that of a transfer, and otherwise the slot's keys. */
 function captionOf({ isCompact, t }: Scene, { shardId, content, epoch, transfer }: Slot): string {
-  if (transfer?.direction === 'in' && epoch > 0) return isCompact ? t.shortEpoch(epoch) : t.epoch(epoch)
+  if (transfer?.direction === 'in' && epoch > 0) return isCompact ? t.shortEpoch({ epoch }) : t.epoch({ epoch })
   if (content === 'copy' || content === 'served-copy') return t.copy
   return isCompact ? '' : `${shardId}0–${shardId}9`
 }
@@ -231,11 +231,11 @@ function moveHandle({ picture, layout, t }: Scene, shardId: ShardId): Handle | u
   if (picture.slots.some(({ content }) => content === 'copy' || content === 'served-copy')) return undefined
   return {
     kind: 'drag',
-    label: t.moveShard(shardId),
+    label: t.moveShard({ shard: shardId }),
     size: [layout.slots.width, layout.slots.height],
     targets: picture.peers.map(({ id }) => ({
       key: `shards of ${id}`,
-      label: t.moveTo(id),
+      label: t.moveTo({ peer: id }),
       action: { kind: 'move-shard', shardId: String(shardId), to: id },
     })),
   }
@@ -282,7 +282,7 @@ function transferMarks(scene: Scene, { shardId, content, transfer }: Slot): Boar
   const { y, height } = layout.transfer
   const { epoch, message } = transfer
   const paint: Paint = message === undefined ? { fill: 'stage', stroke: 'ink', dash: 'dashed' } : { fill: 'ink' }
-  const epochCaption = isCompact ? t.shortEpoch(epoch) : t.epoch(epoch)
+  const epochCaption = isCompact ? t.shortEpoch({ epoch }) : t.epoch({ epoch })
   const caption = transfer.direction === 'in' ? epochCaption : ''
   const shapes = [
     centredRect(layout.slots.width, height, paint, height / 8),
@@ -294,7 +294,7 @@ function transferMarks(scene: Scene, { shardId, content, transfer }: Slot): Boar
       ? undefined
       : {
           kind: 'drag',
-          label: t.incomingShard(shardId),
+          label: t.incomingShard({ shard: shardId }),
           size: [layout.slots.width, height],
           targets: [{ key: slotKey, label: t.takeOver, action: { kind: 'install-shard', message } }],
         }
@@ -374,7 +374,7 @@ function queueMarks(scene: Scene): BoardMark[] {
 function ownNodeMark({ picture, context, layout, t }: Scene): BoardMark {
   const targets = picture.peers.map(({ id }) => ({
     key: `shards of ${id}`,
-    label: t.offerTo(id),
+    label: t.offerTo({ peer: id }),
     action: { kind: 'send-offer', to: id },
   }))
   const at: Point = [layout.queue.nodeX, layout.queue.y]
@@ -393,7 +393,7 @@ function labelMarks({
   t,
 }: Scene): BoardMark[] {
   const font = { sizePx: fontPx, anchor: 'end' } as const
-  const window = t.window(LOAD_WINDOW_MS)
+  const window = t.window({ ms: LOAD_WINDOW_MS })
   if (isCompact) {
     const legend = highlight
       ? text([0, 0], highlight.label, { ...font, ...strong(fontPx, 'accent-ink') })
@@ -424,11 +424,20 @@ function withUniqueKeys(marks: readonly BoardMark[]): BoardMark[] {
 }
 
 function summaryOf({ slots, peers, queue, harm, highlight }: ShardPicture, { summary: t, status }: BoardText): string {
+  const shards = slots.filter(({ content }) => content === 'owned').map(t.ownShard)
   return [
-    t.own(slots.filter(({ content }) => content === 'owned')),
-    t.queue(queue.length),
-    ...slots.flatMap(({ shardId, transfer }) => (transfer ? [t[transfer.direction](shardId, transfer.epoch)] : [])),
-    ...peers.map(peer => t.peer(peer.status === null ? peer.id : `${peer.id} (${status[peer.status]})`, peer.shardIds)),
+    t.own({ count: shards.length, shards }),
+    t.queue({ count: queue.length }),
+    ...slots.flatMap(({ shardId, transfer }) =>
+      transfer ? [t[transfer.direction]({ shard: shardId, epoch: transfer.epoch })] : [],
+    ),
+    ...peers.map(peer =>
+      t.peer({
+        peer: peer.status === null ? peer.id : `${peer.id} (${status[peer.status]})`,
+        count: peer.shardIds.length,
+        shardIds: peer.shardIds,
+      }),
+    ),
     ...[harm, highlight].flatMap(note => (note ? [`${note.label}.`] : [])),
   ].join(' ')
 }

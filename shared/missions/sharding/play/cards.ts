@@ -1,8 +1,10 @@
 // The decision cards of `sharding`: an incoming shard, an outgoing one, whether to move a shard, and whom to help.
 
+import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   acknowledgesMove,
   canSpareShard,
@@ -12,9 +14,11 @@ import {
   hotShardId,
   isOverloaded,
   isSuspected,
+  newerMapEntries,
   ownsFarMostShards,
   pendingRequestCount,
   queueOf,
+  redirectTarget,
   shardLoad,
   shardsHottestFirst,
   shardsOnMap,
@@ -22,7 +26,6 @@ import {
   shouldOfferHelp,
 } from '../protocol.ts'
 import type { Self, ShardId, ShardingTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { pendingMoves } from './picture.ts'
 
 type Card = Situation<ShardingTypes>
@@ -45,7 +48,7 @@ const incomingCards = (self: Self, t: CardText): Card[] =>
       event: { on: 'message', message },
       sinceMs: message.atMs,
       deadlineMs: null,
-      facts: t.incoming(message.from, shardId, epoch, highestEpochOwned(self, shardId)),
+      facts: t.incoming({ peer: message.from, shard: shardId, epoch, ownedEpoch: highestEpochOwned(self, shardId) }),
       rule: t.incomingRule,
       options: [
         { id: 'install-shard', label: t.takeOver, choice: { kind: 'install-shard', message: message.n } },
@@ -67,7 +70,7 @@ function outgoingCards(self: Self, t: CardText): Card[] {
       event: { on: 'timer', name: 'resend-move', dueMs: memory.moveSentAtMs + timings.moveRetryMs },
       sinceMs: memory.moveSentAtMs,
       deadlineMs: null,
-      facts: t.outgoing(to, shard.shardId, pendingRequestCount(self, shard.shardId)),
+      facts: t.outgoing({ peer: to, shard: shard.shardId, waiting: pendingRequestCount(self, shard.shardId) }),
       rule: t.outgoingRule,
       options: [
         ...(isServed ? [] : [keepServing]),
@@ -80,7 +83,7 @@ function outgoingCards(self: Self, t: CardText): Card[] {
 
 function describeRecipient(self: Self, peer: NodeId, t: CardText): string {
   if (isSuspected(self, peer)) return t.silent
-  return hasOpenOffer(self, peer) ? t.idle : t.shardCount(shardsOnMap(self, peer).length)
+  return hasOpenOffer(self, peer) ? t.idle : t.shardCount({ shards: shardsOnMap(self, peer).length })
 }
 
 /** Returns the percentage of the node's recent requests that were for a shard. */
@@ -97,12 +100,12 @@ export function coldShardToMove(self: Self): ShardId | undefined {
 
 const moveOption = (self: Self, id: string, shardId: ShardId, t: CardText): Option => ({
   id,
-  label: shardId === hotShardId(self) ? t.moveHotShard(shardId) : t.moveShard(shardId),
-  note: t.sheds(loadPercent(self, shardId)),
+  label: shardId === hotShardId(self) ? t.moveHotShard({ shard: shardId }) : t.moveShard({ shard: shardId }),
+  note: t.sheds({ percent: loadPercent(self, shardId) }),
   choice: {
     options: self.peers.map((to): Option => ({
       id: to,
-      label: t.toPeer(to),
+      label: t.toPeer({ peer: to }),
       note: describeRecipient(self, to, t),
       choice: { kind: 'move-shard', shardId: String(shardId), to },
     })),
@@ -112,13 +115,16 @@ const moveOption = (self: Self, id: string, shardId: ShardId, t: CardText): Opti
 /** Returns why the node is asked about a move, which is its queue or a peer's request for a shard, and the rule. */
 function describeImbalance(self: Self, t: CardText): Pick<Card, 'facts' | 'rule'> {
   const { shards, overloadThreshold } = self.disk
-  const queue = t.queue(queueOf(self).length)
+  const queue = t.queue({ count: queueOf(self).length })
   if (hasSingleShard(self)) return { facts: queue, rule: t.onlyShardRule }
   const countOf = (peer: NodeId): number => shardsOnMap(self, peer).length
   const [volunteer] = self.peers.filter(peer => hasOpenOffer(self, peer)).toSorted((a, b) => countOf(a) - countOf(b))
   return volunteer === undefined || isOverloaded(self)
-    ? { facts: queue, rule: t.rebalanceRule(overloadThreshold) }
-    : { facts: t.asksForShard(volunteer, countOf(volunteer), shards.length), rule: t.evenOutRule }
+    ? { facts: queue, rule: t.rebalanceRule({ limit: overloadThreshold }) }
+    : {
+        facts: t.asksForShard({ peer: volunteer, theirs: countOf(volunteer), own: shards.length }),
+        rule: t.evenOutRule,
+      }
 }
 
 /** Asks after an overload, whether or not a move would do any good, and when a much emptier peer asks for a shard. */
@@ -163,7 +169,7 @@ function offerCards(self: Self, t: CardText): Card[] {
   if ((isOverloaded(self) || memory.overloadedAtMs !== null) && !shouldOfferHelp(self)) return []
   const offers = offerCandidates(self).map((to): Option => ({
     id: `help ${to}`,
-    label: t.askPeer(to),
+    label: t.askPeer({ peer: to }),
     choice: { kind: 'send-offer', to },
   }))
   const mustOffer = disk.shards.length === 0 && shouldOfferHelp(self)
@@ -175,7 +181,10 @@ function offerCards(self: Self, t: CardText): Card[] {
       // A pending decision about a move comes first.
       sinceMs: Math.max(memory.nextOfferAtMs, memory.rebalanceTriggeredAtMs),
       deadlineMs: null,
-      facts: memory.lastOfferSent === null ? t.hasRoom(disk.shards.length) : t.sentNothing(memory.lastOfferSent.to),
+      facts:
+        memory.lastOfferSent === null
+          ? t.hasRoom({ shards: disk.shards.length })
+          : t.sentNothing({ peer: memory.lastOfferSent.to }),
       rule: t.offerRule,
       options: [...offers, waitOption(t.wait)],
     },
@@ -184,3 +193,51 @@ function offerCards(self: Self, t: CardText): Card[] {
 
 export const listSituations = (self: Self, t: CardText): Card[] =>
   [incomingCards, outgoingCards, rebalanceCards, offerCards].flatMap(cardsOf => cardsOf(self, t))
+
+/** Returns the label of each action, and when it is possible. */
+export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => ({
+  serve: {
+    label: t.serve,
+    isOffered: (self, request) => queueOf(self).some(({ n }) => n === request.n),
+  },
+  redirect: {
+    label: t.redirect,
+    isOffered: (self, request) => redirectTarget(self, request) !== null,
+  },
+  'keep-serving': {
+    label: self => t.keepServing({ shard: self.disk.outgoingMove?.shard.shardId ?? 0 }),
+    isOffered: ({ disk }) => disk.outgoingMove?.isServed === false,
+  },
+  'set-overload-threshold': {
+    label: t.overloadThreshold,
+    fields: { overloadThreshold: { label: t.overloadThreshold } },
+    currentValues: ({ disk: { overloadThreshold } }) => ({ overloadThreshold }),
+    isNeverOffered: true,
+  },
+  'install-shard': {
+    label: t.takeOver,
+  },
+  'ack-move': {
+    label: t.acknowledgeOnly,
+  },
+  'delete-copy': {
+    label: t.deleteCopy,
+    isOffered: (self, { body }) => acknowledgesMove(self, body),
+  },
+  'delete-copy-early': { label: t.deleteCopy, isNeverOffered: true },
+  'merge-map': {
+    label: t.mergeMap,
+    isOffered: (self, { body }) => newerMapEntries(self, body.map).length > 0,
+  },
+  'gossip-map': { label: t.sendMap },
+  'move-shard': {
+    label: t.moveShard,
+    fields: { shardId: { label: t.shardField } },
+    isOffered: ({ disk }) => disk.outgoingMove === null && disk.shards.length > 0,
+  },
+  'send-offer': { label: t.offerHelp },
+  'resend-move': {
+    label: t.resend,
+    isOffered: self => self.disk.outgoingMove !== null,
+  },
+})

@@ -1,10 +1,10 @@
 // The coach of `sharding`: move a cold shard, wait for its acknowledgement, and recognise a duplicate.
 
+import type { PlayText } from '#text/missions/sharding'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { SHARD_IDS } from '../state.ts'
 import type { ShardId, ShardingTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
-import type { PlayText } from './en.ts'
 import { knownPicture, withOwner, withPeer, withSlot } from './picture.ts'
 import type { ShardPicture } from './picture.ts'
 
@@ -65,7 +65,7 @@ export function createLessons(t: PlayText): Lesson[] {
           return harmed({ ...picture, queue: [...picture.queue, ...later] }, HOT_SHARD, t.harms.longQueue)
         }
         const moved = withPeer(withOwner(picture, HOT_SHARD, 'E'), 'E', { status: null, queueLength: 5 })
-        return harmed(moved, HOT_SHARD, t.harms.movedQueue('E'))
+        return harmed(moved, HOT_SHARD, t.harms.movedQueue({ peer: 'E' }))
       }),
     },
     {

@@ -1,91 +1,150 @@
+// Puts a node's state, its messages, the facts and a bot's actions into words.
+
+import type { KitText } from '#text/missions/kit'
+import type { BadgesText, DebriefText, ShardingText } from '#text/missions/sharding'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { PeerView, StudentView } from '../../../sim/model/view/screen.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { ShardingText } from '../en.ts'
-import { violatedShardId } from '../invariants.ts'
-import { heldShard, queueOf, shardsOnMap, storesShard } from '../protocol.ts'
-import type { Message, Self, ShardingFactTypes, ShardingTypes } from '../state.ts'
+import { linearizabilityText } from '../../kit/linearizability.ts'
+import { messageOf } from '../../kit/protocol.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
+import { heldShard, highestEpochOwned, queueOf, shardsOnMap, shouldMoveShard, storesShard } from '../protocol.ts'
+import type { Action, Disk, Message, Self, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
 
-type ViewText = ShardingText['view']
+const ownedShardIds = ({ shards }: Disk): ShardId[] => shards.map(({ shardId }) => shardId)
 
-const peerView = (self: Self, peer: NodeId, t: ViewText): PeerView =>
-  lastHeardView(self.memory.lastHeard, peer, t.shardList(shardsOnMap(self, peer)))
+/** Returns the arguments of the message that lists shards. */
+const shardList = (shardIds: readonly ShardId[]) => ({ count: shardIds.length, shardIds: shardIds.join(' ') })
 
-const studentView = (self: Self, t: ViewText): StudentView => ({
+const peerView = (self: Self, peer: NodeId, t: BadgesText): PeerView =>
+  lastHeardView(self.memory.lastHeard, peer, t.shards(shardList(shardsOnMap(self, peer))))
+
+const studentView = (self: Self, { view: t, badges }: ShardingText): StudentView => ({
   statePanel: [
     {
       label: t.statePanel.shards,
-      value: self.disk.shards.map(({ shardId }) => shardId).join(' ') || '-',
+      value: ownedShardIds(self.disk).join(' ') || '-',
       where: 'disk',
     },
     { label: t.statePanel.queue, value: String(queueOf(self).length), where: 'memory' },
   ],
-  peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
+  peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, badges)])),
 })
 
-function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
-  switch (body.kind) {
-    case 'move':
-      return t.moveCard(from, body.shard.shardId, body.shard.epoch)
-    case 'move-ack':
-      return t.ackCard(from, body.shardId)
-    case 'shard-map':
-      return t.mapCard(from)
-    case 'offer':
-      return t.offerCard(from)
-  }
-}
+/** Returns a message's fields as its text names them. */
+const argumentsOf = (message: Message) => (message.kind === 'move' ? { kind: message.kind, ...message.shard } : message)
 
 /** Describes a step of a witness by what it shows about the violation's shard. Returns null otherwise. */
 function describeEvidence(
   fact: Fact<ShardingFactTypes>,
   violation: FactOf<'violated'>,
-  { evidence, view }: Pick<ShardingText, 'evidence' | 'view'>,
+  { evidence, view }: ShardingText,
 ): string | null {
   const shardId = violatedShardId(violation)
   if (fact.kind === 'replied')
-    return evidence.replied(fact.node, fact.client + 1, shardId, fact.reply.epoch, view.reply(fact.reply))
+    return evidence.replied({
+      node: fact.node,
+      client: fact.client + 1,
+      shard: shardId,
+      epoch: fact.reply.epoch,
+      reply: formatByKind(view.reply, fact.reply),
+    })
   if (fact.kind !== 'stored') return null
   const shard = heldShard(fact, shardId)
-  if (shard !== undefined) return evidence.owns(fact.node, shardId, shard.epoch)
-  return storesShard(fact, shardId) ? null : evidence.lacks(fact.node, shardId)
+  if (shard !== undefined) return evidence.owns({ node: fact.node, shard: shardId, epoch: shard.epoch })
+  return storesShard(fact, shardId) ? null : evidence.lacks({ node: fact.node, shard: shardId })
 }
 
-function describeWrongMove(
-  { node, action }: FactOf<'acted', ShardingFactTypes>,
-  t: ShardingText['wrongMoves'],
-): string | null {
+function describeFact(fact: Fact<ShardingFactTypes>, { facts, evidence, badges }: ShardingText): string | null {
+  switch (fact.kind) {
+    case 'stored':
+      return evidence.stored({ node: fact.node, shardList: badges.shards(shardList(ownedShardIds(fact.disk))) })
+    case 'timer': {
+      const sentences: { readonly [timer: string]: (values: { node: NodeId }) => string } = { ...facts.timerFired }
+      return sentences[fact.name]?.(fact) ?? null
+    }
+    default:
+      return describeFactByKind(facts, fact, { message: argumentsOf })
+  }
+}
+
+const badge = ({ disk }: { disk: Disk }): NodeBadge<Coded<BadgesText>> => ({
+  fill: disk.shards.length === 0 ? 'empty' : 'third',
+  isLeader: false,
+  label: disk.shards.length === 0 ? '' : String(disk.shards.length),
+  summary: { code: 'shards', ...shardList(ownedShardIds(disk)) },
+})
+
+/** Returns whether the node should have moved a shard at its last overload, and no message has arrived since. */
+function hasIgnoredOverload(self: Self): boolean {
+  const { overloadedAtMs } = self.memory
+  return (
+    overloadedAtMs !== null &&
+    overloadedAtMs < self.clockMs &&
+    self.inbox.every(({ atMs }) => atMs < overloadedAtMs) &&
+    shouldMoveShard(self)
+  )
+}
+
+/** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
+export function describeBotAction(
+  self: Self,
+  action: Action | null,
+  isClue: boolean,
+  { botLog: t }: DebriefText,
+): BotLogLine | null {
+  if (action === null)
+    return hasIgnoredOverload(self) ? { text: t.keepAll({ shards: self.disk.shards.length }), isClue: true } : null
+  const outgoingId = self.disk.outgoingMove?.shard.shardId ?? 0
   switch (action.kind) {
+    case 'move-shard':
+      // The entry does not mention any load, so it gives no mistake away.
+      return { text: t.move({ shard: action.shardId, to: action.to }), isClue: false }
     case 'keep-serving':
+      return { text: t.keepServing({ shard: outgoingId }), isClue }
+    case 'delete-copy':
     case 'delete-copy-early':
-      return t[action.kind](node, action.shardId, action.to)
+      return {
+        text: t.deleteCopy({ shard: outgoingId, hasArrived: action.kind === 'delete-copy' }),
+        isClue,
+      }
     case 'install-shard':
-      return t[action.kind](node, action.shardId, action.epoch, action.ownedEpoch)
-    case 'ack-move':
-      return t[action.kind](node, action.shardId, action.epoch)
+    case 'ack-move': {
+      const { shard } = messageOf(self, action.message).body
+      return {
+        text: t[action.kind]({
+          shard: shard.shardId,
+          epoch: shard.epoch,
+          highestEpoch: highestEpochOwned(self, shard.shardId),
+        }),
+        isClue,
+      }
+    }
     default:
       return null
   }
 }
 
-export const createView = ({ view: t, facts, evidence, wrongMoves }: ShardingText): ViewDefinition<ShardingTypes> => ({
+export const createView = (t: ShardingText, kit: KitText): ViewDefinition<ShardingTypes> => ({
   student: self => studentView(self, t),
-  describeMessage: (_self, message) => describeMessage(message, t),
-  describeRequest: (_self, request) => t.operation(request.operation),
-  describeReply: t.reply,
-  describeOperation: t.operation,
+  describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
+  describeRequest: (_self, { operation }) => formatByKind(t.view.operation, operation),
+  describeReply: reply => formatByKind(t.view.reply, reply),
+  describeOperation: operation => formatByKind(t.view.operation, operation),
   describeFact: (fact: Fact<ShardingFactTypes>, violation?: FactOf<'violated'>) =>
-    (violation && describeEvidence(fact, violation, { evidence, view: t })) ??
-    (fact.kind === 'stored'
-      ? evidence.stored(fact.node, t.shardList(fact.disk.shards.map(({ shardId }) => shardId)))
-      : describeMissionFact(facts, fact)),
-  describeWrongMove: (move: FactOf<'acted', ShardingFactTypes>) => describeWrongMove(move, wrongMoves),
-  badge: ({ disk: { shards } }) => ({
-    fill: shards.length === 0 ? 'empty' : 'third',
-    isLeader: false,
-    label: shards.length === 0 ? '' : String(shards.length),
-    summary: t.shardList(shards.map(({ shardId }) => shardId)),
-  }),
+    (violation && describeEvidence(fact, violation, t)) ?? describeFact(fact, t),
+  badge,
+  invariants: {
+    ...t.invariants,
+    linearizable: linearizabilityText(kit, t.invariants.linearizable),
+    'no-lost-range': {
+      ...t.invariants['no-lost-range'],
+      sentence: (violation: { shardId: ShardId; node: NodeId }) =>
+        t.invariants['no-lost-range'].sentence({ ...violation, lostShardGraceMs: LOST_SHARD_GRACE_MS }),
+    },
+  },
 })

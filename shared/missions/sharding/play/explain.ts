@@ -1,40 +1,45 @@
 // The debrief of one decision in `sharding`: what the node knew, where the shards and queues really were, and what to
 // do.
 
+import type { PlayText } from '#text/missions/sharding'
+import { messageOrOther } from '../../../i18n/message.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import {
-  flawOfMove,
-  flawOfOffer,
   hasNewEpoch,
   hasSingleShard,
-  heldShard,
   highestEpochOwned,
   isOverloaded,
+  judge,
+  judgeMove,
   plannedMove,
   queueOf,
   rankOfferRecipients,
   shouldMoveShard,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import type { Message, Self, ShardId, ShardingTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
-import type { PlayText } from './en.ts'
+import { coldShardToMove } from './cards.ts'
 import { knownPicture, truePicture, withOwner, withPeer, withSlot } from './picture.ts'
 import type { ShardPicture } from './picture.ts'
-import { coldShardToMove } from './cards.ts'
 
-type Decision = ReviewedDecision<ShardingTypes>
+type Decision = ReviewedDecision<ShardingTypes, Mistake>
 type DebriefText = PlayText['debrief']
 type Highlight = NonNullable<ShardPicture['highlight']>
 
-/** The sentences of a debrief, and the picture of the advice. `consequence` applies if no violation followed. */
+/**
+ * The sentences of a debrief, and the picture of the advice. `consequence` applies if no violation followed, and is
+ * undefined where the mistake's entry has it.
+ */
 interface Account {
   decision: string
-  consequence: string
+  consequence: string | undefined
   saw: string
   truth: string
   advice: string
@@ -46,50 +51,51 @@ interface Account {
 }
 
 const describeOwnLoad = (self: Self, t: DebriefText): string =>
-  t.saw.load(self.disk.shards.length, queueOf(self).length)
+  t.saw.load({ shards: self.disk.shards.length, queue: queueOf(self).length })
 
 const highlighted = (picture: ShardPicture, highlight: Highlight): ShardPicture => ({ ...picture, highlight })
 
 const revealPeer = (decision: Decision, peer: NodeId, t: DebriefText): Pick<Account, 'truth' | 'revealed'> => ({
   truth: describePeer(decision, peer, t),
-  revealed: { peer, label: t.labels.realState(peer) },
+  revealed: { peer, label: t.labels.realState({ peer }) },
 })
 
 function describePeer({ truth }: Decision, id: NodeId, t: DebriefText): string {
   const { self, state } = truth.nodes.find(node => node.self.id === id) ?? fail(`there is no node ${id}`)
-  if (state === 'crashed' || state === 'paused') return t.truth[state](id)
-  return t.truth.load(id, self.disk.shards.length, queueOf(self).length)
+  if (state === 'crashed' || state === 'paused') return t.truth[state]({ peer: id })
+  return t.truth.load({ peer: id, shards: self.disk.shards.length, queue: queueOf(self).length })
 }
 
 function explainIncoming(decision: Decision, { from, body }: MessageOf<Message, 'move'>, t: DebriefText): Account {
-  const { self, action, isSound, truth } = decision
-  const { shardId, epoch, values } = body.shard
+  const { self, action, mistake, truth } = decision
+  const { shardId, epoch } = body.shard
   const isNew = hasNewEpoch(self, body.shard)
-  const held = heldShard(self, shardId)
-  const isUnchanged =
-    held?.epoch === epoch && Object.entries(held.values).every(([key, value]) => values[key] === value)
   const known = knownPicture(self)
-  const consequence = (): string => {
-    if (action === 'nothing') return isNew ? t.consequence.unserved : t.consequence.senderBlocked(from)
-    if (isSound) return isNew ? t.consequence.installed : t.consequence.ignoredDuplicate
-    if (isNew) return t.consequence.riskedEmptyAck(from)
-    return isUnchanged ? t.consequence.nothingWritten : t.consequence.riskedOldCopy
+  const consequence = (): Account['consequence'] => {
+    if (action === 'nothing') return isNew ? t.consequence.unserved : t.consequence.senderBlocked({ peer: from })
+    if (mistake !== null) return undefined
+    return isNew ? t.consequence.installed : t.consequence.ignoredDuplicate
   }
   const describeDecision = (): string => {
-    if (action === 'nothing') return t.decision.leftUnanswered(shardId)
-    return action.kind === 'install-shard' ? t.decision.installed(shardId, isNew) : t.decision.acknowledged(shardId)
+    if (action === 'nothing') return t.decision.leftUnanswered({ shard: shardId })
+    return action.kind === 'install-shard'
+      ? t.decision.installed({ isNew, shard: shardId })
+      : t.decision.acknowledged({ shard: shardId })
   }
   const hasLaterOwner = truth.nodes.some(node => highestEpochOwned(node.self, shardId) > epoch)
   return {
     shardId,
     decision: describeDecision(),
     consequence: consequence(),
-    saw: t.saw.incoming(epoch, highestEpochOwned(self, shardId)),
-    truth: isNew && !hasLaterOwner ? t.truth.newCopy(shardId) : t.truth.oldCopy,
+    saw: t.saw.incoming({ epoch, ownedEpoch: highestEpochOwned(self, shardId) }),
+    truth: isNew && !hasLaterOwner ? t.truth.newCopy({ shard: shardId }) : t.truth.oldCopy,
     advice: isNew ? t.advice.takeOver : t.advice.acknowledgeOnly,
-    revealed: { shardId, label: isNew && !hasLaterOwner ? t.labels.newCopy(shardId) : t.labels.oldCopy(shardId) },
+    revealed: {
+      shardId,
+      label: isNew && !hasLaterOwner ? t.labels.newCopy({ shard: shardId }) : t.labels.oldCopy({ shard: shardId }),
+    },
     advised: isNew
-      ? highlighted(withOwner(known, shardId, self.id), { shardId, label: t.labels.takenOver(shardId) })
+      ? highlighted(withOwner(known, shardId, self.id), { shardId, label: t.labels.takenOver({ shard: shardId }) })
       : highlighted(withSlot(known, shardId, { transfer: null }), { shardId, label: t.labels.discarded }),
   }
 }
@@ -98,103 +104,112 @@ function explainOutgoing(decision: Decision, shardId: ShardId, epoch: number, to
   const { self, action, truth } = decision
   const hasArrived = truth.nodes.some(node => node.self.id === to && highestEpochOwned(node.self, shardId) > epoch)
   const headline = (): Pick<Account, 'decision' | 'consequence'> => {
-    if (action === 'nothing') return { decision: t.decision.awaitedAck(to), consequence: t.consequence.keptCopy }
+    if (action === 'nothing')
+      return { decision: t.decision.awaitedAck({ peer: to }), consequence: t.consequence.keptCopy }
     if (action.kind === 'keep-serving')
-      return { decision: t.decision.keptServing(shardId), consequence: t.consequence.riskedWrites(to) }
+      return { decision: t.decision.keptServing({ shard: shardId }), consequence: undefined }
     return {
-      decision: t.decision.deletedEarly(shardId),
-      consequence: hasArrived ? t.consequence.hadArrived(to) : t.consequence.riskedShard,
+      decision: t.decision.deletedEarly({ shard: shardId }),
+      consequence: hasArrived ? t.consequence.hadArrived({ peer: to }) : t.consequence.riskedShard,
     }
   }
   return {
     shardId,
     ...headline(),
-    saw: t.saw.outgoing(shardId, to),
-    truth: t.truth.arrival(to, shardId, hasArrived),
-    revealed: { peer: to, shardId, label: t.labels.arrival(to, shardId, hasArrived) },
+    saw: t.saw.outgoing({ shard: shardId, peer: to }),
+    truth: t.truth.arrival({ peer: to, hasArrived, shard: shardId }),
+    revealed: { peer: to, shardId, label: t.labels.arrival({ hasArrived, shard: shardId, peer: to }) },
     advice: t.advice.awaitAck,
-    advised: highlighted(withOwner(knownPicture(self), shardId, to), { shardId, label: t.labels.afterAck(to) }),
+    advised: highlighted(withOwner(knownPicture(self), shardId, to), {
+      shardId,
+      label: t.labels.afterAck({ peer: to }),
+    }),
   }
 }
 
 /** Returns the advice on moving a shard. A sound move of the student's own is shown as it was made. */
-function adviseOnLoad({ self, action, isSound }: Decision, t: DebriefText): Pick<Account, 'advice' | 'advised'> {
+function adviseOnLoad({ self, action, mistake }: Decision, t: DebriefText): Pick<Account, 'advice' | 'advised'> {
   const known = knownPicture(self)
   const kept = highlighted(known, { label: t.labels.kept })
   if (hasSingleShard(self)) return { advice: t.advice.keepOnlyShard, advised: kept }
   const isMove = action !== 'nothing' && action.kind === 'move-shard'
-  const move = isMove && isSound ? action : { ...plannedMove(self), shardId: String(coldShardToMove(self)) }
+  const move = isMove && mistake === null ? action : { ...plannedMove(self), shardId: String(coldShardToMove(self)) }
   const isDue = self.disk.shards.length > 0 && (isMove || shouldMoveShard(self) || isOverloaded(self))
-  if (!isDue || self.disk.outgoingMove !== null || flawOfMove(self, move) !== null || (isSound && !isMove))
+  if (!isDue || self.disk.outgoingMove !== null || judgeMove(self, move) !== null || (mistake === null && !isMove))
     return { advice: t.advice.keepShards, advised: kept }
   const shardId = Number(move.shardId)
   const advice =
     isMove || isOverloaded(self)
-      ? t.advice.move(shardId, move.to)
-      : t.advice.moveAtLimit(self.disk.overloadThreshold, shardId, move.to)
+      ? t.advice.move({ shard: shardId, peer: move.to })
+      : t.advice.moveAtLimit({ limit: self.disk.overloadThreshold, shard: shardId, peer: move.to })
   return {
     advice,
     advised: highlighted(withOwner(known, shardId, move.to), {
       peer: move.to,
       shardId,
-      label: t.labels.moved(shardId, move.to),
+      label: t.labels.moved({ shard: shardId, peer: move.to }),
     }),
   }
 }
 
 function explainRebalancing(decision: Decision, t: DebriefText): Account {
-  const { self, action, isSound } = decision
+  const { self, action, mistake } = decision
   const common = { saw: describeOwnLoad(self, t), ...adviseOnLoad(decision, t) }
   // A card that stayed unanswered is reviewed as it first appeared, which may be before the queue grew.
-  const delay = isOverloaded(self) ? t.consequence.stayedOverloaded : t.consequence.stayedBelowLimit
+  const delay = isOverloaded(self) ? undefined : t.consequence.stayedBelowLimit
   if (action === 'nothing' || action.kind !== 'move-shard')
     return {
       ...common,
-      decision: t.decision.keptShards(self.disk.shards.length),
-      consequence: isSound ? t.consequence.stayedAvailable : delay,
+      decision: t.decision.keptShards({ shards: self.disk.shards.length }),
+      consequence: mistake === null ? t.consequence.stayedAvailable : delay,
       ...revealPeer(decision, plannedMove(self).to, t),
     }
-  const flaw = isSound ? null : flawOfMove(self, action)
   return {
     ...common,
-    decision: t.decision.moved(Number(action.shardId), action.to),
-    consequence: t.consequence.move[flaw ?? 'sound'](action.to),
+    decision: t.decision.moved({ shard: Number(action.shardId), peer: action.to }),
+    consequence: mistake === null ? t.consequence.moved({ peer: action.to }) : undefined,
     ...revealPeer(decision, action.to, t),
   }
 }
 
 function explainOffer(decision: Decision, t: DebriefText): Account {
-  const { self, action, isSound } = decision
+  const { self, action, mistake } = decision
   const to = action !== 'nothing' && action.kind === 'send-offer' ? action.to : null
-  const best = (isSound ? to : null) ?? rankOfferRecipients(self)[0] ?? fail('a node has peers')
+  const best = (mistake === null ? to : null) ?? rankOfferRecipients(self)[0] ?? fail('a node has peers')
   const known = knownPicture(self)
-  const consequence = (): string => {
-    if (to === null) return isSound ? t.consequence.noOfferNeeded : t.consequence.stayedIdle
-    return t.consequence.offer[(isSound ? null : flawOfOffer(self, to)) ?? 'sound'](to)
+  const consequence = (): Account['consequence'] => {
+    if (mistake !== null) return undefined
+    return to === null ? t.consequence.noOfferNeeded : t.consequence.offered({ peer: to })
   }
   return {
-    decision: to === null ? t.decision.offeredNothing : t.decision.offered(to),
+    decision: to === null ? t.decision.offeredNothing : t.decision.offered({ peer: to }),
     consequence: consequence(),
     saw: describeOwnLoad(self, t),
     ...revealPeer(decision, to ?? best, t),
     ...(isOverloaded(self)
       ? { advice: t.advice.serveFirst, advised: highlighted(known, { label: t.labels.serveFirst }) }
       : {
-          advice: t.advice.offer(best),
-          advised: highlighted(withPeer(known, best, { status: 'offered' }), { peer: best, label: t.labels.ask(best) }),
+          advice: t.advice.offer({ peer: best }),
+          advised: highlighted(withPeer(known, best, { status: 'offered' }), {
+            peer: best,
+            label: t.labels.ask({ peer: best }),
+          }),
         }),
   }
 }
 
 /** Explains a setting, or a step that only the lower help levels leave to the student. */
 function explainRoutine(decision: Decision, t: DebriefText): Account {
-  const { self, action } = decision
+  const { self, action, mistake } = decision
   const [busiest = self.id] = rankOfferRecipients(self)
   const headline = (): Pick<Account, 'decision' | 'consequence'> => {
     if (action === 'nothing') return { decision: t.decision.waited, consequence: t.consequence.postponed }
     if (action.kind === 'set-overload-threshold')
-      return { decision: t.decision.setLimit(action.overloadThreshold), consequence: t.consequence.limit }
-    return { decision: t.decision.routine, consequence: t.consequence.routine }
+      return {
+        decision: t.decision.setLimit({ limit: action.overloadThreshold }),
+        consequence: mistake === null ? t.consequence.limit : undefined,
+      }
+    return { decision: t.decision.routine, consequence: mistake === null ? t.consequence.routine : undefined }
   }
   return {
     ...headline(),
@@ -228,8 +243,8 @@ function accountOf(decision: Decision, t: DebriefText): Account {
   return kind === 'send-offer' ? explainOffer(decision, t) : explainRoutine(decision, t)
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
-  const { self, truth, violation } = decision
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+  const { self, action, situation, mistake, truth, violation } = decision
   const account = accountOf(decision, t.debrief)
   const { shardId } = account
   const panel = (picture: ShardPicture, caption: string) => ({
@@ -237,12 +252,15 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     caption,
   })
   const isViolated = violation !== null && shardId !== undefined
-  const harm = isViolated && { harm: { shardId, label: t.harms.atRisk(shardId) } }
+  const harm = isViolated && { harm: { shardId, label: t.harms.atRisk({ shard: shardId }) } }
   return {
     decision: account.decision,
-    consequence: violation === null ? account.consequence : t.debrief.violated(violation.invariant),
+    consequence: violation === null ? account.consequence : messageOrOther(t.debrief.violated, violation.invariant),
     saw: panel(knownPicture(self), account.saw),
     truth: panel({ ...highlighted(truePicture(self, truth), account.revealed), ...harm }, account.truth),
     advice: panel(account.advised, account.advice),
+    // An omission was judged when its time ran out, but is pictured as its card first appeared.
+    picturedMistake:
+      mistake !== null && action === 'nothing' ? situation && judge(self, situation.event, action) : mistake,
   }
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { describeChain, describeFact } from '#shared/describe/facts.ts'
+import { texts } from '#text/missions/sharding'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { B, E, sharding, startCluster } from './students.ts'
 
@@ -15,7 +16,7 @@ describe('the root cause of a lost shard', () => {
     const [cause, ...others] = watcher.causes()
     expect([cause?.violations.length, others]).toEqual([2, []])
     expect(describeChain(cause!, sharding).map(({ sentence }) => sentence)).toEqual([
-      'Node B deleted its copy of shard 3 before E had acknowledged it.',
+      texts.mistakes.earlyDelete.sentence({ node: 'B', shardId: 3, peer: 'E' }),
       'No fault was involved.',
       'Clients lost access to shard 3: 30 s after B deleted its copy, no other node had taken it over.',
     ])
@@ -32,11 +33,16 @@ describe('the root cause of a lost shard', () => {
     respondToMove('ack-move', E)
     wait(40_000)
     expect(watcher.quality.decisions()).toContainEqual(
-      expect.objectContaining({ node: 'B', choice: 'send-offer', isSound: false }),
+      expect.objectContaining({
+        node: 'B',
+        choice: 'send-offer',
+        mistake: expect.objectContaining({ code: 'offerWhileOverloaded' }),
+      }),
     )
-    expect(describeChain(watcher.causes()[0]!, sharding)[0].sentence).toBe(
-      'Node E acknowledged shard 3 in epoch 2 without storing it, which told the sender to delete the only copy.',
-    )
+    expect(watcher.causes()[0]?.decision).toMatchObject({
+      node: 'E',
+      mistake: { code: 'ackWithoutInstall', values: { shardId: 3, epoch: 2 } },
+    })
   })
 })
 
@@ -47,10 +53,8 @@ test('a lost write is traced to the missing forwarding for the shard of its key'
   expect(causes).not.toEqual([])
   for (const cause of causes) {
     const { object, shardId } = cause.effect.values
-    expect(describeChain(cause, sharding)[0].sentence).toMatch(
-      new RegExp(
-        `^Node . kept serving shard ${String(object ?? shardId)[0]} .* without forwarding the later writes\\.$`,
-      ),
-    )
+    expect(cause.decision).toMatchObject({
+      mistake: { code: 'servedAfterMove', values: { shardId: Number(String(object ?? shardId)[0]) } },
+    })
   }
 })

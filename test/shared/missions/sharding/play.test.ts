@@ -9,6 +9,7 @@ import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
+import { texts } from '#text/missions/sharding'
 import { A, B, E, sharding, startCluster } from './students.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 
@@ -25,9 +26,9 @@ function allowedOptions(self: Self, key: string): string[] {
 }
 
 function explain({ sim, self }: Cluster, seat: number, action: PartialAction) {
-  const isSound = sharding.protocol.judge(self(seat), { on: 'start', restarted: false }, action) === null
+  const mistake = sharding.protocol.judge(self(seat), { on: 'start', restarted: false }, action)
   const truth = groundTruthOf(sim)
-  return play.explain({ self: self(seat), situation: null, action, isSound, violation: null, truth }, {})
+  return play.explain({ self: self(seat), situation: null, action, mistake, violation: null, truth }, {})
 }
 
 function waitUntil({ wait }: Cluster, condition: () => boolean): void {
@@ -71,7 +72,7 @@ describe('a hot shard', () => {
     )
     expect(allowedOptions(self(A), 'rebalance')).toEqual(['wait'])
     expect(explain(cluster, A, { kind: 'move-shard', shardId: '0', to: 'E' }).consequence).toBe(
-      'It was your only shard, so all the work just moved to E.',
+      texts.mistakes.movedOnlyShard.consequence({ peer: 'E' }),
     )
   })
 
@@ -123,7 +124,7 @@ describe('the debrief', () => {
     cluster.wait(7_000)
     expect(deleteEarly().truth.caption).toContain('not yet')
     cluster.respondToMove('install-shard')
-    expect(deleteEarly().consequence).toBe('It did no harm only because E had already stored it.')
+    expect(deleteEarly().consequence).toBe(texts.play.debrief.consequence.hadArrived({ peer: 'E' }))
   })
 })
 
