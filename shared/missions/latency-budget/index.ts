@@ -1,18 +1,22 @@
 // The mission `latency-budget`: tail latency in a service that fans out its requests. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/latency-budget'
+import type { LatencyBudgetText } from '#text/missions/latency-budget'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { LatencyBudgetText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
+import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -57,8 +61,8 @@ const faultPlan: readonly MissionStep[] = [
   },
 ]
 
-export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes> =>
-  defineMission<LatencyBudgetTypes>(t, {
+export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<LatencyBudgetTypes> =>
+  defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
     version: 2,
     setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, defaultLevel: 'L3', timings },
@@ -79,10 +83,14 @@ export const createMission = (t: LatencyBudgetText): Mission<LatencyBudgetTypes>
       objective: 'p99',
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
+    },
     play: createPlay(t.play),
   })
 
-export const latencyBudget = createMission(english)
+export const latencyBudget = createMission(texts, kitTexts)
 export { latencyBudget as mission }

@@ -2,7 +2,6 @@
 // new sample, so that students see the effect of the current policy alone. A request that ends without a complete page
 // counts with the client's whole deadline. Otherwise giving up early would be the best way to a low p99.
 
-import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId, RequestId } from '../../sim/model/types.ts'
 import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
@@ -159,8 +158,6 @@ export const summarizeLatency = ({
 /** Rounds a latency to whole seconds, but never from over the budget to within it. */
 export const roundLatencyMs = (ms: number): number =>
   Math.max(Math.round(ms / 1_000) * 1_000, ms > LATENCY_BUDGET_MS ? LATENCY_BUDGET_MS + 1_000 : 0)
-
-export const formatLatency = (ms: number): string => formatSecondsWithUnit(roundLatencyMs(ms))
 
 /** Returns whether the current policy sends too many GETs per page. */
 export const isOverloading = ({ load }: Pick<LatencySummary, 'load'>): boolean =>

@@ -1,11 +1,11 @@
 // The latency axis that the trace of one page and the histogram of many pages share.
 
-import { formatSeconds, formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/latency-budget'
+import { formatSeconds } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark, BoardSize, Font, Paint, Shape } from '../../../sim/model/view/board.ts'
 import { mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 /** The edges of a plot, whose width spans the latencies from 0 to the client's deadline. */
 export interface Plot {
@@ -42,7 +42,7 @@ export function drawAxis(plot: Plot, { isCompact, fontPxMin }: BoardSize, t: Pla
   const budgetX = xOf(plot, LATENCY_BUDGET_MS)
   const y = fontPxMin
   const font = { sizePx: fontPxMin }
-  const budget = t.board.budget(formatSecondsWithUnit(LATENCY_BUDGET_MS))
+  const budget = t.board.budget({ ms: LATENCY_BUDGET_MS })
   const ticks = TICKS_MS.filter(
     ms => Math.abs(xOf(plot, ms) - budgetX) > estimateTextWidth(budget, fontPxMin) / 2 + fontPxMin,
   )
@@ -62,7 +62,7 @@ export function drawAxis(plot: Plot, { isCompact, fontPxMin }: BoardSize, t: Pla
         rect([left, 0], right - left, 2, { fill: 'edge' }, 0),
         ...ticks.map(ms => text([xOf(plot, ms), y], formatSeconds(ms), font)),
         text([budgetX, y], budget, strong(fontPxMin)),
-        text([right + 6, y], formatSecondsWithUnit(CLIENT_DEADLINE_MS), { ...font, anchor: 'end' }),
+        text([right + 6, y], t.board.seconds({ ms: CLIENT_DEADLINE_MS }), { ...font, anchor: 'end' }),
       ],
     ),
   ]

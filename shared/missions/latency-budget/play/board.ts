@@ -1,6 +1,7 @@
 // The board of `latency-budget`: the trace of one page or, at help level L3, the histogram of all pages. Beside it are
 // the nodes, with a line to each replica that owes the student a part, and the student's own queue.
 
+import type { PlayText } from '#text/missions/latency-budget'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
@@ -10,7 +11,6 @@ import { hasSliders } from '../state.ts'
 import type { LatencyBudgetTypes, Message, PageRequest, Self } from '../state.ts'
 import { createLatencyTracker, summarizeLatency } from '../tracking.ts'
 import type { LatencySummary } from '../tracking.ts'
-import type { PlayText } from './en.ts'
 import { drawHistogram } from './histogram.ts'
 import { drawQueues, knownQueues, QUEUE_SLOTS_MAX } from './queues.ts'
 import { drawTrace, traceOf } from './trace.ts'
@@ -108,7 +108,7 @@ function drawOwnQueue(self: Self, incoming: InboxMessage<Message> | undefined, s
   if (incoming === undefined) return marks
   const handle: Handle = {
     kind: 'drag',
-    label: t.board.getFrom(incoming.from),
+    label: t.board.getFrom({ node: incoming.from }),
     size: [slotMax, slotMax],
     targets: [
       { key: 'queue', label: t.cards.enqueue, action: { kind: 'enqueue', message: incoming.n } },
@@ -125,7 +125,7 @@ export function drawTraceBoard(self: Self, trace: Trace, context: Context, t: Pl
   const { summary, marks } = drawTrace(trace, size, t)
   const incoming = incomingGet(self, situation)
   return {
-    summary: `${summary} ${t.board.queueStatus(self.id, self.memory.queue.length, isStalled(self))}`,
+    summary: `${summary} ${t.board.queueStatus({ node: self.id, count: self.memory.queue.length, isStalled: isStalled(self) })}`,
     marks: [...marks, ...drawNodes(self, context, t), ...drawOwnQueue(self, incoming, size, t)],
   }
 }

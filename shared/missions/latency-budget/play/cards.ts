@@ -1,22 +1,26 @@
 // The decision cards of `latency-budget`: one for a page that the node assembles, and one for a GET that it has neither
 // queued nor rejected.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { ButtonsText, PlayText } from '#text/missions/latency-budget'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import {
   BUSY_USEFUL_WITHIN_MS,
+  canFailOver,
   dueHedges,
   fanOutOf,
+  hasAllParts,
+  isHeadReady,
   missingParts,
   needsFanOut,
+  possibleHedges,
   queueLimit,
   requestAgeMs,
   shouldDegrade,
 } from '../protocol.ts'
 import { LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
 import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Situation<LatencyBudgetTypes>
 type CardText = PlayText['cards']
@@ -50,17 +54,16 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
     return {
       ...subject,
       revision: 'new',
-      facts: t.newPage(page),
+      facts: t.newPage({ page }),
       rule: t.fanOutRule,
       options: [option('fan-out-to-both', t.askBoth), option('fan-out', t.askOne)],
     }
   const missing = missingParts(self, request)
-  const age = formatSecondsWithUnit(requestAgeMs(self, request), 'whole')
   return {
     ...subject,
     revision: `${missing.length} ${dueHedges(self, request).length} ${shouldDegrade(self, request)}`,
-    facts: t.progress(page, PAGE_PARTS.length - missing.length, age),
-    rule: t.pageRule(formatSecondsWithUnit(hedgeDelayMs), formatSecondsWithUnit(giveUpDelayMs)),
+    facts: t.progress({ page, count: PAGE_PARTS.length - missing.length, ms: requestAgeMs(self, request) }),
+    rule: t.pageRule({ hedgeDelayMs, giveUpDelayMs }),
     options: [
       option('hedge', t.hedge),
       option('reply-complete', t.replyComplete),
@@ -79,8 +82,8 @@ const getCards = (self: Self, t: CardText): Card[] =>
       event: { on: 'message', message },
       sinceMs: message.atMs,
       deadlineMs: message.atMs + BUSY_USEFUL_WITHIN_MS,
-      facts: t.incomingGet(message.from, self.memory.queue.length),
-      rule: t.queueRule(queueLimit(self)),
+      facts: t.incomingGet({ node: message.from, count: self.memory.queue.length }),
+      rule: t.queueRule({ limit: queueLimit(self) }),
       options: [
         { id: 'enqueue', label: t.enqueue, choice: { kind: 'enqueue', message: message.n } },
         { id: 'shed-load', label: t.shedLoad, choice: { kind: 'shed-load', message: message.n } },
@@ -91,3 +94,56 @@ export const listSituations = (self: Self, { cards }: PlayText): Card[] => [
   ...self.requests.filter(request => needsDecision(self, request)).map(request => pageCard(self, request, cards)),
   ...getCards(self, cards),
 ]
+
+/** Returns the label of each action, and when it is possible. */
+export const createButtons = (t: ButtonsText): ActionButtons<LatencyBudgetTypes> => ({
+  'reply-complete': {
+    label: t.replyComplete,
+    isOffered: (self, request) => !needsFanOut(self, request),
+  },
+  'reply-partial': {
+    label: t.replyPartial,
+    isOffered: (self, request) => !hasAllParts(self, request),
+  },
+  'fan-out': { label: t.fanOut, isOffered: needsFanOut },
+  'fan-out-to-both': {
+    label: t.fanOutToBoth,
+    isOffered: needsFanOut,
+  },
+  hedge: {
+    label: t.hedge,
+    isOffered: (self, request) => possibleHedges(self, request).length > 0,
+  },
+  'fail-over': {
+    label: t.failOver,
+    isOffered: (self, { body }) => canFailOver(self, body),
+  },
+  enqueue: { label: t.enqueue },
+  'shed-load': { label: t.reject },
+  serve: {
+    label: t.serve,
+    isOffered: isHeadReady,
+  },
+  // Students take the remaining actions only through the sliders at help level L3.
+  'set-hedge-delay': {
+    label: t.hedgeDelay,
+    fields: { hedgeDelayMs: { label: t.hedgeDelay } },
+    tradeoff: t.hedgeDelayTradeoff,
+    currentValues: self => ({ hedgeDelayMs: self.timings.hedgeDelayMs }),
+    isNeverOffered: true,
+  },
+  'set-give-up-delay': {
+    label: t.giveUpDelay,
+    fields: { giveUpDelayMs: { label: t.giveUpDelay } },
+    tradeoff: t.giveUpDelayTradeoff,
+    currentValues: self => ({ giveUpDelayMs: self.timings.giveUpDelayMs }),
+    isNeverOffered: true,
+  },
+  'set-queue-limit': {
+    label: t.queueLimit,
+    fields: { queueLimit: { label: t.queueLimit } },
+    tradeoff: t.queueLimitTradeoff,
+    currentValues: self => ({ queueLimit: queueLimit(self) }),
+    isNeverOffered: true,
+  },
+})

@@ -1,16 +1,18 @@
 // The class's debrief of a violation in `latency-budget`: the parts of one page, or the length of each queue.
 
+import type { PlayText } from '#text/missions/latency-budget'
+import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseCell, CauseExplanation, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseRow, TracedCause } from '../../../sim/model/view/cause.ts'
 import { culpritAt, factAfter, otherNodeOf, replyToDecision } from '../../kit/cause-facts.ts'
-import { queueLimit } from '../protocol.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { queueLimit, unboundedWait } from '../protocol.ts'
 import { CLIENT_DEADLINE_MS, PAGE_PARTS } from '../state.ts'
 import type { FanOut, LatencyBudgetTypes, PartFetch } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Cause = TracedCause<LatencyBudgetTypes>
-type Explanation = CauseExplanation<LatencyBudgetTypes>
+type Explanation = CausePictures<LatencyBudgetTypes>
 type Request = FactOf<'requested', LatencyBudgetTypes>
 type Text = PlayText['cause']
 
@@ -48,7 +50,8 @@ function pageOf(cause: Cause, request: Request, fanOut: FanOut | undefined, { ca
     columns: PAGE_PARTS.map(part => board.parts[part]),
     rowsOf: () => partRows(cause, fanOut, t),
     fault: {
-      ...t.request(request.node, request.client + 1, request.operation.page),
+      title: t.request.title(request.operation),
+      sentence: t.request.sentence({ node: request.node, client: request.client + 1 }),
       fact: start,
       rows: partRows(cause, fanOutAt(cause, start, request), t),
     },
@@ -61,21 +64,27 @@ function explainIncompletePage(cause: Cause, request: Request, t: PlayText): Exp
   if (reply?.request !== request.request) return null
   const fanOut = fanOutAt(cause, decision, request)
   const count = Number(violation.values['receivedCount'])
-  const text = t.cause.incompletePage(node, request.client + 1, count)
+  const { effect, ...symptom } = t.cause.incompletePage
   const sources = [node, ...Object.values(fanOut ?? {}).flatMap(({ received }) => received?.from ?? [])]
   return {
-    ...text,
+    ...symptom,
     ...pageOf(cause, request, fanOut, t),
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { node, sources, heading: t.cause.replies, value: t.cause.complete },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
     effect: {
-      ...text.effect,
+      title: effect.title,
+      sentence: effect.sentence({ client: request.client + 1 }),
       fact: reply,
-      outcome: { node, sources, heading: t.cause.client(reply.client + 1), value: t.cause.parts(count), isWrong: true },
+      outcome: {
+        node,
+        sources,
+        heading: t.cause.client({ number: reply.client + 1 }),
+        value: t.cause.parts({ count }),
+        isWrong: true,
+      },
     },
   }
 }
@@ -87,21 +96,23 @@ function explainTimeout(cause: Cause, request: Request, t: PlayText): Explanatio
   const due = facts.find(({ atMs }) => atMs >= request.deadlineAtMs - CLIENT_DEADLINE_MS + giveUpDelayMs)
   if (expiry === undefined || due === undefined) return null
   const client = request.client + 1
-  const text = t.cause.timeout(node, client, giveUpDelayMs / 1_000, CLIENT_DEADLINE_MS / 1_000)
+  const { effect, ...symptom } = t.cause.timeout
   return {
-    ...text,
+    ...symptom,
     ...pageOf(cause, request, fanOutAt(cause, due, request), t),
+    // A timeout is blamed on the node's latest delay, which may concern another request.
+    picturedMistake: unboundedWait(request.operation),
     decision: {
-      ...text.decision,
       fact: due,
-      notes: { [node]: t.cause.noReplyYet },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      notes: { [node]: linesOf(t.cause.noReplyYet) },
+      evidence: { nodes: [node] },
     },
     effect: {
-      ...text.effect,
+      title: effect.title,
+      sentence: effect.sentence({ client, deadlineMs: CLIENT_DEADLINE_MS }),
       fact: expiry,
       rows: partRows(cause, fanOutAt(cause, expiry, request), t.cause),
-      outcome: { node, sources: [], heading: t.cause.client(client), value: t.cause.noPage, isWrong: true },
+      outcome: { node, sources: [], heading: t.cause.client({ number: client }), value: t.cause.noPage, isWrong: true },
     },
   }
 }
@@ -112,12 +123,13 @@ function explainLongQueue(cause: Cause, t: Text): Explanation | null {
   if (get?.kind !== 'sent') return null
   const self = culpritAt(cause)
   const limit = queueLimit(self)
-  const text = t.longQueue(node, get.node, self.memory.queue.length, limit)
+  const { fault, effect, ...symptom } = t.longQueue
+  const sender = get.node
   const withinLimit = stateAt(decision).nodes.filter(other => other.self.memory.queue.length <= limit)
   const innocent = withinLimit.map(other => other.self.id)
   return {
-    ...text,
-    otherNode: otherNodeOf(culpritAt(cause), ...innocent.filter(id => id === get.node), ...innocent),
+    ...symptom,
+    otherNode: otherNodeOf(culpritAt(cause), ...innocent.filter(id => id === sender), ...innocent),
     columns: [t.queued],
     rowsOf: ({ nodes }) =>
       nodes.map(({ self: { id, memory }, state }) => {
@@ -125,14 +137,18 @@ function explainLongQueue(cause: Cause, t: Text): Explanation | null {
         const cell: CauseCell = { label: String(length), fill: length >= limit ? 'solid' : 'outlined' }
         return { node: id, cells: [state === 'crashed' ? EMPTY : cell] }
       }),
-    fault: { ...text.fault, fact: get, notes: { [get.node]: [t.getTo(node)] } },
+    fault: {
+      title: fault.title({ sender }),
+      sentence: fault.sentence({ sender, node }),
+      fact: get,
+      notes: { [sender]: [t.getTo({ node })] },
+    },
     decision: {
-      ...text.decision,
       fact: decision,
       outcome: { node, sources: [node], heading: t.queues, value: t.oneMore },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false },
+      evidence: { nodes: [node] },
     },
-    effect: { ...text.effect, fact: factAfter(cause, decision) },
+    effect: { title: effect.title, sentence: effect.sentence({ sender }), fact: factAfter(cause, decision) },
   }
 }
 

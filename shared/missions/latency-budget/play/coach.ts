@@ -1,12 +1,12 @@
 // The coach of `latency-budget`: hedge a late part, wait for one that is not late, and shed load at a full queue.
 
+import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { queueLimit } from '../protocol.ts'
 import { STALL_MS, tunedPolicy } from '../state.ts'
 import type { LatencyBudgetTypes, PagePart } from '../state.ts'
 import { drawTraceBoard } from './board.ts'
-import type { PlayText } from './en.ts'
 import { drawQueues } from './queues.ts'
 import type { QueuedGet } from './queues.ts'
 import { hasArrived, traceOf, withSpans } from './trace.ts'

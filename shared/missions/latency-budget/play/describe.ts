@@ -1,17 +1,29 @@
+// Puts a node's state, its messages, the facts and a bot's actions into words.
+
+import type { BadgesText, ChartText, DebriefText, LatencyBudgetText, ViewText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
+import { messageOrOther } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
 import type { Chart } from '../../../sim/model/view/chart.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { LatencyBudgetText } from '../en.ts'
-import { isStalled, outstandingGets, queueLimit } from '../protocol.ts'
-import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS } from '../state.ts'
-import type { LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Self } from '../state.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import {
+  dueHedges,
+  findRequest,
+  isStalled,
+  outstandingGets,
+  queueLimit,
+  receivedCount,
+  requestAgeMs,
+  shouldDegrade,
+} from '../protocol.ts'
+import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
+import type { Action, LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
 import {
   createLatencyTracker,
-  formatLatency,
   goalStatusOf,
   P99_SAMPLES_MIN,
   roundLatencyMs,
@@ -20,7 +32,8 @@ import {
 } from '../tracking.ts'
 import type { LatencySummary, LatencyTracker } from '../tracking.ts'
 
-type ViewText = LatencyBudgetText['view']
+/** A correct bot acts within this time of an action becoming due, even on a slow node. */
+const BOT_REACTION_MS = 6_000
 
 const queueFill = (length: number, limit: number): NodeBadge['fill'] =>
   length === 0 ? 'empty' : length >= limit ? 'full' : 'third'
@@ -30,7 +43,7 @@ function studentView(self: Self, t: ViewText): StudentView {
   const outstanding = outstandingGets(self)
   const noteFor = (peer: NodeId): string | null => {
     const count = outstanding.filter(get => get.peer === peer).length
-    return count === 0 ? null : t.partsOutstanding(count)
+    return count === 0 ? null : t.partsOutstanding({ count })
   }
   return {
     statePanel: [],
@@ -38,30 +51,46 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
-function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
-  const { page, part } = body
-  switch (body.kind) {
-    case 'get':
-      return t.getMessage(from, part)
-    case 'part':
-      return t.partMessage(from, part, page)
-    case 'busy':
-      return t.busyMessage(from, part, page)
-  }
+/** Returns a message's fields, with the name of its part in the catalogue's language. */
+const messageArguments = ({ kind, page, part }: Message, t: LatencyBudgetText) => ({
+  kind,
+  page,
+  part: t.play.board.parts[part],
+  thePart: t.view.theParts[part],
+})
+
+/** Returns an action's fields, with the parts that the page had or the length that the queue reached. */
+function actionArguments(action: LatencyBudgetFactTypes['action']) {
+  if (action.kind === 'reply-complete') return { ...action, count: PAGE_PARTS.length - action.missing.length }
+  return action.kind === 'enqueue' ? { ...action, count: action.queued + 1 } : action
 }
 
+function describeFact(fact: Fact<LatencyBudgetFactTypes>, t: LatencyBudgetText): string | null {
+  if (fact.kind === 'chosen') return t.facts.policyAdopted(fact)
+  if (fact.kind === 'timer') return messageOrOther(t.facts.timerFired, fact.name)(fact)
+  return describeFactByKind(t.facts, fact, {
+    action: actionArguments,
+    message: (message: Message) => messageArguments(message, t),
+  })
+}
+
+const describeReply = (reply: Reply, { view, play }: LatencyBudgetText): string =>
+  reply.kind === 'complete'
+    ? view.reply.complete(reply)
+    : view.reply.partial({ page: reply.page, missing: reply.missing.map(part => play.board.parts[part]) })
+
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
-function badge(memory: Partial<LatencyBudgetTypes['memory']>, self: Self, t: ViewText): NodeBadge {
+function badge(memory: Partial<LatencyBudgetTypes['memory']>, self: Self): NodeBadge<Coded<BadgesText>> {
   const length = memory.queue?.length ?? 0
   return {
     fill: queueFill(length, queueLimit(self)),
     isLeader: false,
     label: length === 0 ? '' : String(length),
-    summary: t.queueStatus(isStalled(self), length, queueLimit(self)),
+    summary: { code: 'queue', count: length, limit: queueLimit(self), isStalled: isStalled(self) },
   }
 }
 
-const createChart = (t: LatencyBudgetText['chart']): Chart<LatencyTracker, LatencySummary> => ({
+const createChart = (t: ChartText): Chart<LatencyTracker, LatencySummary> => ({
   // The cost of each slider, in the sliders' order.
   metricIds: ['asks', 'degraded', 'turned-away'],
   init: createLatencyTracker,
@@ -72,15 +101,19 @@ const createChart = (t: LatencyBudgetText['chart']): Chart<LatencyTracker, Laten
     if (status === 'met') return { text: t.goalMet, isMet: true }
     if (status === 'overloading') return { text: t.overloading, isMet: false }
     const isRemeasuring = status === 'measuring' && summary.history.length > 0
-    return { text: isRemeasuring ? t.measuring : t.task(formatSeconds(LATENCY_BUDGET_MS)), isMet: false }
+    return { text: isRemeasuring ? t.measuring : t.task({ budgetMs: LATENCY_BUDGET_MS }), isMet: false }
   },
   outcome(summary) {
     const status = goalStatusOf(summary)
-    if (status === 'measuring' || summary.current === null) return t.unmeasured(P99_SAMPLES_MIN)
-    const p99 = formatLatency(summary.current.p99Ms)
-    if (status === 'overloading') return t.overloadingOutcome(p99, GETS_PER_PAGE_MAX)
+    if (status === 'measuring' || summary.current === null) return t.unmeasured({ pageCount: P99_SAMPLES_MIN })
+    const p99Ms = roundLatencyMs(summary.current.p99Ms)
+    if (status === 'overloading') return t.overloadingOutcome({ p99Ms, limit: GETS_PER_PAGE_MAX })
     const first = summary.history.at(-1)
-    return t.outcome(status === 'met', p99, first === undefined ? null : formatLatency(first.p99Ms))
+    return t.outcome({
+      isMet: status === 'met',
+      p99Ms,
+      firstMs: first === undefined ? null : roundLatencyMs(first.p99Ms),
+    })
   },
   // A question mark follows a p99 that rests on too few pages.
   historyPanel: ({ history }) => ({
@@ -99,18 +132,49 @@ const createChart = (t: LatencyBudgetText['chart']): Chart<LatencyTracker, Laten
   }),
 })
 
+/** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
+export function describeBotAction(
+  self: Self,
+  action: Action | null,
+  isClue: boolean,
+  { botLog: t }: DebriefText,
+): BotLogLine | null {
+  if (action === null) {
+    const earlier = { ...self, clockMs: self.clockMs - BOT_REACTION_MS }
+    const neglected = self.requests.find(
+      request => shouldDegrade(earlier, request) || dueHedges(earlier, request).length > 0,
+    )
+    return neglected === undefined ? null : { text: t.wait({ ms: requestAgeMs(self, neglected) }), isClue: true }
+  }
+  const queueLength = self.memory.queue.length
+  if (action.kind === 'enqueue') return isClue ? { text: t.enqueue({ count: queueLength }), isClue } : null
+  if (action.kind === 'shed-load') return { text: t.reject({ count: queueLength }), isClue }
+  const request = 'request' in action ? findRequest(self, action.request) : undefined
+  if (request === undefined) return null
+  switch (action.kind) {
+    case 'fan-out':
+      return { text: t.fanOut({ count: PAGE_PARTS.length }), isClue }
+    case 'fan-out-to-both':
+      return { text: t.fanOut({ count: 2 * PAGE_PARTS.length }), isClue }
+    case 'hedge':
+      return { text: t.hedge({ ms: requestAgeMs(self, request) }), isClue }
+    case 'reply-complete':
+      return { text: t.replyComplete({ count: receivedCount(self, request) }), isClue }
+    case 'reply-partial':
+      return { text: t.replyPartial({ ms: requestAgeMs(self, request) }), isClue }
+    default:
+      return null
+  }
+}
+
 export const createView = (t: LatencyBudgetText): ViewDefinition<LatencyBudgetTypes> => ({
   student: self => studentView(self, t.view),
   chart: createChart(t.chart),
-  describeMessage: (_self, message) => describeMessage(message, t.view),
-  describeRequest: (_self, { operation }) => t.view.command(operation.page),
-  describeReply: reply => t.view.reply(reply.page, reply.kind === 'complete' ? [] : reply.missing),
-  describeOperation: ({ page }) => t.view.command(page),
-  describeFact: (fact: Fact<LatencyBudgetFactTypes>) =>
-    fact.kind === 'chosen' ? t.policyAdopted(fact.node, fact.by) : describeMissionFact(t.facts, fact),
-  describeWrongMove({ node, action }: FactOf<'acted', LatencyBudgetFactTypes>) {
-    if (action.kind === 'reply-complete') return t.wrongMoves.incomplete(node, action.page, action.missing)
-    return action.kind === 'enqueue' ? t.wrongMoves.queueFull(node, action.queued, action.limit) : null
-  },
-  badge: ({ memory }, self) => badge(memory, self, t.view),
+  describeMessage: (_self, { from, body }) => t.view.message[body.kind]({ ...messageArguments(body, t), peer: from }),
+  describeRequest: (_self, { operation }) => t.view.command(operation),
+  describeReply: reply => describeReply(reply, t),
+  describeOperation: t.view.command,
+  describeFact: (fact: Fact<LatencyBudgetFactTypes>) => describeFact(fact, t),
+  badge: ({ memory }, self) => badge(memory, self),
+  invariants: t.invariants,
 })

@@ -1,10 +1,12 @@
 // The debrief of one decision in `latency-budget`. It is about a page, about the student's queue or about a setting.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/latency-budget'
+import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import {
   dueHedges,
@@ -13,6 +15,7 @@ import {
   isQueueFull,
   isStalled,
   issuedAtMs,
+  judge,
   needsFanOut,
   outstandingGets,
   possibleHedges,
@@ -22,23 +25,21 @@ import {
   shouldDegrade,
   stallRemainingMs,
 } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { hasSliders, HEDGE_DELAY_MS_MIN, LATENCY_BUDGET_MS, QUEUE_LIMIT_MIN, tunedPolicy } from '../state.ts'
 import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
 import { drawTraceBoard } from './board.ts'
-import type { PlayText } from './en.ts'
 import { drawQueues, knownQueues } from './queues.ts'
 import type { NodeQueue, QueuedGet, QueuesPicture } from './queues.ts'
 import { delayMarker, hasArrived, traceOf, withSpans } from './trace.ts'
 import type { Span, Trace } from './trace.ts'
 
-type Decision = ReviewedDecision<LatencyBudgetTypes>
+type Decision = ReviewedDecision<LatencyBudgetTypes, Mistake>
 type DebriefText = PlayText['debrief']
 type Setting = Extract<Action, { kind: `set-${string}` }>
 
 /** The length of the bar that stands for an advised GET. */
 const ADVISED_SPAN_MS = 6_000
-
-const formatTime = (ms: number): string => formatSecondsWithUnit(ms, 'whole')
 
 /** Returns functions that draw the pictures of a decision. */
 function createPanels({ self, truth }: Decision, names: BoardContext['names'], t: PlayText) {
@@ -89,16 +90,16 @@ function describeDelay(decision: Decision, request: PageRequest, t: DebriefText[
     .filter(get => get.request.n === request.n)
     .map(({ peer, part }) => {
       const replica = truth.nodes.find(node => node.self.id === peer)
-      if (replica?.state !== 'ok') return { isLasting: true, text: t.notRunning(peer) }
-      if (far.includes(peer)) return { isLasting: true, text: t.partitioned(peer) }
+      if (replica?.state !== 'ok') return { isLasting: true, text: t.notRunning({ node: peer }) }
+      if (far.includes(peer)) return { isLasting: true, text: t.partitioned({ node: peer }) }
       const index = replica.self.memory.queue.findIndex(
         get => get.from === self.id && get.request === request.n && get.part === part,
       )
-      if (index < 0) return { isLasting: false, text: t.notQueued(peer) }
-      if (!isStalled(replica.self)) return { isLasting: false, text: t.queued(peer, index + 1) }
-      return { isLasting: true, text: t.stalled(peer, formatSecondsWithUnit(stallRemainingMs(replica.self), 'left')) }
+      if (index < 0) return { isLasting: false, text: t.notQueued({ node: peer }) }
+      if (!isStalled(replica.self)) return { isLasting: false, text: t.queued({ position: index + 1, node: peer }) }
+      return { isLasting: true, text: t.stalled({ node: peer, ms: stallRemainingMs(replica.self) }) }
     })
-  return (causes.find(({ isLasting }) => isLasting) ?? causes[0])?.text ?? t.load(countQueued(decision))
+  return (causes.find(({ isLasting }) => isLasting) ?? causes[0])?.text ?? t.load({ count: countQueued(decision) })
 }
 
 /** Returns what a correct node does next about a request. */
@@ -131,63 +132,50 @@ function traceAfter(step: Step, self: Self, request: PageRequest, t: PlayText): 
 const stepTaken = (kind: Action['kind'] | 'nothing'): Step | undefined =>
   (['reply-complete', 'reply-partial', 'fan-out', 'hedge'] as const).find(step => step === kind)
 
-function describePageOutcome(
-  { self, action, isSound, violation }: Decision,
-  request: PageRequest,
-  step: Step,
-  t: DebriefText,
-): string {
+/** Returns what followed from a choice about a page, or undefined where the mistake's entry says it. */
+function describePageOutcome({ action, mistake, violation }: Decision, step: Step, t: DebriefText): string | undefined {
   if (violation?.invariant === 'bounded-wait') return t.harm.timedOut
-  if (isSound) return t.benefit[step]
-  const isComplete = hasAllParts(self, request)
-  switch (kindOf(action)) {
-    case 'reply-complete':
-      return t.harm.incomplete
-    case 'reply-partial':
-      return isComplete ? t.harm.alreadyComplete : t.harm.gaveUpEarly
-    case 'hedge':
-      return isComplete ? t.harm.alreadyComplete : t.harm.hedgedEarly
-    case 'fan-out-to-both':
-      return t.harm.doubledLoad
-    default:
-      return step === 'hedge' ? t.harm.notHedged : t.harm.keptWaiting
-  }
+  if (mistake === null) return t.benefit[step]
+  if (mistake.code === 'needless') return t.harm.alreadyComplete
+  return action === 'nothing' ? t.harm.keptWaiting : undefined
 }
 
-function explainPage(decision: Decision, request: PageRequest, panels: Panels, t: PlayText): DecisionExplanation {
-  const { self, action, isSound } = decision
+function explainPage(decision: Decision, request: PageRequest, panels: Panels, t: PlayText): DecisionPictures {
+  const { self, action, mistake } = decision
   const { debrief } = t
   const kind = kindOf(action)
   const { page, hedgeDelayMs } = request.operation
-  const age = formatTime(requestAgeMs(self, request))
-  const step = (isSound ? stepTaken(kind) : undefined) ?? nextStepOf(self, request)
-  const sentences: { [kind: string]: string } = debrief.pageDecision(page, age)
+  const ageMs = requestAgeMs(self, request)
+  const step = (mistake === null ? stepTaken(kind) : undefined) ?? nextStepOf(self, request)
   return {
-    decision: sentences[kind] ?? debrief.routine,
-    consequence: describePageOutcome(decision, request, step, debrief),
-    saw: panels.trace(traceOf(self, request, t), debrief.saw.page(receivedCount(self, request), age)),
+    decision: formatText(messageOrOther(debrief.pageDecision, kind), { page, ms: ageMs }),
+    consequence: describePageOutcome(decision, step, debrief),
+    saw: panels.trace(traceOf(self, request, t), debrief.saw.page({ ms: ageMs, count: receivedCount(self, request) })),
     truth: panels.allQueues(describeDelay(decision, request, debrief.truth), request),
-    advice: panels.trace(traceAfter(step, self, request, t), debrief.pageAdvice(formatTime(hedgeDelayMs))[step]),
+    advice: panels.trace(traceAfter(step, self, request, t), formatText(debrief.pageAdvice[step], { hedgeDelayMs })),
   }
 }
 
 // The student's queue
 
-function explainGet(decision: Decision, from: NodeId, panels: Panels, t: DebriefText): DecisionExplanation {
-  const { self, action, isSound } = decision
+function explainGet(decision: Decision, from: NodeId, panels: Panels, t: DebriefText): DecisionPictures {
+  const { self, action, mistake } = decision
   const { length } = self.memory.queue
   const limit = queueLimit(self)
   const kind = kindOf(action)
   const choice = kind === 'enqueue' || kind === 'shed-load' ? kind : 'nothing'
-  const shouldShed = isSound && choice !== 'nothing' ? choice === 'shed-load' : isQueueFull(self)
-  const harm = { enqueue: t.harm.overfilled, 'shed-load': t.harm.shedEarly, nothing: t.harm.ignoredGet }[choice]
+  const shouldShed = mistake === null && choice !== 'nothing' ? choice === 'shed-load' : isQueueFull(self)
+  const harm = choice === 'nothing' ? t.harm.ignoredGet : undefined
   const benefit = shouldShed ? t.benefit['shed-load'] : t.benefit.enqueue
-  const stall = formatSecondsWithUnit(stallRemainingMs(self), 'left')
   return {
-    decision: t.getDecision(from, length)[choice],
-    consequence: isSound && choice !== 'nothing' ? benefit : harm,
-    saw: panels.ownQueue(t.saw.queue(length, limit), limit, ['own']),
-    truth: panels.allQueues(isStalled(self) ? t.truth.ownStall(stall) : t.truth.load(countQueued(decision))),
+    decision: t.getDecision[choice]({ node: from, count: length }),
+    consequence: mistake === null && choice !== 'nothing' ? benefit : harm,
+    saw: panels.ownQueue(t.saw.queue({ count: length, limit }), limit, ['own']),
+    truth: panels.allQueues(
+      isStalled(self)
+        ? t.truth.ownStall({ ms: stallRemainingMs(self) })
+        : t.truth.load({ count: countQueued(decision) }),
+    ),
     advice: shouldShed
       ? panels.ownQueue(t.advice.shedLoad, limit, [], from)
       : panels.ownQueue(t.advice.enqueue, limit, ['own']),
@@ -203,20 +191,23 @@ function isTooLow(action: Setting): boolean {
   return action.queueLimit < QUEUE_LIMIT_MIN
 }
 
-function explainSetting(decision: Decision, action: Setting, panels: Panels, t: PlayText): DecisionExplanation {
+function explainSetting(decision: Decision, action: Setting, panels: Panels, t: PlayText): DecisionPictures {
   const { self } = decision
   const { debrief } = t
   // The hedging delay that the coach teaches also meets the goal at L3.
   const tuned = { ...tunedPolicy(hasSliders(self.timings) ? 'L3' : 'L2'), hedgeDelayMs: tunedPolicy('L2').hedgeDelayMs }
-  const truth = panels.allQueues(debrief.truth.loadBeforeChange(countQueued(decision)))
+  const truth = panels.allQueues(debrief.truth.loadBeforeChange({ count: countQueued(decision) }))
   const consequence = isTooLow(action) ? debrief.harm[action.kind] : debrief.benefit.setting
   if (action.kind === 'set-queue-limit')
     return {
-      decision: debrief.setQueueLimit(action.queueLimit),
+      decision: debrief.setQueueLimit({ limit: action.queueLimit }),
       consequence,
-      saw: panels.ownQueue(debrief.saw.queue(self.memory.queue.length, action.queueLimit), action.queueLimit),
+      saw: panels.ownQueue(
+        debrief.saw.queue({ count: self.memory.queue.length, limit: action.queueLimit }),
+        action.queueLimit,
+      ),
       truth,
-      advice: panels.ownQueue(debrief.advice.queueLimit(tuned.queueLimit), tuned.queueLimit),
+      advice: panels.ownQueue(debrief.advice.queueLimit({ limit: tuned.queueLimit }), tuned.queueLimit),
     }
   const [name, valueMs] =
     action.kind === 'set-hedge-delay'
@@ -224,11 +215,12 @@ function explainSetting(decision: Decision, action: Setting, panels: Panels, t: 
       : (['giveUpDelayMs', action.giveUpDelayMs] as const)
   const trace = traceOf(self, undefined, t)
   const slowerCount = trace.earlierMs.filter(ms => ms > valueMs).length
-  const value = formatTime(valueMs)
   const saw =
-    trace.earlierMs.length === 0 ? debrief.saw.noParts : debrief.saw.slower(slowerCount, trace.earlierMs.length, value)
+    trace.earlierMs.length === 0
+      ? debrief.saw.noParts
+      : debrief.saw.slower({ count: slowerCount, total: trace.earlierMs.length, ms: valueMs })
   return {
-    decision: debrief.setDelay[name](value),
+    decision: debrief.setDelay[name]({ ms: valueMs }),
     consequence,
     saw: panels.trace(
       { ...trace, marker: delayMarker(name, valueMs, t, isTooLow(action) ? 'fault' : 'accent-ink') },
@@ -237,28 +229,28 @@ function explainSetting(decision: Decision, action: Setting, panels: Panels, t: 
     truth,
     advice: panels.trace(
       { ...trace, marker: delayMarker(name, tuned[name], t) },
-      debrief.advice[name](formatTime(tuned[name])),
+      debrief.advice[name]({ ms: tuned[name] }),
     ),
   }
 }
 
 /** Explains a step that has no alternative, such as sending a part that is ready, or its omission. */
-function explainRoutine(decision: Decision, panels: Panels, t: PlayText): DecisionExplanation {
-  const { self, action, isSound } = decision
+function explainRoutine(decision: Decision, panels: Panels, t: PlayText): DecisionPictures {
+  const { self, action, mistake } = decision
   const { debrief } = t
   const trace = traceOf(self, self.requests[0], t)
   return {
     decision: action === 'nothing' ? debrief.waited : debrief.routine,
-    consequence: isSound ? debrief.benefit.routine : debrief.harm.routine,
-    saw: panels.trace(trace, debrief.saw.queue(self.memory.queue.length, queueLimit(self))),
-    truth: panels.allQueues(debrief.truth.load(countQueued(decision))),
+    consequence: mistake === null ? debrief.benefit.routine : debrief.harm.routine,
+    saw: panels.trace(trace, debrief.saw.queue({ count: self.memory.queue.length, limit: queueLimit(self) })),
+    truth: panels.allQueues(debrief.truth.load({ count: countQueued(decision) })),
     advice: panels.trace(trace, debrief.advice.routine),
   }
 }
 
 const isSetting = (action: Action): action is Setting => action.kind.startsWith('set-')
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
+function pictureDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self, action, situation } = decision
   const panels = createPanels(decision, names, t)
   if (action !== 'nothing' && isSetting(action)) return explainSetting(decision, action, panels, t)
@@ -275,4 +267,14 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const message = 'message' in subject ? self.inbox.find(({ n }) => n === subject.message) : undefined
   if (message?.body.kind === 'get') return explainGet(decision, message.from, panels, t.debrief)
   return explainRoutine(decision, panels, t)
+}
+
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+  const { self, action, situation, mistake } = decision
+  return {
+    ...pictureDecision(decision, names, t),
+    // An omission was judged when its time ran out, but is pictured as its card first appeared.
+    picturedMistake:
+      mistake !== null && action === 'nothing' ? situation && judge(self, situation.event, action) : mistake,
+  }
 }

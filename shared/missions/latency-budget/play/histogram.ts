@@ -1,7 +1,7 @@
 // The board at help level L3: the latency of the cluster's pages, with one square per page so that students can count
 // the few that decide the p99. The previous settings are dashed, and the two delays can be dragged along the axis.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/latency-budget'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -9,16 +9,15 @@ import { circle, grip, mark, polyline, rect, strong, text, wedge } from '../../.
 import { DELAY_RANGES, DELAY_STEP_MS, LATENCY_BUDGET_MS } from '../state.ts'
 import type { ClusterPolicy } from '../state.ts'
 import {
-  formatLatency,
   goalStatusOf,
   HISTOGRAM_COLUMN_COUNT,
   HISTOGRAM_COLUMN_MS,
   P99_SAMPLES_MIN,
+  roundLatencyMs,
 } from '../tracking.ts'
 import type { LatencyDistribution, LatencySummary } from '../tracking.ts'
 import { drawAxis, labelWithin, verticalLine, xOf } from './axis.ts'
 import type { Plot } from './axis.ts'
-import type { PlayText } from './en.ts'
 
 const WIDE = { plot: { left: 110, right: 950, top: 104, bottom: 380 }, titleY: 54, titlePx: 30, labelPx: 24 }
 const COMPACT = { plot: { left: 12, right: 378, top: 104, bottom: 256 }, titleY: 68, titlePx: 17, labelPx: 14 }
@@ -111,13 +110,15 @@ function drawFlag(key: (typeof FLAGS)[number], ms: number, label: string, size: 
   )
 }
 
+const formatLatency = (ms: number, t: PlayText['board']): string => t.seconds({ ms: roundLatencyMs(ms) })
+
 function drawFlags({ current, previous }: LatencySummary, size: BoardSize, { board: t }: PlayText): BoardMark[] {
   const describeTail = ({ pageCount, p99Ms }: LatencyDistribution): string =>
-    (pageCount < P99_SAMPLES_MIN ? t.slowest : t.p99)(formatLatency(p99Ms))
+    (pageCount < P99_SAMPLES_MIN ? t.slowest : t.p99)({ time: formatLatency(p99Ms, t) })
   return [
-    current && drawFlag('p50', current.p50Ms, t.p50(formatLatency(current.p50Ms)), size),
+    current && drawFlag('p50', current.p50Ms, t.p50({ time: formatLatency(current.p50Ms, t) }), size),
     current && drawFlag('p99', current.p99Ms, describeTail(current), size),
-    previous && drawFlag('previous p99', previous.p99Ms, t.before(formatLatency(previous.p99Ms)), size),
+    previous && drawFlag('previous p99', previous.p99Ms, t.before({ time: formatLatency(previous.p99Ms, t) }), size),
   ].filter(flag => flag !== null)
 }
 
@@ -126,17 +127,17 @@ function describeResults(summary: LatencySummary, { board: t }: PlayText): { tit
   const { current, history } = summary
   const status = goalStatusOf(summary)
   const earlier = history.filter((_, age) => age < RESULTS_SHOWN_MAX - 1 || age === history.length - 1).toReversed()
-  const latest = status === 'measuring' || current === null ? '?' : formatLatency(current.p99Ms)
-  const trail = [...earlier.map(({ p99Ms }) => formatLatency(p99Ms)), latest].join(' → ')
+  const latest = status === 'measuring' || current === null ? '?' : formatLatency(current.p99Ms, t)
+  const trail = [...earlier.map(({ p99Ms }) => formatLatency(p99Ms, t)), latest].join(' → ')
   const { pageCount, missCount } = current ?? { pageCount: 0, missCount: 0 }
   // The title has no running count, which would change too fast to read.
   const title = {
-    measuring: t.measuring(P99_SAMPLES_MIN),
-    missed: t.overBudget(Math.ceil((100 * missCount) / pageCount)),
+    measuring: t.measuring({ count: P99_SAMPLES_MIN }),
+    missed: t.overBudget({ percent: Math.ceil((100 * missCount) / pageCount) }),
     overloading: t.overloading,
-    met: t.goalMet(latest),
+    met: t.goalMet({ time: latest }),
   }[status]
-  return { title, detail: earlier.length === 0 ? t.p99Meaning : t.p99(trail) }
+  return { title, detail: earlier.length === 0 ? t.p99Meaning : t.p99({ time: trail }) }
 }
 
 /** Draws a circle that fills while pages are counted, and then a tick or, if the goal is missed, a clock. */
@@ -164,7 +165,7 @@ function drawDelay(
   const { size, explored } = context
   const { plot } = layoutOf(size)
   const valueMs = explored[name] ?? policy[name]
-  const label = t.board[name](formatSecondsWithUnit(valueMs))
+  const label = t.board[name]({ ms: valueMs })
   const x = xOf(plot, valueMs)
   const y = plot.bottom + (size.isCompact ? 34 + 18 * row : 58 + 48 * row)
   const pointer = mark(
@@ -184,7 +185,7 @@ function drawDelay(
     size: [width, 44],
     name,
     value: policy[name],
-    valueText: formatSecondsWithUnit(valueMs),
+    valueText: t.board.seconds({ ms: valueMs }),
     ...DELAY_RANGES[name],
     step: DELAY_STEP_MS,
     pxPerStep: xOf(plot, DELAY_STEP_MS) - plot.left,

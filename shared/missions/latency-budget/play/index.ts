@@ -1,13 +1,14 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/latency-budget'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { LatencyBudgetTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<LatencyBudgetTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<LatencyBudgetTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),

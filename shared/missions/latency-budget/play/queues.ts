@@ -1,12 +1,12 @@
 // The queues of all nodes side by side, for when no page is the subject. Each stands on its node, with its head lowest.
 
+import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { arrow, mark, nodeMark, partitionLine, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Self } from '../state.ts'
 import { labelWithin } from './axis.ts'
-import type { PlayText } from './en.ts'
 
 /** The highest queue limit. Further GETs are not drawn. */
 export const QUEUE_SLOTS_MAX = 12
@@ -110,7 +110,7 @@ export function drawQueues(picture: QueuesPicture, context: Pick<BoardContext, '
     [plot.left, plot.right].map(x => [x, 0]),
     { stroke: 'ink-2', dash: 'dashed', strokeWidth: 1.5 },
   )
-  const title = text([0, 0], t.board.queues(limit), strong(size.isCompact ? 15 : 26))
+  const title = text([0, 0], t.board.queues({ limit }), strong(size.isCompact ? 15 : 26))
   const marks = [
     mark('queues title', [size.width / 2, size.isCompact ? 16 : 52], [title]),
     mark('limit', [0, bottom - limit * slotHeight], [limitLine]),
@@ -125,7 +125,7 @@ export function drawQueues(picture: QueuesPicture, context: Pick<BoardContext, '
     marks.push(mark('rejection', [0, size.height - 2 * size.fontPxMin], shapes))
   }
   const known = queues.flatMap(({ id, gets, trouble }) =>
-    gets === null ? [] : [t.board.queueStatus(id, gets.length, trouble === 'stalled')],
+    gets === null ? [] : [t.board.queueStatus({ node: id, count: gets.length, isStalled: trouble === 'stalled' })],
   )
   return { summary: known.join(' '), marks }
 }

@@ -1,7 +1,7 @@
 // The trace of one page: the page as its client would get it now and, beside each part, a bar for each replica that has
 // been asked for it. The longest bar is the latency of the page.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type {
@@ -20,7 +20,6 @@ import { PAGE_PARTS } from '../state.ts'
 import type { PagePart, PageRequest, PartFetch, Reply, Self } from '../state.ts'
 import { drawAxis, labelWithin, verticalLine, xOf } from './axis.ts'
 import type { Plot } from './axis.ts'
-import type { PlayText } from './en.ts'
 
 /** The GETs for one part at one replica. Times count from the client's request. */
 export interface Span {
@@ -130,7 +129,7 @@ export const delayMarker = (
   atMs: number,
   t: PlayText,
   color: BoardColor = 'accent-ink',
-): Trace['marker'] => ({ atMs, label: t.board[name](formatSecondsWithUnit(atMs, 'whole')), color })
+): Trace['marker'] => ({ atMs, label: t.board[name]({ ms: atMs }), color })
 
 const WIDE = {
   plot: { left: 330, right: 950, top: 96, bottom: 426 },
@@ -172,7 +171,7 @@ function drawPage(trace: Trace, { plot, page }: Layout, { isCompact, fontPxMin }
   const [width, height] = [page.width - margin, rowHeight - margin]
   const centreX = page.left + page.width / 2
   const isSent = trace.reply !== null
-  const pendingTitle = trace.page === null ? t.board.noPage : t.board.page(trace.page)
+  const pendingTitle = trace.page === null ? t.board.noPage : t.board.page({ page: trace.page })
   const title = trace.reply === null ? pendingTitle : t.board.sent[trace.reply]
   const frame = mark(
     'page',
@@ -220,7 +219,7 @@ function drawSpan({ replica, state, fromMs, toMs }: Span, layout: Layout, size: 
   const radius = barHeight / 2
   const length = Math.max(radius, xOf(plot, toMs) - xOf(plot, fromMs))
   const notes: { [State in Span['state']]?: string } = {
-    answered: formatSecondsWithUnit(toMs, 'whole'),
+    answered: t.board.seconds({ ms: toMs }),
     rejected: 'BUSY',
     stalled: t.board.stalled,
   }
@@ -248,7 +247,7 @@ function drawRow(trace: Trace, part: PagePart, layout: Layout, size: BoardSize, 
       span.state === 'unasked' && hedgeRequest !== undefined
         ? {
             kind: 'act',
-            label: t.board.hedgeTo(span.replica),
+            label: t.board.hedgeTo({ replica: span.replica }),
             size: [barHeight, barHeight],
             action: { kind: 'hedge', request: hedgeRequest },
           }
@@ -270,9 +269,14 @@ function describeTrace({ page, spans, reply }: Trace, { board: t }: PlayText): s
   if (page === null) return `${t.noPage}.`
   const parts = PAGE_PARTS.map(part => {
     const awaited = spans[part].filter(({ state }) => state === 'pending').map(({ replica }) => replica)
-    return t.partStatus(t.parts[part], hasArrived(spans[part]), awaited)
+    return t.partStatus({
+      hasArrived: hasArrived(spans[part]),
+      part: t.parts[part],
+      awaitedCount: awaited.length,
+      awaited,
+    })
   })
-  return [`${t.page(page)}.`, ...(reply === null ? [] : [`${t.sent[reply]}.`]), ...parts].join(' ')
+  return [`${t.page({ page })}.`, ...(reply === null ? [] : [`${t.sent[reply]}.`]), ...parts].join(' ')
 }
 
 export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {

@@ -10,6 +10,7 @@ import { nodeIds } from '#shared/sim/create-world.ts'
 import type { ActionSpec, Effects } from '#shared/sim/model/mission.ts'
 import type { Level, NodeId, MissionTypes } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { texts } from '#text/missions/latency-budget'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
@@ -211,12 +212,13 @@ describe('the screen', () => {
       link: () => 'open' as const,
     }
     const situation = situationsOf(mission, 'L2', self)[0]!
+    const mistake = mission.protocol.judge(self, situation.event, 'nothing')
     const explanation = mission.play.explain(
-      { self, situation, action: 'nothing', isSound: false, violation: null, truth },
+      { self, situation, action: 'nothing', mistake, violation: null, truth },
       {},
     )
-    expect(explanation?.truth.caption).toBe('Your request was in B’s queue, which was **stalled for 12 s more**.')
-    expect(explanation?.advice.caption).toMatch(/^\*\*Hedge/)
+    expect(explanation?.truth.caption).toBe(texts.play.debrief.truth.stalled({ node: 'B', ms: 12_000 }))
+    expect(explanation?.advice.caption).toBe(texts.play.debrief.pageAdvice.hedge({ hedgeDelayMs: 12_000 }))
   })
 })
 

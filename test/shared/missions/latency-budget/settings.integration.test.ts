@@ -271,7 +271,7 @@ describe('the debrief of a setting that is too low', () => {
       self: sim.self(0),
       situation: null,
       action,
-      isSound: true,
+      mistake: null,
       violation: null,
       truth: groundTruthOf(sim),
     }

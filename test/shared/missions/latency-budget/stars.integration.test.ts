@@ -6,6 +6,7 @@ import { tunedPolicy } from '#shared/missions/latency-budget/state.ts'
 import type { ClusterPolicy } from '#shared/missions/latency-budget/state.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
+import { texts } from '#text/missions/latency-budget'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { play } from '../../analysis/scripted-students.ts'
@@ -69,9 +70,10 @@ describe('root causes', () => {
     act(0, { kind: 'hedge', request })
     act(0, { kind: 'reply-complete', request })
     expect(watcher.result().moves.wrong).toBe(2)
-    expect(describeChain(watcher.causes()[0]!, mission)[0].sentence).toMatch(
-      /^Node A returned page \d+ as complete, although it had not received the picture, the text and the prices\.$/,
-    )
+    expect(watcher.causes()[0]?.decision).toMatchObject({
+      node: 'A',
+      mistake: { code: 'incompletePage', values: { count: 0, missing: 'picture-text-prices' } },
+    })
   })
 
   test('a wrong move at a slow node is named as the cause, but is not counted against the student', () => {
@@ -90,7 +92,7 @@ describe('root causes', () => {
     const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 500, strategyOf, minutes: 1 })
     const cause = watcher.causes().find(({ effect }) => effect.invariant === 'short-line')!
     expect(describeChain(cause, mission)[0].sentence).toBe(
-      'Node A accepted a GET instead of shedding load, although its queue already held 3 and the limit was 3.',
+      texts.mistakes.queueOverflow.sentence({ node: 'A', count: 3 }),
     )
     expect(describeFact(facts[cause.effect.because.at(-1)!]!, mission, cause.effect)).toBe(
       'A adds a GET to its queue, which now holds 4. The limit is 3.',
