@@ -128,6 +128,8 @@ export function createDecisionCardController({
   let vanished: { option: DecisionOption; index: number; slotCount: number } | null = null
 
   const isWaitedOn = (situation: Situation): boolean => waitIds.includes(waitIdOf(situation))
+  /** Whether the card's situation is gone. Its actions may then name a request or a message that is gone too. */
+  const isOutdated = (): boolean => current !== null && situations.every(({ key }) => key !== current?.key)
   const isQueued = (action: PartialAction): boolean =>
     actions.queuedActions().some(queued => includesFields(queued, action))
   const setsNumber = ({ kind }: PartialAction): boolean =>
@@ -270,7 +272,7 @@ export function createDecisionCardController({
   }
 
   function press(optionId: string): void {
-    if (lingeringCard() !== null) return
+    if (isOutdated() || lingeringCard() !== null) return
     if (detour !== null && optionId === BACK_OPTION) return cancel()
     const option = visibleOptions().find(({ id }) => id === optionId)
     if (option === undefined || stateOf(option) === 'spent') return
@@ -310,6 +312,7 @@ export function createDecisionCardController({
       waitIds = waitIds.filter(id => openIds.includes(id))
       if (lastPress !== null && lastPress.action.kind !== WAIT_KIND && isQueued(lastPress.action))
         lastPress.pendingAtMs = now()
+      if (isOutdated()) warned = null
       if (warned !== null && (now() - warned.atMs > CONFIRM_MS_MAX || warningOf(warned.action) === null)) warned = null
       const lingering = lingeringCard()
       if (lingering === null) show(chooseSituation(), isDeciding)

@@ -45,6 +45,18 @@ describe('the situation on the card', () => {
     expect(student.card().situation?.key).toBe('request 1')
   })
 
+  test('ignores a press after lingering, until the next card is rendered', () => {
+    const student = seat()
+    student.run(requestVote('B', 1), clientRequest(1))
+    student.press('grant-vote')
+    student.actions.handleOutcome('nothing left')
+    student.run({ act: student.sent[0]! })
+    student.page.nowMs += LINGER_MS
+    student.cards.press('grant-vote')
+    student.cards.press('deny-vote')
+    expect(student.sent).toHaveLength(1)
+  })
+
   test('calls a choice the last move once its situation is gone', () => {
     const student = seat()
     student.run(requestVote('B', 1))
