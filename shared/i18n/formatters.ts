@@ -21,6 +21,8 @@ interface Formatters {
   select(value: unknown): string
   /** Formats the `#` of a plural. */
   count(count: number): string
+  /** Replaces the point in a formatted number with the language's decimal mark. */
+  withDecimalMark(digits: string): string
   number(value: number, style?: keyof typeof NUMBER_STYLES): string
   /** Formats milliseconds as a number of seconds, without the unit. */
   seconds(ms: number, style?: SecondsStyle): string
@@ -59,6 +61,7 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
     plural: count => pluralRules(locale).select(count),
     select: value => String(value).replaceAll('-', '_'),
     count: count => withDecimalMark(String(count)),
+    withDecimalMark,
     number: (value, style) => numberFormat(style && NUMBER_STYLES[style]).format(value),
     seconds: (ms, style) => withDecimalMark(formatSeconds(ms, style)),
     clock: (ms, style = 'm:ss') => formatClock(ms, style),

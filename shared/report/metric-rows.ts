@@ -1,3 +1,4 @@
+import { language } from '#language'
 import { texts as t } from '#text/report-metrics'
 import { ERROR_CAUSES } from '../analysis/load.ts'
 import { sumMoves } from '../analysis/decisions/decision-quality.ts'
@@ -5,7 +6,7 @@ import type { RoundResult } from '../sim/model/results.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport } from './report.ts'
-import { formatSecondsWithUnit } from '../i18n/format.ts'
+import { formattersFor } from '../i18n/formatters.ts'
 
 /**
  * A labelled metric of a report. The report page, the command line and the CSV export are all built from these rows. An
@@ -201,8 +202,9 @@ export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
  */
 export function formatMetricValue({ value, unit }: Pick<MetricRow, 'value' | 'unit'>): string | null {
   if (value === null) return null
-  if (unit === 'ms') return Math.abs(value) < 1_000 ? `${Math.round(value)} ms` : formatSecondsWithUnit(value, 'tenths')
+  const { seconds, withDecimalMark } = formattersFor(language)
+  if (unit === 'ms') return Math.abs(value) < 1_000 ? `${Math.round(value)} ms` : `${seconds(value, 'tenths')} s`
   if (unit === 'percent')
-    return `${Number.isInteger(value) ? value : Math.min(value < 100 ? 99.9 : value, value).toFixed(1)}%`
-  return Number.isInteger(value) ? String(value) : value.toFixed(2)
+    return `${Number.isInteger(value) ? value : withDecimalMark(Math.min(value < 100 ? 99.9 : value, value).toFixed(1))}%`
+  return Number.isInteger(value) ? String(value) : withDecimalMark(value.toFixed(2))
 }

@@ -1,3 +1,5 @@
+import { language } from '#language'
+import { formattersFor } from '#shared/i18n/formatters.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '#text/common'
 
@@ -11,7 +13,7 @@ export function formatMetric(
     ? texts.seconds.running({ ms: value })
     : unit === 'percent'
       ? `${Math.round(value)}%`
-      : String(Math.round(value * 10) / 10)
+      : formattersFor(language).count(Math.round(value * 10) / 10)
 }
 
 /** Formats a metric's objective, e.g. `at most 24 s`. Returns null if it has none. */

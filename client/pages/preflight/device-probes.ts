@@ -2,6 +2,8 @@ import { measureClockOffset } from './connection-probe.ts'
 import type { ClockMeasurement, RenderingMeasurement } from './findings.ts'
 import { sampleGlobalScene } from '../../stage/sample.ts'
 import type { StageHandle, StageScene } from '../../stage/scene.ts'
+import { texts as common } from '#text/common'
+import { texts } from '#text/preflight'
 
 const TICK_MS = 100
 /** Frames in this initial period are not counted, because the stage is still choosing its renderer. */
@@ -42,9 +44,16 @@ function faultFreeScene(): StageScene {
   const scene = sampleGlobalScene()
   return {
     ...scene,
-    nodes: scene.nodes.map(node => ({ ...node, state: 'ok' as const, selected: false })),
+    nodes: scene.nodes.map(node => ({
+      ...node,
+      state: 'ok' as const,
+      selected: false,
+      labelLines: [common.stage.bot],
+    })),
     partitions: [],
-    packets: scene.packets.filter(({ fate }) => fate === 'delivered'),
+    packets: scene.packets
+      .filter(({ fate }) => fate === 'delivered')
+      .map(packet => ({ ...packet, label: texts.sampleMessage })),
   }
 }
 

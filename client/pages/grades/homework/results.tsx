@@ -88,7 +88,9 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
   )
   const duplicates = useMemo(() => findSimilarAttempts(new Map(attempts)), [work, attempts.length])
   const watch = async (accepted: AcceptedCode): Promise<void> => {
-    const errorCode = await openReplay(encodeRecording(accepted.outcome.recording), '#above')
+    const { header, entries } = accepted.outcome.recording
+    const recording = { header: { ...header, cluster: texts.cluster }, entries }
+    const errorCode = await openReplay(encodeRecording(recording), '#above')
     setErrorText(errorCode === null ? null : texts[errorCode])
   }
   return (

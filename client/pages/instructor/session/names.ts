@@ -25,13 +25,13 @@ export function missionName(missionId: string): string {
 }
 
 /**
- * Returns the title of the round's start position, or the mission's name if it has none. The position's id stands in
- * for its title until the mission has loaded.
+ * Returns the title of the round's start position, or the mission's name if it has none or the mission has not
+ * loaded yet.
  */
 const roundName = (missionId: string, position: string | undefined): string =>
   position === undefined
     ? missionName(missionId)
-    : (findStartPosition(getMissionIfLoaded(missionId), position)?.title ?? position)
+    : (findStartPosition(getMissionIfLoaded(missionId), position)?.title ?? missionName(missionId))
 
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title
