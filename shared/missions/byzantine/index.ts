@@ -1,20 +1,25 @@
 // The mission `byzantine`: agreement among generals, one of whom secretly lies. Start reading at protocol.ts.
 
+import { texts } from '#text/missions/byzantine'
+import type { ByzantineText } from '#text/missions/byzantine'
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { SecretRoles } from '../../sim/model/secret-roles.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { ByzantineText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createPositions, drawTraitorsInPosition } from './positions/index.ts'
+import { createLesson } from './play/lesson.ts'
+import { createPositions } from './play/positions.ts'
+import { drawTraitorsInPosition } from './positions.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { commanderIn, SCHEDULE, timings, TRAITOR } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -47,8 +52,8 @@ const faultPlan: readonly MissionStep[] = [80_000, 130_000, 180_000, 230_000].ma
   durationMs: 30_000,
 }))
 
-export const createMission = (t: ByzantineText): Mission<ByzantineTypes> =>
-  defineMission<ByzantineTypes>(t, {
+export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
+  defineMission<ByzantineTypes, Mistake>(t, kit, {
     id: 'byzantine',
     version: 1,
     setup: {
@@ -64,10 +69,11 @@ export const createMission = (t: ByzantineText): Mission<ByzantineTypes> =>
     faults: { plan: faultPlan, randomLimits: { duplicate: DEFAULT_FAULT_LIMITS.duplicate }, allowsClockFaults: false },
     scoring: { invariants, metrics, couldCause, couldExpose: ({ type }) => type !== 'duplicate' },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: { bets: createBets(t.debrief), botLog: (self, action) => describeBotAction(self, action, t.debrief) },
   })
 
-export const byzantine = createMission(english)
+export const byzantine = createMission(texts, kitTexts)
 export { byzantine as mission }

@@ -10,7 +10,7 @@ import { defineInvariant } from '../kit/checks.ts'
 import { commanderIn } from './state.ts'
 import type { ByzantineFactTypes, Order, Reply } from './state.ts'
 
-export type Assumption = 'enough-generals' | 'one-traitor' | 'synchrony'
+type Assumption = 'enough-generals' | 'one-traitor' | 'synchrony'
 
 interface Decision {
   node: NodeId
@@ -138,7 +138,6 @@ const termination = defineInvariant<State, ByzantineFactTypes>({
 })
 
 export const invariants = { agreement, validity, termination }
-export type InvariantId = keyof typeof invariants
 
 /** Rules out the wrong moves of other battles, and decisions that the violation is not about. */
 export function couldCause(

@@ -15,6 +15,8 @@
 // deadline, as soon as the votes that are due cannot change the result.
 
 import type { Effects, Rng } from '../../sim/model/mission.ts'
+import { DELAY, NEEDLESS, unsafe, wasteful } from '../../sim/model/mistake.ts'
+import type { MistakeOf } from '../../sim/model/mistake.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeEvent, NodeId } from '../../sim/model/types.ts'
 import type { ProtocolDefinition } from '../kit/define-mission.ts'
@@ -306,27 +308,55 @@ function mayIgnore(self: Self, event: Event): boolean {
   return !canDecide
 }
 
-/** Returns whether a correct node could respond to `event` with `action`. A traitor may do anything. */
-function allows(self: Self, event: Event, action: Action | 'nothing'): boolean {
-  if (isTraitor(self)) return true
-  if (action === 'nothing') return mayIgnore(self, event)
+/** Returns the mistake that a loyal lieutenant makes by relaying `order`, or null. */
+export function judgeRelay(self: Self, order: Order) {
+  if (order === orderToRelay(self)) return null
+  const held = heldOrderOf(self)
+  if (held === 'due') return unsafe('earlyRelay', { order })
+  return held === 'missing' ? unsafe('ignoredDeadline', {}) : unsafe('falseRelay', { order })
+}
+
+/** Returns the mistake that a loyal general makes by giving its army `order`, or null. */
+export function judgeDecision(self: Self, order: Order) {
+  const correct = correctDecisionOf(self)
+  if (order === correct) return null
+  switch (basisOf(self)) {
+    case 'own-order':
+      return unsafe('againstOwnOrder', { order })
+    case 'signatures':
+      return correct === null ? unsafe('earlySignedDecision', { order }) : unsafe('againstSignatures', { order })
+    case 'majority': {
+      const values = { order, ...tallyOf(self) }
+      return correct === null ? unsafe('earlyDecision', values) : unsafe('againstMajority', values)
+    }
+  }
+}
+
+/** Returns the mistake in responding to `event` with `action`, or null if there is none. A traitor may do anything. */
+function judge(self: Self, event: Event, action: Action | 'nothing') {
+  if (isTraitor(self)) return null
+  if (action === 'nothing') return mayIgnore(self, event) ? null : DELAY
   switch (action.kind) {
     case 'order':
-      return allowedOrders(self).includes(action.order)
+      return allowedOrders(self).includes(action.order) ? null : wasteful('forbiddenOrder', {})
     case 'relay':
-      return action.order === orderToRelay(self)
+      return judgeRelay(self, action.order)
     case 'decide':
-      return action.order === correctDecisionOf(self)
+      return judgeDecision(self, action.order)
     case 'accuse':
-      return true
-    case 'set-threshold':
-      return action.votes === majorityOfVotes(self)
+      return null
+    case 'set-threshold': {
+      const majority = majorityOfVotes(self)
+      return action.votes === majority ? null : unsafe('wrongThreshold', { votes: action.votes, majority })
+    }
     case 'draft':
     case 'betray':
     case 'send-late':
-      return false
+      return NEEDLESS
   }
 }
+
+export type Mistake = MistakeOf<typeof judge>
 
 // Misconceptions: plausible but wrong changes to the rules.
 
@@ -364,7 +394,7 @@ const misconceptions: ProtocolDefinition<ByzantineTypes>['misconceptions'] = {
   },
 }
 
-export const protocol: ProtocolDefinition<ByzantineTypes> = {
+export const protocol: ProtocolDefinition<ByzantineTypes, Mistake> = {
   messages: {
     order: { family: 'order', name: 'ORDER', subject: ({ battle }) => String(battle) },
     relay: { family: 'answer', name: 'RELAY', subject: ({ battle }) => String(battle) },
@@ -374,6 +404,6 @@ export const protocol: ProtocolDefinition<ByzantineTypes> = {
   timers,
   actions,
   rules,
-  allows,
+  judge,
   misconceptions,
 }

@@ -1,5 +1,6 @@
 // Chooses the board for a general's part in the current battle: traitor, loyal commander or loyal lieutenant.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -9,7 +10,6 @@ import { canBetray } from '../protocol.ts'
 import { commanderOf, isCommander, isTraitor, lieutenantsOf, movesOf, opposite, recipientsOf } from '../state.ts'
 import type { ByzantineTypes, Self } from '../state.ts'
 import { heldOrderOf } from '../votes.ts'
-import type { PlayText } from './en.ts'
 import { drawPastBattles, layoutOf, suspectGrip } from './layout.ts'
 import type { Context } from './layout.ts'
 import { drawLieutenantBoard, suspectsOf } from './lieutenant-board.ts'
@@ -35,7 +35,13 @@ function lieHandle(self: Self, recipient: NodeId, size: Context['size'], t: Text
   const action = { kind: 'draft', plan: withNextLie(self, draftOf(self), recipient) }
   const height = 0.86 * layoutOf(size, recipientsOf(self).length).pitch
   const valueText = t.lies[liesOf(self, draftOf(self))[recipient] ?? 'silence']
-  return { kind: 'act', label: t.changeLie(recipient), valueText, size: [size.isCompact ? 46 : 118, height], action }
+  return {
+    kind: 'act',
+    label: t.changeLie({ node: recipient }),
+    valueText,
+    size: [size.isCompact ? 46 : 118, height],
+    action,
+  }
 }
 
 /** Returns the battle that a traitor expects. As a lieutenant, it assumes that everyone got the same order. */

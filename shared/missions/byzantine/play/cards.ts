@@ -1,10 +1,23 @@
-// The decision cards of `byzantine`. A card says that a message has arrived, but only the board shows what it says.
+// The decision cards and buttons of `byzantine`. A card says that a message has arrived, but only the board shows what
+// it says.
 
+import type { ButtonsText, PlayText } from '#text/missions/byzantine'
+import { formatText } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import { draftOf, nextSuggestionOf, silentPlanOf } from '../lies.ts'
-import { allowedOrders, basisOf, canAccuse, canBetray, mustOrder, mustRelay, timers } from '../protocol.ts'
+import {
+  allowedOrders,
+  basisOf,
+  canAccuse,
+  canBetray,
+  lateRecipientsOf,
+  mustOrder,
+  mustRelay,
+  timers,
+} from '../protocol.ts'
 import {
   battleOf,
   battleStartMs,
@@ -19,8 +32,7 @@ import {
   recipientsOf,
 } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
-import { couldBeTraitor, heldOrderOf, messageFrom, tallyOf, votesOf } from '../votes.ts'
-import type { PlayText } from './en.ts'
+import { attackThresholdOf, couldBeTraitor, heldOrderOf, messageFrom, tallyOf, votesOf } from '../votes.ts'
 
 type Card = Situation<ByzantineTypes>
 type Text = PlayText['cards']
@@ -55,7 +67,7 @@ function relayCard(self: Self, t: Text): Card {
   return {
     ...battleCard(self, 'relay', 'order-deadline'),
     revision: held,
-    facts: t.order[held === 'due' || held === 'missing' ? held : 'arrived'](commanderOf(self)),
+    facts: t.order[held === 'due' || held === 'missing' ? held : 'arrived']({ commander: commanderOf(self) }),
     rule: t.relayRule,
     options: [...orderOptions(ORDERS, t.relay, { kind: 'relay' }), waitOption(t.wait)],
   }
@@ -86,8 +98,8 @@ function decideCard(self: Self, request: Self['requests'][number], t: Text): Car
     event: { on: 'request', request },
     sinceMs: request.atMs,
     deadlineMs: request.deadlineAtMs,
-    facts: t.armyAsks(isCounting ? tally.due : 0),
-    rule: isTraitor(self) ? t.traitorDecideRule : t.decideRules[basisOf(self)](tally),
+    facts: t.armyAsks({ due: isCounting ? tally.due : 0 }),
+    rule: isTraitor(self) ? t.traitorDecideRule : formatText(t.decideRules[basisOf(self)], tally),
     options: isCounting ? [...options, waitOption(t.wait)] : options,
   }
 }
@@ -116,8 +128,8 @@ function accuseCard(self: Self, t: Text): Card {
     facts: t.whoLied,
     rule: t.accuseRule,
     options: [
-      option('commander', t.commander(commanderOf(self)), commanderOf(self)),
-      ...(lieutenant === undefined ? [] : [option('lieutenant', t.lieutenant(lieutenant), lieutenant)]),
+      option('commander', t.commander({ node: commanderOf(self) }), commanderOf(self)),
+      ...(lieutenant === undefined ? [] : [option('lieutenant', t.lieutenant({ node: lieutenant }), lieutenant)]),
       option(NOBODY, t.cannotKnow, NOBODY),
     ],
   }
@@ -132,4 +144,25 @@ export function listSituations(self: Self, t: Text): Card[] {
     ...(canDecide ? self.requests.map(request => decideCard(self, request, t)) : []),
     ...(canAccuse(self) ? [accuseCard(self, t)] : []),
   ]
+}
+
+export function createButtons(t: ButtonsText): ActionButtons<ByzantineTypes> {
+  const orderField = { order: { label: t.orderField, names: t.orders } }
+  const planField = { plan: { label: t.planField } }
+  return {
+    order: { label: t.order, fields: orderField, isOffered: mustOrder },
+    relay: { label: t.relay, fields: orderField, isOffered: mustRelay },
+    decide: { label: t.decide, fields: orderField, isOffered: self => !isCommander(self) || hasSent(self) },
+    accuse: { label: t.accuse, fields: { suspect: { label: t.suspectField } }, isOffered: canAccuse },
+    draft: { label: t.draft, fields: planField, isOffered: canBetray },
+    betray: { label: t.betray, fields: planField, isOffered: canBetray },
+    'send-late': { label: t.sendLate, isOffered: self => lateRecipientsOf(self).length > 0 },
+    'set-threshold': {
+      label: t.setThreshold,
+      isNeverOffered: true,
+      fields: { votes: { label: t.thresholdField } },
+      currentValues: self => ({ votes: attackThresholdOf(self) }),
+      tradeoff: t.thresholdTradeoff,
+    },
+  }
 }

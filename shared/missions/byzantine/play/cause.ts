@@ -1,19 +1,21 @@
 // The class's debrief of a violation in `byzantine`. The traitor is labelled in every picture and is not on the ballot:
 // the class looks for the loyal general whose mistake let it win.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseCell, CauseExplanation, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { culpritAt, otherNodeOf } from '../../kit/cause-facts.ts'
 import { nodesWhere } from '../../kit/debrief.ts'
-import { basisOf, correctDecisionOf } from '../protocol.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { judgeDecision, judgeRelay } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { battleOf, commanderOf, isCommander, isTraitor, movesOf } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
-import { heldOrderOf, orderToRelay, tallyOf } from '../votes.ts'
-import type { PlayText } from './en.ts'
+import { heldOrderOf, tallyOf } from '../votes.ts'
 
-type Cause = TracedCause<ByzantineTypes>
+type Cause = TracedCause<ByzantineTypes, Mistake>
 type Scene = CauseScene<ByzantineTypes>
 type Text = PlayText['cause']
 
@@ -30,7 +32,7 @@ function cellsOf(self: Self, showsRelays: boolean, t: Text): CauseCell[] {
   const held = heldOrderOf(self)
   const order = held === 'due' || held === 'missing' ? { label: t.noOrder[held] } : orderCell(held, t)
   const { attacks, total, due } = tallyOf(self)
-  const votes = { label: t.outOf(attacks, total), ...(due > 0 && { note: t.due(due) }) }
+  const votes = { label: t.outOf({ count: attacks, total }), ...(due > 0 && { note: t.due({ count: due }) }) }
   return [order, showsRelays ? orderCell(sent, t) : votes, orderCell(decision, t)]
 }
 
@@ -48,8 +50,8 @@ const hasErred = (cause: Cause, node: NodeId): boolean =>
   factsOfBattle(cause).some(fact => {
     if (fact.kind !== 'acted' || fact.node !== node || !('order' in fact.action)) return false
     const self = culpritAt({ ...cause, node }, fact)
-    if (fact.action.kind === 'relay') return fact.action.order !== orderToRelay(self)
-    return fact.action.kind === 'decide' && fact.action.order !== correctDecisionOf(self)
+    if (fact.action.kind === 'relay') return judgeRelay(self, fact.action.order) !== null
+    return fact.action.kind === 'decide' && judgeDecision(self, fact.action.order) !== null
   })
 
 /** Returns the moment at which the traitor sent its lies, or else the start of the battle. */
@@ -57,22 +59,15 @@ function traitorScene(cause: Cause, traitor: NodeId, t: Text): Scene {
   const facts = factsOfBattle(cause)
   const lies = facts.find(fact => fact.kind === 'acted' && fact.node === traitor && fact.action.kind === 'betray')
   if (lies === undefined)
-    return { fact: facts[0] ?? cause.decision, title: t.battleBegins, sentence: t.isTraitor(traitor) }
+    return { fact: facts[0] ?? cause.decision, title: t.battleBegins, sentence: t.isTraitor({ node: traitor }) }
   // The picture is more telling once the messages have arrived.
   const arrival = facts.findLast(
     fact => fact.kind === 'delivered' && fact.from === traitor && fact.n < cause.decision.n,
   )
-  return { fact: arrival ?? lies, title: t.traitorLies, sentence: t.lied(traitor) }
+  return { fact: arrival ?? lies, title: t.traitorLies, sentence: t.lied({ node: traitor }) }
 }
 
-function mistakeOf(self: Self, kind: 'relay' | 'decide'): keyof Text['mistakes'] {
-  if (kind === 'relay') return heldOrderOf(self) === 'due' ? 'earlyRelay' : 'falseRelay'
-  if (basisOf(self) === 'own-order') return 'ownOrder'
-  if (basisOf(self) === 'signatures') return 'signatures'
-  return correctDecisionOf(self) === null ? 'earlyDecision' : 'againstMajority'
-}
-
-export function explainCause(cause: Cause, t: Text): CauseExplanation<ByzantineTypes> | null {
+export function explainCause(cause: Cause, t: Text): CausePictures<ByzantineTypes> | null {
   const { node, decision, violation, witness } = cause
   if (decision.kind !== 'acted' || (decision.action.kind !== 'relay' && decision.action.kind !== 'decide')) return null
   const { kind, order } = decision.action
@@ -85,35 +80,26 @@ export function explainCause(cause: Cause, t: Text): CauseExplanation<ByzantineT
   if (reply === undefined || otherNode === undefined || traitor === undefined) return null
 
   const showsRelays = kind === 'relay'
-  const mistake = mistakeOf(self, kind)
-  const text = t.mistakes[mistake]({ node, order, ...tallyOf(self) })
   const isAgreement = violation.invariant === 'agreement'
   const outcome = { node: reply.node, sources: [reply.node], heading: t.army, value: t.orders[reply.reply.order] }
   return {
     ...(isAgreement ? t.symptoms.agreement : t.symptoms.validity),
-    legend: text.legend,
-    mistake: text.headline,
-    advice: text.advice,
     otherNode: otherNodeOf(self, otherNode),
     columns: [t.order, showsRelays ? t.relayed : t.forAttack, t.army],
     rowsOf: state => rowsOf(state, showsRelays, t),
     fault: traitorScene(cause, traitor, t),
     decision: {
       fact: decision,
-      title: showsRelays ? t.relays(node) : t.decides(node),
-      sentence: text.sentence,
+      title: showsRelays ? t.relays({ node }) : t.decides({ node }),
       outcome: { node, sources: [node], heading: showsRelays ? t.relayed : t.army, value: t.orders[order] },
-      evidence: {
-        nodes: [node],
-        text: text.evidence,
-        isCorrect: false,
-        column: showsRelays || isCommander(self) ? 0 : 1,
-      },
+      evidence: { nodes: [node], column: showsRelays || isCommander(self) ? 0 : 1 },
     },
     effect: {
       fact: reply,
       title: t.armiesMove,
-      sentence: isAgreement ? t.split(battleOf(self)) : t.disobeyed(reply.node, commanderOf(self)),
+      sentence: isAgreement
+        ? t.split({ battle: battleOf(self) })
+        : t.disobeyed({ node: reply.node, commander: commanderOf(self) }),
       ...(!isAgreement && { outcome: { ...outcome, isWrong: true } }),
     },
   }

@@ -1,13 +1,13 @@
 // The coach of `byzantine`: relay faithfully, follow the majority against your order, and wait for a deciding vote.
 // Then the student tries out lies as the traitor, without a deadline.
 
+import type { PlayText } from '#text/missions/byzantine'
 import { CLOCK_START_MS } from '../../../sim/model/limits.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { opposite, SCHEDULE, TRAITOR } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
 import { expectedByTraitor } from './board.ts'
-import type { PlayText } from './en.ts'
 import { drawOverview, playOut, toAll, withWrongDecision } from './overview.ts'
 import type { Messages, Overview } from './overview.ts'
 

@@ -1,18 +1,21 @@
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { ByzantineText } from '../en.ts'
-import { battleOf, isCommander, movesOf } from '../state.ts'
-import type { ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
-import { tallyOf } from '../votes.ts'
+// Puts a node's state, its messages, the facts and the violations into words, and writes the bot log.
 
-type ViewText = ByzantineText['view']
+import type { BadgesText, ByzantineText, DebriefText, FactsText, ViewText } from '#text/missions/byzantine'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { judgeDecision } from '../protocol.ts'
+import { battleOf, clockAtStep, isCommander, movesOf } from '../state.ts'
+import type { Action, ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
+import { tallyOf } from '../votes.ts'
 
 function studentView(self: Self, t: ViewText): StudentView {
   const { sent, decision } = movesOf(self)
   const { attacks, total } = tallyOf(self)
-  const votes = { label: t.attackVotes, value: t.outOf(attacks, total), where: 'memory' } as const
+  const votes = { label: t.attackVotes, value: t.outOf({ count: attacks, total }), where: 'memory' } as const
   return {
     statePanel: [
       { label: t.battle, value: String(battleOf(self)), where: null },
@@ -25,32 +28,63 @@ function studentView(self: Self, t: ViewText): StudentView {
 }
 
 /** Shows only who commands and what the army does, because students may see the instructor's screen. */
-function badge(self: Self, t: ViewText): NodeBadge {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
   const { battle, decision } = movesOf(self)
   return {
     fill: decision === null ? 'empty' : 'full',
     isLeader: isCommander(self),
     label: '',
-    summary: t.summary(battle, decision),
+    summary: { code: 'battle', battle, decision },
   }
 }
 
-function describeWrongMove({ node, action }: FactOf<'acted', ByzantineFactTypes>, t: ByzantineText['wrongMoves']) {
-  if (action.kind === 'relay') return t.relay(node, action.order, action.held)
-  if (action.kind === 'decide') return t[action.basis](node, action.order, action)
-  return action.kind === 'set-threshold' ? t.threshold(node, action.votes) : null
+function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | null {
+  if (fact.kind === 'secret-roles') {
+    const traitors = Object.keys(fact.roles)
+    return t.battleBegins({ battle: fact.period, traitors, traitorCount: traitors.length })
+  }
+  return describeFactByKind(t, fact, {
+    action: (action: ByzantineFactTypes['action']) =>
+      action.kind === 'betray'
+        ? { ...action, lies: Object.entries(action.lies).map(([to, lie]) => t.lies[lie]({ to })) }
+        : action,
+  })
+}
+
+/** Gives the sentence of a violation the number of its traitors. */
+const withTraitorCount = <Values>(
+  t: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
+): InvariantEntry => ({
+  ...t,
+  sentence: (values: Values & { traitors: NodeId[] }) =>
+    t.sentence({ ...values, traitorCount: values.traitors.length }),
+})
+
+/**
+ * Returns a bot's log entry about the action that it is about to take, or null. A traitor's decision is judged like that
+ * of a loyal general, so that the log does not reveal it.
+ */
+export function describeBotAction(self: Self, action: Action | null, t: DebriefText): BotLogLine | null {
+  if (isCommander(self)) return null
+  if (action?.kind === 'decide') {
+    const { order } = action
+    return { text: t.decides({ order, ...tallyOf(self) }), isClue: judgeDecision(self, order) !== null }
+  }
+  const isOverdue = self.requests.length > 0 && self.clockMs > clockAtStep(self, 'relayDeadlineMs')
+  return action === null && isOverdue ? { text: t.stillWaits, isClue: true } : null
 }
 
 export const createView = (t: ByzantineText): ViewDefinition<ByzantineTypes> => ({
   student: self => studentView(self, t.view),
-  describeMessage: (_self, { from, body }) => t.view.message(from, body),
-  describeRequest: (_self, { operation }) => t.view.request(operation.battle),
+  describeMessage: (_self, { from, body }) => t.view.message({ ...body, from }),
+  describeRequest: (_self, { operation }) => t.view.request(operation),
   describeReply: ({ order }) => t.view.orders[order],
-  describeOperation: ({ battle }) => t.view.request(battle),
-  describeFact: (fact: Fact<ByzantineFactTypes>) =>
-    fact.kind === 'secret-roles'
-      ? t.traitors(fact.period, Object.keys(fact.roles))
-      : describeMissionFact(t.facts, fact),
-  describeWrongMove: (move: FactOf<'acted', ByzantineFactTypes>) => describeWrongMove(move, t.wrongMoves),
-  badge: ({ disk }, self) => badge({ ...self, disk }, t.view),
+  describeOperation: t.view.request,
+  describeFact: (fact: Fact<ByzantineFactTypes>) => describeFact(fact, t.facts),
+  badge: ({ disk }, self) => badge({ ...self, disk }),
+  invariants: {
+    ...t.invariants,
+    agreement: withTraitorCount(t.invariants.agreement),
+    validity: withTraitorCount(t.invariants.validity),
+  },
 })

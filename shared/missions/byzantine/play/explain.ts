@@ -2,29 +2,32 @@
 // battle played by the rules. If a wrong move did no harm, the third picture shows the split that it risked.
 // A battle that was lost to a broken assumption is reviewed with the same pictures.
 
+import type { PlayText } from '#text/missions/byzantine'
+import { formatText } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import { brokenAssumptionOf } from '../../../sim/model/results.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { Board } from '../../../sim/model/view/board.ts'
+import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { mark, strong, text } from '../../../sim/model/view/shapes.ts'
 import { nodesWhere } from '../../kit/debrief.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { liesOf } from '../lies.ts'
 import { correctDecisionOf, mustRelay } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { battleOf, commanderOf, hasTooFewGenerals, isCommander, isTraitor, movesOf, usesSignatures } from '../state.ts'
 import type { ByzantineTypes, Self } from '../state.ts'
 import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
 import { drawBoard } from './board.ts'
-import type { PlayText } from './en.ts'
 import { drawPhases } from './layout.ts'
 import type { Context } from './layout.ts'
 import { drawLieutenantBoard } from './lieutenant-board.ts'
 import { drawOverview, outcomeOf, playOut, toAll, withWrongDecision } from './overview.ts'
 import type { Messages, Overview, Scenario } from './overview.ts'
 import { riskOf } from './risk.ts'
-import type { Risk } from './risk.ts'
 
-type Decision = ReviewedDecision<ByzantineTypes>
+type Decision = ReviewedDecision<ByzantineTypes, Mistake>
 type Text = PlayText['debrief']
 
 /** Returns what a general has sent, or null if it has sent nothing yet. */
@@ -51,11 +54,11 @@ function trueScenario({ self, action, truth }: Decision): Scenario {
 
 /** Returns the battle as it goes on if the student follows the rules, and as it goes on after their choice. */
 function playBothWays(decision: Decision): { correct: Overview; chosen: Overview } {
-  const { self, action, isSound, truth } = decision
+  const { self, action, mistake, truth } = decision
   const scenario = trueScenario(decision)
   const actualVotesOf = (id: NodeId) => votesOf(truth.nodes.find(node => node.self.id === id)?.self ?? self)
   const correct = playOut(self, scenario, actualVotesOf)
-  if (isSound || action === 'nothing') return { correct, chosen: correct }
+  if (mistake === null || action === 'nothing') return { correct, chosen: correct }
   if (action.kind === 'decide') return { correct, chosen: withWrongDecision(correct, self.id, action.order) }
   if (action.kind !== 'relay') return { correct, chosen: correct }
   const relays = { ...scenario.relays, [self.id]: toAll(self, action.order) }
@@ -70,55 +73,53 @@ function isAboutRelay({ self, action, situation }: Decision): boolean {
   return situation?.key.startsWith('relay') ?? mustRelay(self)
 }
 
-function describeChoice({ self, action }: Decision, t: Text): string {
+function describeChoice({ action, mistake }: Decision, t: Text): string {
   if (action === 'nothing') return t.waited
-  if (action.kind === 'set-threshold') return t.setThreshold(action.votes)
+  if (action.kind === 'set-threshold') return t.setThreshold({ votes: action.votes })
   if (action.kind === 'accuse') return t.guessed
-  if (action.kind === 'relay' && heldOrderOf(self) === 'due') return t.choseEarly.relay[action.order]
-  if (action.kind === 'decide' && !isTraitor(self) && correctDecisionOf(self) === null)
-    return t.choseEarly.decide[action.order]
+  if (mistake?.code === 'earlyRelay') return t.choseEarly.relay[mistake.values.order]
+  if (mistake?.code === 'earlyDecision' || mistake?.code === 'earlySignedDecision')
+    return t.choseEarly.decide[mistake.values.order]
   return 'order' in action ? t.chose[action.kind][action.order] : t.lied
 }
 
 function consequenceOf(
-  { self, action, isSound, violation }: Decision,
+  { self, action, mistake, violation }: Decision,
   hasTraitorWon: boolean,
-  risk: Risk | null,
+  risk: Overview | null,
   t: Text,
 ): string {
   if (violation?.invariant === 'termination') return t.neverDecided
   if (violation !== null) return violation.invariant === 'agreement' ? t.split : t.disobeyed
-  if (isSound) return t.sound
+  if (mistake === null) return t.sound
   if (action === 'nothing') return t.delayed
   if (hasTooFewGenerals(self)) return t.wrongAmongThree
   if (hasTraitorWon) return t.lostAnyway
   return risk === null ? t.harmless : t.risked
 }
 
+/** Says what the student knew and what the rules called for. A mistake may have its own advice. */
 function captionsOf(decision: Decision, t: Text): { saw: string; advice: string } {
   const { self, action } = decision
   const tally = tallyOf(self)
   if (action !== 'nothing' && action.kind === 'set-threshold')
-    return { saw: t.sawVotes(tally), advice: t.useMajority(majorityOfVotes(self)) }
+    return { saw: t.sawVotes(tally), advice: t.useMajority({ votes: majorityOfVotes(self) }) }
   if (isTraitor(self)) return { saw: t.sawAsTraitor, advice: t.adviceToTraitor }
   if (isCommander(self)) return { saw: t.sawAsCommander, advice: t.adviceToCommander }
   if (isAboutRelay(decision)) return { saw: t.sawOrder[heldOrderOf(self)], advice: t.relayAdvice[heldOrderOf(self)] }
   const correct = correctDecisionOf(self) ?? 'wait'
   if (usesSignatures(self)) return { saw: t.sawSignatures, advice: t.signedAdvice[correct] }
-  return { saw: t.sawVotes(tally), advice: t.decideAdvice[correct](tally) }
+  return { saw: t.sawVotes(tally), advice: formatText(t.decideAdvice[correct], tally) }
 }
 
-function riskPanel(self: Self, { kind, battle }: Risk, context: Context, t: PlayText): DebriefPanel {
+function drawRisk(self: Self, battle: Overview, context: Context, t: PlayText): Board {
   const { size } = context
   const { summary, marks } = drawOverview(self, battle, context, t.board)
-  const label = text([0, 0], t.debrief.imagined(battle.traitors.join()), strong(15, 'fault'))
+  const label = text([0, 0], t.debrief.imagined({ traitor: battle.traitors.join() }), strong(15, 'fault'))
   // The label replaces the number and the phases of the real battle.
   const replaced = new Set(drawPhases(self, size, t.board).map(({ key }) => key))
   const kept = marks.filter(({ key }) => !replaced.has(key))
-  return {
-    board: { summary, marks: [...kept, mark('risk', [size.width / 2, 16], [label])] },
-    caption: t.debrief.risks[kind],
-  }
+  return { summary, marks: [...kept, mark('risk', [size.width / 2, 16], [label])] }
 }
 
 /** Describes a violation for which nobody is at fault, and what would have prevented it. */
@@ -131,15 +132,15 @@ function describeExcused(self: Self, violation: FactOf<'violated'>, t: Text) {
   return { decision: t.violations[invariant], consequence: isTraitor(self) ? t.youWon : t.traitorWon, remedy }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionExplanation {
-  const { self, action, isSound, violation } = decision
-  const risk = isSound || violation !== null || action === 'nothing' ? null : riskOf(self, action)
+export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+  const { self, action, mistake, violation } = decision
+  const risk = mistake === null || violation !== null || action === 'nothing' ? null : riskOf(self, action, mistake)
   const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
   const { correct, chosen } = playBothWays(decision)
   const captions = captionsOf(decision, t.debrief)
   const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
-  const traitors = correct.traitors.map(id => t.debrief.general(id, names[id]?.split(' ')[0]))
-  const excused = isSound && violation !== null ? describeExcused(self, violation, t.debrief) : null
+  const traitors = correct.traitors.map(id => t.debrief.general({ node: id, name: names[id]?.split(' ')[0] ?? null }))
+  const excused = mistake === null && violation !== null ? describeExcused(self, violation, t.debrief) : null
   return {
     decision: excused?.decision ?? describeChoice(decision, t.debrief),
     consequence: excused?.consequence ?? consequenceOf(decision, isLost(chosen), risk, t.debrief),
@@ -149,11 +150,16 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     },
     truth: {
       board: drawOverview(self, chosen, context, t.board),
-      caption: t.debrief.truth(battleOf(self), traitors, correct.traitors.includes(commanderOf(self))),
+      caption: t.debrief.truth({
+        battle: battleOf(self),
+        traitors,
+        traitorCount: traitors.length,
+        isCommanderTraitor: correct.traitors.includes(commanderOf(self)),
+      }),
     },
-    advice:
-      risk === null
-        ? { board: drawOverview(self, correct, context, t.board), caption: excused?.remedy ?? captions.advice }
-        : riskPanel(self, risk, context, t),
+    advice: {
+      board: risk === null ? drawOverview(self, correct, context, t.board) : drawRisk(self, risk, context, t),
+      caption: excused?.remedy ?? captions.advice,
+    },
   }
 }

@@ -1,16 +1,17 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/byzantine'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { ByzantineTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { illustrateLimits } from './limits.ts'
 import { describeStatus } from './status.ts'
 import { unmask } from './unmask.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<ByzantineTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<ByzantineTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   situations: self => listSituations(self, t.cards),

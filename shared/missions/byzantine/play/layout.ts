@@ -1,6 +1,7 @@
 // What the boards of `byzantine` share: the phases of the battle on top, the sender on the left, and one lane for each
 // lieutenant. Lengths are in px.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -21,7 +22,6 @@ import {
 import { battleOf, battleStartMs, hasSent, isCommander, pastBattlesOf, SCHEDULE } from '../state.ts'
 import type { Self } from '../state.ts'
 import { heldOrderOf } from '../votes.ts'
-import type { PlayText } from './en.ts'
 import { drawIcon, drawMask, ORDER_COLORS } from './icons.ts'
 import type { Icon } from './icons.ts'
 
@@ -102,7 +102,10 @@ export function drawPhases(self: Self, size: BoardSize, t: PlayText['board']): B
       text([(x0 + x1 + tip) / 2, height / 2 - 1], name, strong(size.fontPxMin, isCurrent ? 'accent-ink' : 'ink-2')),
     ]
   })
-  const label = text([labelX, height / 2], t.battle(battleOf(self)), { ...strong(size.fontPxMin), anchor: 'start' })
+  const label = text([labelX, height / 2], t.battle({ number: battleOf(self) }), {
+    ...strong(size.fontPxMin),
+    anchor: 'start',
+  })
   const elapsed = rect([left, height + 3], xAt(nowMs) - left, height / 9, { fill: 'accent' })
   return [mark('battle', [0, top], [label]), mark('phases', [0, top], shapes), mark('elapsed', [0, top], [elapsed])]
 }
@@ -203,7 +206,11 @@ export function suspectGrip(
   size: BoardSize,
   t: PlayText['board'],
 ) {
-  const { shapes, width } = grip(isCommander(self) ? t.whatIf(suspect) : t.suppose(suspect), size.fontPxMin, 'ink')
+  const { shapes, width } = grip(
+    isCommander(self) ? t.whatIf({ node: suspect }) : t.suppose({ node: suspect }),
+    size.fontPxMin,
+    'ink',
+  )
   const left = size.isCompact ? 10 : 150
   const handle: Handle = {
     kind: 'slide',

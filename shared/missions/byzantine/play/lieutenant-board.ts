@@ -1,6 +1,7 @@
 // The board of a loyal lieutenant: what each general has said, the votes, and their count. The lieutenant knows only
 // its own order, so the others are drawn as they would have to be if the suspected general were the traitor.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import { arrow, line, mark, nodeRadius, rect, strong, tag, text } from '../../../sim/model/view/shapes.ts'
@@ -8,7 +9,6 @@ import { clockAtStep, commanderOf, movesOf, ORDERS, recipientsOf, usesSignatures
 import type { Order, Self } from '../state.ts'
 import { attackThresholdOf, couldBeTraitor, messageFrom, votesOf } from '../votes.ts'
 import type { Vote } from '../votes.ts'
-import type { PlayText } from './en.ts'
 import { drawIcon, messageIcon, ORDER_COLORS, voteIcon } from './icons.ts'
 import type { Icon } from './icons.ts'
 import { drawLane, drawPhases, drawSender, laneNode, lanePaint, layoutOf, maskMark, suspectGrip } from './layout.ts'
@@ -45,7 +45,12 @@ function drawLanes(self: Self, suspect: NodeId | null, layout: Layout, context: 
     const y = laneY(index)
     const order = orderIcon(self, vote, suspect)
     const relay = arrow([fromX, y], [toX, y], lanePaint(messageIcon(vote, false), size), size.isCompact ? 8 : 14)
-    const note = status === 'due' && from !== self.id ? t.secondsLeft(secondsLeft) : status === 'missing' ? t.late : ''
+    const note =
+      status === 'due' && from !== self.id
+        ? t.secondsLeft({ seconds: secondsLeft })
+        : status === 'missing'
+          ? t.late
+          : ''
     const notes = note === '' ? [] : [text([0, 0], note, { sizePx: size.fontPxMin, anchor: 'end' })]
     return [
       mark(`lane ${from}`, [0, 0], [drawLane(y, order, size), ...relay]),
@@ -91,7 +96,7 @@ function drawThreshold(self: Self, { top, bottom, pitch }: Layout, size: BoardSi
     [x, 0],
     [
       line([-0.62 * width, y], [0.62 * width, y], { stroke: 'ink', strokeWidth: size.isCompact ? 3 : 4 }),
-      text([size.isCompact ? 12 : 0, top - size.fontPxMin], t.needed(needed), strong(size.fontPxMin)),
+      text([size.isCompact ? 12 : 0, top - size.fontPxMin], t.needed({ votes: needed }), strong(size.fontPxMin)),
     ],
   )
 }
@@ -124,10 +129,14 @@ function drawEnding(self: Self, { footerY }: Layout, size: BoardSize, t: Text): 
 function summaryOf(self: Self, t: Text): string {
   const messages = suspectsOf(self).map(id => {
     const { status, order } = messageFrom(self, id)
-    return t.said[status](id, order === null ? '' : t.orders[order])
+    return t.said[status]({ node: id, order: order === null ? '' : t.orders[order] })
   })
   const { decision } = movesOf(self)
-  return [t.commands(commanderOf(self)), ...messages, ...(decision === null ? [] : [t.decided[decision]])].join(' ')
+  return [
+    t.commands({ node: commanderOf(self) }),
+    ...messages,
+    ...(decision === null ? [] : [t.decided[decision]]),
+  ].join(' ')
 }
 
 /** `suspect` is the general that the student supposes to be the traitor. Null leaves out that part of the board. */

@@ -1,6 +1,7 @@
 // Two pictures of what one relay step cannot do, for the debrief. The first shows why three generals cannot tolerate a
 // traitor (figures 1 and 2 of Lamport, Shostak and Pease, 1982). The second shows why two traitors need OM(2).
 
+import type { PlayText } from '#text/missions/byzantine'
 import { majorityOf } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
@@ -17,7 +18,6 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { Order } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { drawIcon, drawMask, ORDER_COLORS } from './icons.ts'
 import { lanePaint, maskMark } from './layout.ts'
 

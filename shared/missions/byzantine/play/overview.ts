@@ -1,6 +1,7 @@
 // A picture of a whole battle: what each lieutenant is sent, the votes that it then holds, and what its army does. The
 // commander and the traitor see what they expect. The coach and the debrief show what could be, or was, true.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
 import {
@@ -19,7 +20,6 @@ import { commanderOf, lieutenantsOf, opposite, ORDERS, usesSignatures } from '..
 import type { Lie, Order, Self } from '../state.ts'
 import { decisionFrom, messageFrom } from '../votes.ts'
 import type { Vote } from '../votes.ts'
-import type { PlayText } from './en.ts'
 import { drawIcon, lieIcon, messageIcon, ORDER_COLORS, voteIcon } from './icons.ts'
 import { drawLane, drawPhases, drawSender, laneNode, layoutOf, maskMark } from './layout.ts'
 import type { Context, Layout } from './layout.ts'
@@ -226,10 +226,10 @@ export function drawOverview(self: Self, overview: Overview, context: Context, t
     ]
   })
   const summary = rows.flatMap(({ id, message }) =>
-    message === undefined ? [] : [t.sends(sender, id, t.lies[message])],
+    message === undefined ? [] : [t.sends({ from: sender, lie: t.lies[message], to: id })],
   )
   return {
-    summary: [t.commands(commander), ...summary, `${t.outcomes[outcomeOf(overview)]}.`].join(' '),
+    summary: [t.commands({ node: commander }), ...summary, `${t.outcomes[outcomeOf(overview)]}.`].join(' '),
     marks: [
       ...drawPhases(self, size, t),
       ...lanes,

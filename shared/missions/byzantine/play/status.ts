@@ -1,17 +1,17 @@
 // What a general reads while it has nothing to decide: what it waits for, or how the battle ended as far as it knows.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { IdleStatus } from '../../../sim/model/view/play.ts'
 import { commanderOf, hasSent, isCommander, hasTooFewGenerals, isTraitor, movesOf, usesSignatures } from '../state.ts'
 import type { Self } from '../state.ts'
 import { couldBeTraitor } from '../votes.ts'
 import { expectedByTraitor } from './board.ts'
-import type { PlayText } from './en.ts'
 import { outcomeOf } from './overview.ts'
 
 type Text = PlayText['status']
 
 function traitorStatus(self: Self, t: Text): IdleStatus {
-  if (!hasSent(self)) return { facts: t.awaitsOrder(commanderOf(self)), note: t.willLie }
+  if (!hasSent(self)) return { facts: t.awaitsOrder({ commander: commanderOf(self) }), note: t.willLie }
   if (outcomeOf(expectedByTraitor(self)) === 'split') return { facts: t.liesSplit, note: t.tooFew }
   if (hasTooFewGenerals(self)) return { facts: t.liesFail, note: t.tooFew }
   return { facts: t.liesFail, note: usesSignatures(self) ? t.signaturesHold : t.outvoted }
@@ -22,7 +22,7 @@ function describeProof(self: Self, t: Text): string {
   if (movesOf(self).accused === null) return t.testSuspects
   const [first, ...others] = self.peers.filter(peer => couldBeTraitor(self, peer))
   if (first === undefined) return t.unexplained
-  return others.length === 0 ? t.proven(first) : t.unproven
+  return others.length === 0 ? t.proven({ node: first }) : t.unproven
 }
 
 export function describeStatus(self: Self, t: Text): IdleStatus {
@@ -30,9 +30,9 @@ export function describeStatus(self: Self, t: Text): IdleStatus {
   const { decision, sent, battle } = movesOf(self)
   if (decision === null)
     return sent === null
-      ? { facts: t.awaitsOrder(commanderOf(self)), note: t.lateOrder }
+      ? { facts: t.awaitsOrder({ commander: commanderOf(self) }), note: t.lateOrder }
       : { facts: isCommander(self) ? t.ordered : t.relayed, note: t.armyWaits }
-  const facts = t.ended[decision](battle)
+  const facts = t.ended[decision]({ battle })
   if (!isCommander(self)) return { facts, note: describeProof(self, t) }
   return { facts, note: hasTooFewGenerals(self) ? t.tooFew : t.orderHolds }
 }

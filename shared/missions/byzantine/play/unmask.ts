@@ -1,6 +1,7 @@
 // The screen after a round that reveals the traitors: a row for each general and a column for each battle. The rows
 // are ranked by the battles in which their general, as the traitor, split the loyal ones.
 
+import type { PlayText } from '#text/missions/byzantine'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
@@ -8,7 +9,6 @@ import type { Illustration, UnmaskingContext } from '../../../sim/model/view/pla
 import { mark, nodeMark, rect, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
 import { NOBODY } from '../state.ts'
 import type { ByzantineTypes, Order } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { drawIcon, drawMask } from './icons.ts'
 
 type Text = PlayText['unmask']
@@ -135,12 +135,14 @@ export function unmask(facts: readonly Fact<ByzantineTypes>[], context: Unmaskin
     .map(node => shortenName(names[node], 12) || node)
   const accused = battles.filter(({ accusations }) => (accusations[ownNode] ?? NOBODY) !== NOBODY)
   const hits = accused.filter(({ accusations, traitors }) => traitors.includes(accusations[ownNode] ?? NOBODY))
-  const summary = battles.map(({ number, traitors, isSplit }) => t.summary(number, traitors, isSplit)).join(' ')
+  const summary = battles
+    .map(({ number, traitors, isSplit }) => t.summary({ battle: number, traitors, isSplit }))
+    .join(' ')
   return {
-    headline: wins === 0 ? t.nobodyWon : t.bestTraitors(winners, wins),
+    headline: wins === 0 ? t.nobodyWon : t.bestTraitors({ nameCount: winners.length, names: winners, wins }),
     board: { summary, marks: drawTable(battles, ranking, context, t) },
     notes: [
-      `${t.legend}${accused.length === 0 ? '' : ` ${t.accusations(hits.length, accused.length)}`}`,
+      `${t.legend}${accused.length === 0 ? '' : ` ${t.accusations({ hits: hits.length, count: accused.length })}`}`,
       wins === 0 && nodes.length > 3 ? t.outvoted : t.bound,
     ],
   }

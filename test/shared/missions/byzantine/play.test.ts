@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { groundTruthOf } from '#shared/debrief/truth.ts'
@@ -14,6 +15,7 @@ import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
+import { texts } from '#text/missions/byzantine'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../card-students.ts'
@@ -145,8 +147,8 @@ describe('a battle', () => {
   test('is shown as split if the lieutenant retreats while the loyal commander attacks', () => {
     const { selfAt } = startWith('A', 3, [], 'three-generals')
     for (const id of ['A', 'B']) expect(boardOf(selfAt(id, 30_000)).summary).toMatch(/Split\.$/)
-    expect(statusOf(selfAt('A', 30_000))).toContain('You should win')
-    expect(textsOf(boardOf(selfAt('A', 30_000)))).toContain('Winning move!')
+    expect(statusOf(selfAt('A', 30_000))).toContain(texts.play.status.liesSplit)
+    expect(textsOf(boardOf(selfAt('A', 30_000)))).toContain(texts.play.board.winningMove)
   })
 
   test('is not called harmless if the traitor won it, even where the move is not the cause', () => {
@@ -156,9 +158,10 @@ describe('a battle', () => {
     act('E', 8_000, { kind: 'betray', plan: planOf(['retreat', 'retreat', 'retreat']) })
     const self = selfAt('B', 20_000)
     const action = { kind: 'decide', request: 1, order: 'retreat' }
-    const decision = { self, action, situation: null, isSound: false, violation: null, truth: groundTruthOf(sim) }
+    const { mistake } = judgeUnprompted(mission, self, action)
+    const decision = { self, action, situation: null, mistake, violation: null, truth: groundTruthOf(sim) }
     const { consequence, truth } = mission.play.explain(decision, {})
-    expect(consequence).toContain('The traitor won')
+    expect(consequence).toBe(texts.play.debrief.lostAnyway)
     expect(truth.board.summary).toMatch(/Order not followed\.$/)
   })
 
@@ -167,9 +170,9 @@ describe('a battle', () => {
     act('B', 1_000, { kind: 'betray', plan: planOf(['attack', 'retreat', 'retreat', 'retreat']) })
     expect(textsOf(boardOf(selfAt('A', 1_000))).join()).not.toContain('traitor')
     expect(statusOf(selfAt('A', 38_000))).toMatch(/^Battle 1: your army retreats\..*prove that B lied/)
-    expect(statusOf(selfAt('C', 38_000))).toContain('cannot know')
-    expect(statusOf(selfAt('B', 38_000))).toContain('Among three, a lie can win')
-    expect(textsOf(boardOf(selfAt('B', 38_000)))).not.toContain('Winning move!')
+    expect(statusOf(selfAt('C', 38_000))).toContain(texts.play.status.unproven)
+    expect(statusOf(selfAt('B', 38_000))).toContain(texts.play.status.outvoted)
+    expect(textsOf(boardOf(selfAt('B', 38_000)))).not.toContain(texts.play.board.winningMove)
   })
 
   test.each([
@@ -178,7 +181,8 @@ describe('a battle', () => {
   ])('is reviewed with the advice to wait after a move at %i ms that came too early', (atMs, action) => {
     const { sim, selfAt } = startWith('B', 5, ['A', 'C', 'D', 'E'])
     const self = selfAt('A', atMs)
-    const review = { self, action, situation: null, isSound: false, violation: null, truth: groundTruthOf(sim) }
+    const { mistake } = judgeUnprompted(mission, self, action)
+    const review = { self, action, situation: null, mistake, violation: null, truth: groundTruthOf(sim) }
     const { decision, advice } = mission.play.explain(review, {})
     expect(decision).toContain('instead of waiting')
     expect(advice.caption).toMatch(/^\*\*Wait/)
@@ -196,10 +200,11 @@ describe('a battle', () => {
     act('B', 1_000, { kind: 'betray', plan: planOf(['late-attack']) })
     const self = selfAt('A', 20_000)
     const action = { kind: 'relay', order: 'attack' }
-    const decision = { self, action, situation: null, isSound: false, violation: null, truth: groundTruthOf(sim) }
+    const { mistake } = judgeUnprompted(mission, self, action)
+    const decision = { self, action, situation: null, mistake, violation: null, truth: groundTruthOf(sim) }
     const panels = LANGUAGES.map(({ play }) => play.explain(decision, PLAYER_NAMES).advice)
     expect(panels[0]!.board.summary).toMatch(/Split\.$/)
-    expect(panels[0]!.caption).toContain('reaches only some in time')
+    expect(panels[0]!.caption).toBe(texts.mistakes.ignoredDeadline.advice)
     expect(panels.flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD))).toEqual([])
   })
 })
@@ -222,9 +227,11 @@ test.each([
   )
   const truth = groundTruthOf(sim)
   for (const { self } of truth.nodes) {
-    const review = { self, action: 'nothing', situation: null, isSound: true, violation, truth } as const
+    const review = { self, action: 'nothing', situation: null, mistake: null, violation, truth } as const
     const explanation = mission.play.explain(review, {})
-    expect(explanation.consequence).toBe(isTraitor(self as Self) ? 'You won as the traitor!' : 'The traitor won.')
+    expect(explanation.consequence).toBe(
+      isTraitor(self as Self) ? texts.play.debrief.youWon : texts.play.debrief.traitorWon,
+    )
     expect(explanation.truth.caption).toContain(`In battle ${violation.values['battle']},`)
     expect(explanation.truth.board.summary).toMatch(/Split\.$/)
     expect(explanation.advice.caption).toContain(remedy)
@@ -255,7 +262,7 @@ describe('the unmasking', () => {
     const { facts, context } = play(undefined, 300_000)
     const { headline, board } = mission.play.unmask!(facts, context)
     const draws = facts.filter(fact => fact.kind === 'secret-roles')
-    expect(headline).toBe('No traitor split the loyal generals.')
+    expect(headline).toBe(texts.play.unmask.nobodyWon)
     expect(board.summary).toBe(
       draws.map(({ period, roles }) => `In battle ${period}, ${Object.keys(roles).join()} lied and lost.`).join(' '),
     )
