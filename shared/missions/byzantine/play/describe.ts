@@ -43,6 +43,10 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
     const traitors = Object.keys(fact.roles)
     return t.battleBegins({ battle: fact.period, traitors, traitorCount: traitors.length })
   }
+  if (fact.kind === 'timer') {
+    const sentences: { readonly [timer: string]: (values: { node: NodeId }) => string } = { ...t.timerFired }
+    return sentences[fact.name]?.(fact) ?? null
+  }
   return describeFactByKind(t, fact, {
     action: (action: ByzantineFactTypes['action']) =>
       action.kind === 'betray'

@@ -159,7 +159,10 @@ function describeFact(
     const command = fact.action.commands[index - fact.action.lastApplied - 1]
     if (command !== undefined) return t.appliedEntry({ node: fact.node, index, command: quote(command, view) })
   }
-  if (fact.kind === 'timer') return fact.name === 'commit' || fact.name === 'apply' ? t.timers[fact.name](fact) : null
+  if (fact.kind === 'timer') {
+    const sentences: { readonly [timer: string]: (values: { node: NodeId }) => string } = { ...t.timers }
+    return sentences[fact.name]?.(fact) ?? null
+  }
   return describeFactByKind(t, fact, {
     action: actionArguments,
     message: (message: Message) => messageArguments(message, view),
