@@ -1,34 +1,34 @@
 // The mission `crdt`: a shopping list as an add-wins OR-Set. Start reading at or-set.ts, and then protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/crdt'
+import type { CrdtText } from '#text/missions/crdt'
 import type { Mission } from '../../sim/model/mission.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
-import { english } from './en.ts'
-import type { CrdtText } from './en.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createHealPosition } from './positions/heal.ts'
-import { createLastSeatPosition } from './positions/last-seat.ts'
+import { createLesson } from './play/lesson.ts'
+import { createPositions } from './play/positions.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
 import type { CrdtTypes } from './state.ts'
 import { faultPlan, workload } from './workload.ts'
 
-export const createMission = (t: CrdtText): Mission<CrdtTypes> =>
-  defineMission<CrdtTypes>(t, {
+export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
+  defineMission<CrdtTypes, Mistake>(t, kit, {
     id: 'crdt',
     version: 2,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
-      positions: {
-        heal: createHealPosition(t.positions.heal),
-        'last-seat': createLastSeatPosition(t.positions.lastSeat),
-      },
+      positions: createPositions(t.positions),
     },
     protocol,
     workload,
@@ -44,10 +44,14 @@ export const createMission = (t: CrdtText): Mission<CrdtTypes> =>
       couldExpose: ({ type }, { invariant }) => type !== 'loss' && invariant !== 'read-your-writes',
     },
     buttons: createButtons(t.buttons),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
+    },
   })
 
-export const crdt = createMission(english)
+export const crdt = createMission(texts, kitTexts)
 export { crdt as mission }

@@ -127,7 +127,6 @@ export const invariants = {
   convergence,
   'one-booking': oneBooking,
 }
-export type InvariantId = keyof typeof invariants
 
 /** Returns whether a wrong move concerns the item of a violation, and errs in the same direction. */
 export function couldCause(

@@ -17,6 +17,8 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { Effects } from '../../sim/model/mission.ts'
+import { DELAY, NEEDLESS, unsafe, wasteful } from '../../sim/model/mistake.ts'
+import type { MistakeOf } from '../../sim/model/mistake.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeEvent, NodeId } from '../../sim/model/types.ts'
 import type { ProtocolDefinition } from '../kit/define-mission.ts'
@@ -67,6 +69,9 @@ export function questionsOf({ disk, memory: { queue } }: Self): Question[] {
 /** Returns the question that the node must decide next, if any. */
 export const openQuestion = (self: Self): Question | undefined =>
   questionsOf(self).find(question => earlierVerdict(self, question) === undefined)
+
+/** Returns the node whose replica lacks the tag in question. */
+export const lackingNodeOf = (self: Self, { holder, from }: Question): NodeId => (holder === 'own' ? from : self.id)
 
 export const canMerge = (self: Self): boolean => self.memory.queue.length > 0 && openQuestion(self) === undefined
 
@@ -282,26 +287,43 @@ function mayIgnore(self: Self, event: NodeEvent<CrdtTypes>): boolean {
   return event.name !== 'read' || readableAt(self, event).length === 0
 }
 
-/** Returns whether a correct node could respond to `event` with `action`, given what it knows. */
-function allows(self: Self, event: NodeEvent<CrdtTypes>, action: Action | 'nothing'): boolean {
-  if (action === 'nothing') return mayIgnore(self, event)
+function judgeVerdict(self: Self, question: Question, verdict: Verdict) {
+  if (verdict === correctVerdict(question)) return null
+  const { tag, from, holder, isMissingFromLater } = question
+  const values = { tag: tagName(tag), from, holder, lacking: lackingNodeOf(self, question), isMissingFromLater }
+  return verdict === 'drop' ? unsafe('droppedNewTag', values) : unsafe('keptRemovedTag', values)
+}
+
+function judgeAnswer(self: Self, requestNumber: number) {
+  const request = self.requests.find(({ n }) => n === requestNumber)
+  if (request?.operation.kind !== 'read-own') return NEEDLESS
+  if (isReadable(self, request)) return null
+  const { item, tag } = request.operation
+  return unsafe('earlyAnswer', { item, tag: tagName(tag), isListed: stateOf(self.disk, item).tags.length > 0 })
+}
+
+/** Returns the mistake in responding to `event` with `action`, given what the node knows, or null if there is none. */
+function judge(self: Self, event: NodeEvent<CrdtTypes>, action: Action | 'nothing') {
+  if (action === 'nothing') return mayIgnore(self, event) ? null : DELAY
   switch (action.kind) {
     case 'decide':
-      return isOpenTag(self, action) && action.verdict === correctVerdict(requireQuestion(self))
+      return isOpenTag(self, action) ? judgeVerdict(self, requireQuestion(self), action.verdict) : NEEDLESS
     case 'answer':
-      return self.requests.some(request => request.n === action.request && isReadable(self, request))
+      return judgeAnswer(self, action.request)
     case 'sell':
-      return isSeatFree(self)
+      return isSeatFree(self) ? null : unsafe('overbooking', {})
     case 'refuse-sale':
-      return !isSeatFree(self)
+      return isSeatFree(self) ? wasteful('needlessRefusal', {}) : null
     case 'update':
     case 'reply':
     case 'merge':
     case 'gossip':
     case 'set-gossip':
-      return true
+      return null
   }
 }
+
+export type Mistake = MistakeOf<typeof judge>
 
 // Misconceptions: plausible but wrong changes to the rules.
 
@@ -329,7 +351,7 @@ const misconceptions: ProtocolDefinition<CrdtTypes>['misconceptions'] = {
   },
 }
 
-export const protocol: ProtocolDefinition<CrdtTypes> = {
+export const protocol: ProtocolDefinition<CrdtTypes, Mistake> = {
   messages: { state: { family: 'order', name: 'STATE', subject: ({ item }) => item } },
   hiddenFields: ['observedByRemoves'],
   initialState,
@@ -337,6 +359,6 @@ export const protocol: ProtocolDefinition<CrdtTypes> = {
   timers,
   actions,
   rules,
-  allows,
+  judge,
   misconceptions,
 }

@@ -1,16 +1,18 @@
 // The board of `crdt`. During a merge it sets the node's state of one item beside the received one. Otherwise it shows
 // the node's whole list. The debrief and the coach also use its picture of all replicas.
 
+import type { PlayText } from '#text/missions/crdt'
+import { capitalize } from '../../../i18n/format.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { mark, nodeMark, partitionLine, strong, text } from '../../../sim/model/view/shapes.ts'
-import { includesTag, isSameTag, maxVector, tagName } from '../or-set.ts'
+import { includesTag, isSameTag, latestAdds, maxVector, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import { earlierVerdict, openQuestion, questionsOf } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
 import type { CrdtTypes, Item, Question, ReceivedState, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
+import { holdingOf } from './describe.ts'
 import { drawLegend, drawNodes } from './nodes-and-legend.ts'
 import { itemIcon, liveTag } from './shapes.ts'
 import { drawProbeArrow, drawState, middleY } from './state-picture.ts'
@@ -30,11 +32,17 @@ export interface Focus {
 
 const lookUpHandle = (tag: Tag, index: number, t: PlayText): ExploreHandle => ({
   kind: 'explore',
-  label: t.board.lookUp(tagName(tag)),
+  label: t.board.lookUp({ tag: tagName(tag) }),
   values: { tag: index },
 })
 
 const isCovered = ({ explored }: Context): boolean => explored !== undefined && explored['tag'] === undefined
+
+/** Returns the arguments of a state's summary. */
+function summaryOf(item: Item, state: ItemState, t: PlayText) {
+  const seen = latestAdds(state.seen).map(tagName)
+  return { ...holdingOf(item, state.tags, t), seen, seenCount: seen.length }
+}
 
 /** Says which of two states has the later timestamp. Last-writer-wins would decide by it, and the OR-Set must not. */
 function describeOrder(state: ItemState, other: ItemState, { board: t }: PlayText): string | undefined {
@@ -111,7 +119,7 @@ export function drawMerge(
     key: 'received',
     left: lefts[1],
     color: 'ink',
-    title: t.board.replicaOf(from),
+    title: t.board.replicaOf({ node: from }),
   }
   const signAfter = (picture: StatePicture, sign: string): BoardMark =>
     mark(
@@ -121,7 +129,9 @@ export function drawMerge(
     )
   const merged = size.isCompact ? [] : [signAfter(right, '='), ...drawState(grid, mergedPicture(self, received, t))]
   return {
-    summary: [t.summary.own(item, own), t.summary.received(from, item, other)].join(' '),
+    summary: [t.summary.own(summaryOf(item, own, t)), t.summary.received({ ...summaryOf(item, other, t), from })].join(
+      ' ',
+    ),
     marks: [
       ...drawState(grid, left),
       signAfter(left, '+'),
@@ -136,11 +146,16 @@ export function drawMerge(
   }
 }
 
+const describeEntry = (item: Item, tagCount: number, t: PlayText): string =>
+  item === 'booking' && tagCount > 0
+    ? t.board.bookings({ count: tagCount })
+    : capitalize(t.board.entry({ ...t.items[item], tagCount }))
+
 /** Says in a few words why an item is on the list or missing from it. */
 function describeChange({ memory }: Self, item: Item, { board: t }: PlayText): string | undefined {
   const change = memory.changes[item]
   if (change === undefined) return undefined
-  return change.kind === 'merge' ? t.changes.merge(change.from) : t.changes[change.kind]
+  return change.kind === 'merge' ? t.changes.merge({ from: change.from }) : t.changes[change.kind]
 }
 
 /** Draws an item of the compact list, beside the one state that is pictured. */
@@ -154,7 +169,7 @@ function drawListEntry(self: Self, item: Item, row: number, { fontPxMin }: Board
     [32, 122 + 58 * row],
     [
       ...itemIcon(item, isPresent ? 'present' : 'absent', isPresent ? 'accent' : 'ink-2', 0.65),
-      text([30, reason === undefined ? 0 : -9], t.board.entry(item, tags.length), {
+      text([30, reason === undefined ? 0 : -9], describeEntry(item, tags.length, t), {
         ...strong(15, color),
         anchor: 'start',
       }),
@@ -174,8 +189,8 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
     const probe = item === focus?.item ? focus.tag : undefined
     // A later update may have removed a tag that the node kept.
     const isShown = latest?.item === item && includesTag(tags, latest.tag) === (latest.verdict === 'keep')
-    const note = isShown ? t.board.verdicts[latest.verdict](tagName(latest.tag)) : undefined
-    const title = t.board.entry(item, tags.length)
+    const note = isShown ? t.board.verdicts[latest.verdict]({ tag: tagName(latest.tag) }) : undefined
+    const title = describeEntry(item, tags.length, t)
     const decided = isShown ? latest.tag : undefined
     const color = probe === undefined && focus?.tag !== undefined ? 'ink-3' : 'accent'
     return drawState(gridOf(self, size, seen, probe), {
@@ -205,7 +220,7 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
         ...items.flatMap((item, index) => draw(item, WIDE.lefts[items.length === 1 ? 1 : index] ?? 0)),
       ]
   return {
-    summary: items.map(item => t.summary.own(item, stateOf(self.disk, item))).join(' '),
+    summary: items.map(item => t.summary.own(summaryOf(item, stateOf(self.disk, item), t))).join(' '),
     marks: [...pictures, ...drawLegend(size, cover !== undefined, t), ...drawNodes(self, context, t)],
   }
 }
@@ -257,7 +272,7 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
   })
   const titleFont = strong(size.isCompact ? 15 : 26, replicas.some(({ isWrong }) => isWrong) ? 'fault' : 'ink')
   return {
-    summary: replicas.map(({ id, tags }) => t.summary.replica(id, item, tags)).join(' '),
+    summary: replicas.map(({ id, tags }) => t.summary.replica({ node: id, ...holdingOf(item, tags, t) })).join(' '),
     marks: [
       mark('title', [size.width / 2, 34 * scale], [text([0, 0], title, titleFont)]),
       ...(partitionAfter === undefined

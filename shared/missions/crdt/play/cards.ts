@@ -1,14 +1,16 @@
 // The decision cards of `crdt`: one for the open question of the merge, and one for each request that needs a decision.
+// The buttons of all actions follow them.
 
+import type { ButtonsText, PlayText } from '#text/missions/crdt'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
+import type { ActionButtons } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
-import { isReadable, openQuestion, questionKey } from '../protocol.ts'
-import { stateOf } from '../state.ts'
-import type { Action, CrdtTypes, Request, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
+import { canMerge, isReadable, openQuestion, questionKey } from '../protocol.ts'
+import { gossipIntervalOf, stateOf } from '../state.ts'
+import type { Action, CrdtTypes, Operation, Request, Self } from '../state.ts'
 
-function mergeCards(self: Self, { cards: t }: PlayText): Situation<CrdtTypes>[] {
+function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTypes>[] {
   const question = openQuestion(self)
   const [received] = self.memory.queue
   if (question === undefined || received === undefined) return []
@@ -29,19 +31,19 @@ function mergeCards(self: Self, { cards: t }: PlayText): Situation<CrdtTypes>[] 
       sinceMs: received.atMs,
       deadlineMs: null,
       facts: isRemovedHere
-        ? t.afterRemove(item, tagName(tag), from)
-        : t.onlyIn[holder](item, tagName(tag), from, lacking.tags.length > 0),
+        ? t.afterRemove({ ...items[item], from, tag: tagName(tag) })
+        : t.onlyIn[holder]({ ...items[item], tag: tagName(tag), from, hasOtherTag: lacking.tags.length > 0 }),
       rule: t.mergeRule,
       options: (['keep', 'drop'] as const).map(verdict => ({
         id: verdict,
-        label: t[verdict](tagName(tag)),
+        label: t[verdict]({ tag: tagName(tag) }),
         choice: { kind: 'decide', verdict, ...tag },
       })),
     },
   ]
 }
 
-function requestCards(self: Self, request: Request, { cards: t }: PlayText): Situation<CrdtTypes>[] {
+function requestCards(self: Self, request: Request, { cards: t, items }: PlayText): Situation<CrdtTypes>[] {
   const { n, operation } = request
   const option = (kind: Action['kind'], label: string): DecisionOption<CrdtTypes> => ({
     id: kind,
@@ -62,7 +64,7 @@ function requestCards(self: Self, request: Request, { cards: t }: PlayText): Sit
   if (operation.kind !== 'read-own') return []
   const options = [option('answer', t.answer), waitOption(t.wait)]
   const { item, tag } = operation
-  const facts = t.reading(item, tagName(tag), stateOf(self.disk, item).tags.length > 0)
+  const facts = t.reading({ ...items[item], tag: tagName(tag), isListed: stateOf(self.disk, item).tags.length > 0 })
   return [{ ...common, facts, rule: t.readRule, options }]
 }
 
@@ -70,3 +72,35 @@ export const listSituations = (self: Self, t: PlayText): Situation<CrdtTypes>[] 
   ...mergeCards(self, t),
   ...self.requests.flatMap(request => requestCards(self, request, t)),
 ]
+
+const offeredFor =
+  (...kinds: Operation['kind'][]) =>
+  (_self: Self, { operation }: Request): boolean =>
+    kinds.includes(operation.kind)
+
+export const createButtons = (t: ButtonsText): ActionButtons<CrdtTypes> => ({
+  update: { label: t.update, isOffered: offeredFor('add', 'remove') },
+  reply: { label: t.reply, isOffered: offeredFor('read') },
+  answer: { label: t.answer, isOffered: offeredFor('read-own') },
+  decide: {
+    label: t.decide,
+    fields: {
+      verdict: { label: t.verdictField, names: t.verdicts },
+      origin: { label: t.originField },
+      count: { label: t.countField },
+    },
+    isOffered: self => openQuestion(self) !== undefined,
+    autofill: self => openQuestion(self)?.tag ?? {},
+  },
+  merge: { label: t.merge, isOffered: canMerge },
+  gossip: { label: t.gossip },
+  'set-gossip': {
+    label: t.setGossip,
+    isNeverOffered: true,
+    fields: { intervalMs: { label: t.gossipField } },
+    currentValues: self => ({ intervalMs: gossipIntervalOf(self) }),
+    tradeoff: t.gossipTradeoff,
+  },
+  sell: { label: t.sell, isOffered: offeredFor('book') },
+  'refuse-sale': { label: t.refuseSale, isOffered: offeredFor('book') },
+})

@@ -1,38 +1,47 @@
 // The class's debrief of a violation in `crdt`: for each replica, whether it holds the tag in question and whether it
 // has seen it.
 
+import type { PlayText } from '#text/missions/crdt'
+import { linesOf } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { CauseExplanation, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { culpritAt, otherNodeOf } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
 import { covers, includesTag, isSameTag, tagName } from '../or-set.ts'
 import type { ItemState } from '../or-set.ts'
-import { openQuestion } from '../protocol.ts'
+import { lackingNodeOf, openQuestion } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { stateOf } from '../state.ts'
 import type { CrdtTypes, OwnAdd } from '../state.ts'
-import type { PlayText } from './en.ts'
 
-type Cause = TracedCause<CrdtTypes>
+type Cause = TracedCause<CrdtTypes, Mistake>
 type Scene = CauseScene<CrdtTypes>
-type CauseText = PlayText['cause']
 
-function rowOf(node: NodeId, { tags, seen }: ItemState, { item, tag }: OwnAdd, t: CauseText): CauseRow {
+function rowOf(node: NodeId, { tags, seen }: ItemState, { item, tag }: OwnAdd, t: PlayText): CauseRow {
   const isSeen = covers(seen, tag)
   return {
     node,
     cells: [
-      { label: t.content(item, tags.map(tagName)), fill: includesTag(tags, tag) ? 'solid' : 'outlined' },
-      { label: isSeen ? t.yes : t.no, fill: isSeen ? 'outlined' : 'muted' },
+      {
+        label: t.cause.content({
+          ...t.items[item],
+          tagCount: tags.length,
+          tags: tags.slice(0, 3).map(tagName).join(' '),
+        }),
+        fill: includesTag(tags, tag) ? 'solid' : 'outlined',
+      },
+      { label: isSeen ? t.cause.yes : t.cause.no, fill: isSeen ? 'outlined' : 'muted' },
     ],
   }
 }
 
-const rowsAt = ({ nodes }: GlobalState<CrdtTypes>, subject: OwnAdd, t: CauseText): CauseRow[] =>
+const rowsAt = ({ nodes }: GlobalState<CrdtTypes>, subject: OwnAdd, t: PlayText): CauseRow[] =>
   nodes.map(({ self }) => rowOf(self.id, stateOf(self.disk, subject.item), subject, t))
 
 /** Returns the scene of the add that created the tag, unless that add preceded the round. */
-function addScene({ facts }: Cause, { item, tag }: OwnAdd, t: CauseText): Scene | undefined {
+function addScene({ facts }: Cause, { item, tag }: OwnAdd, t: PlayText): Scene | undefined {
   const fact = facts.find(
     (other): other is FactOf<'replied', CrdtTypes> =>
       other.kind === 'replied' &&
@@ -44,9 +53,14 @@ function addScene({ facts }: Cause, { item, tag }: OwnAdd, t: CauseText): Scene 
   const { node, client } = fact
   return {
     fact,
-    title: t.adds(node, item),
-    sentence: t.added(client + 1, item, node, tagName(tag)),
-    outcome: { node, sources: [node], heading: t.client(client + 1), value: t.addedAs(tagName(tag)) },
+    title: t.cause.adds({ node, ...t.items[item] }),
+    sentence: t.cause.added({ client: client + 1, ...t.items[item], node, tag: tagName(tag) }),
+    outcome: {
+      node,
+      sources: [node],
+      heading: t.cause.client({ number: client + 1 }),
+      value: t.cause.addedAs({ tag: tagName(tag) }),
+    },
   }
 }
 
@@ -55,7 +69,7 @@ function removeScene(
   { facts, decision }: Cause,
   { item }: OwnAdd,
   added: Scene | undefined,
-  t: CauseText,
+  t: PlayText,
 ): Scene | undefined {
   const fact = facts
     .slice(added?.fact.n ?? 0, decision.n)
@@ -64,35 +78,45 @@ function removeScene(
   const { node, client } = fact
   return {
     fact,
-    title: t.removes(node, item),
-    sentence: t.removed(client + 1, item, node),
-    outcome: { node, sources: [node], heading: t.client(client + 1), value: t.done },
+    title: t.cause.removes({ node, ...t.items[item] }),
+    sentence: t.cause.removed({ client: client + 1, ...t.items[item], node }),
+    outcome: { node, sources: [node], heading: t.cause.client({ number: client + 1 }), value: t.cause.done },
   }
 }
 
 /** Returns the scene of the wrong read or, if no client noticed, of the two replicas that disagree. */
-function effectScene({ witness, violation }: Cause, { item, tag }: OwnAdd, t: CauseText): Scene {
+function effectScene({ witness, violation }: Cause, { item, tag }: OwnAdd, t: PlayText): Scene {
   const fact = witness.at(-1) ?? violation
   if (fact.kind !== 'replied' || fact.reply.kind !== 'value') {
     const { holder, lacking } = violation.values
-    return { fact, title: t.disagree, sentence: t.disagreed(String(holder), String(lacking), tagName(tag)) }
+    return {
+      fact,
+      title: t.cause.disagree,
+      sentence: t.cause.disagreed({ holder: String(holder), lacking: String(lacking), tag: tagName(tag) }),
+    }
   }
   const { node, client, reply } = fact
   const isShown = reply.state.tags.length > 0
   return {
     fact,
-    title: t.answers(node),
-    sentence: (isShown ? t.foundRemoved : t.foundMissing)(client + 1, item),
-    outcome: { node, sources: [node], heading: t.client(client + 1), value: t.shown(item, isShown), isWrong: true },
+    title: t.cause.answers({ node }),
+    sentence: (isShown ? t.cause.foundRemoved : t.cause.foundMissing)({ client: client + 1, ...t.items[item] }),
+    outcome: {
+      node,
+      sources: [node],
+      heading: t.cause.client({ number: client + 1 }),
+      value: t.cause.shown({ isPresent: isShown, ...t.items[item] }),
+      isWrong: true,
+    },
   }
 }
 
 /** Returns the parts of an explanation that depend only on the tag. */
-function commonParts(cause: Cause, subject: OwnAdd, t: CauseText) {
+function commonParts(cause: Cause, subject: OwnAdd, t: PlayText) {
   const added = addScene(cause, subject, t)
   const update = removeScene(cause, subject, added, t) ?? added
   return {
-    columns: [t.holds, t.hasSeen(tagName(subject.tag))],
+    columns: [t.cause.holds, t.cause.hasSeen({ tag: tagName(subject.tag) })],
     rowsOf: (state: GlobalState<CrdtTypes>) => rowsAt(state, subject, t),
     effect: effectScene(cause, subject, t),
     // The update that the decision was about explains more than the fault does.
@@ -100,63 +124,54 @@ function commonParts(cause: Cause, subject: OwnAdd, t: CauseText) {
   }
 }
 
-function explainVerdict(cause: Cause, verdict: 'keep' | 'drop', t: CauseText): CauseExplanation<CrdtTypes> | null {
+function explainVerdict(cause: Cause, verdict: 'keep' | 'drop', t: PlayText): CausePictures<CrdtTypes> | null {
   const { node, decision, violation } = cause
   const self = culpritAt(cause)
   const question = openQuestion(self)
   const [received] = self.memory.queue
   if (question === undefined || received === undefined) return null
-  const { from, holder, tag, item } = question
-  const lacking = holder === 'own' ? from : node
-  const text = t.mistakes[verdict](node, lacking, tagName(tag))
+  const { from, tag, item } = question
   const parts = commonParts(cause, question, t)
   return {
     ...parts,
-    ...(violation.invariant === 'convergence' ? t.symptoms.diverged : t.symptoms[verdict]),
-    legend: t.mergeLegend,
-    mistake: text.headline,
-    advice: text.advice,
+    ...(violation.invariant === 'convergence' ? t.cause.symptoms.diverged : t.cause.symptoms[verdict]),
     otherNode: otherNodeOf(self, from),
     decision: {
       fact: decision,
-      title: t.merges(node, from),
-      sentence: text.sentence,
       // The sender's row shows the state that it sent, which may have changed since.
       rows: parts
         .rowsOf(cause.stateAt(decision))
         .map(row => (row.node === from ? rowOf(from, received.state, { item, tag }, t) : row)),
-      outcome: { node, sources: [node, from].toSorted(), heading: t.merge, value: text.outcome },
-      evidence: { nodes: [lacking], text: text.evidence, isCorrect: false, column: 1 },
+      outcome: {
+        node,
+        sources: [node, from].toSorted(),
+        heading: t.cause.merge,
+        value: t.cause.verdicts[verdict]({ tag: tagName(tag) }),
+      },
+      evidence: { nodes: [lackingNodeOf(self, question)], column: 1 },
     },
   }
 }
 
-function explainEarlyAnswer(cause: Cause, request: number, t: CauseText): CauseExplanation<CrdtTypes> | null {
+function explainEarlyAnswer(cause: Cause, request: number, t: PlayText): CausePictures<CrdtTypes> | null {
   const { node, decision } = cause
   const self = culpritAt(cause)
   const operation = self.requests.find(({ n }) => n === request)?.operation
   if (operation?.kind !== 'read-own') return null
-  const name = tagName(operation.tag)
-  const text = t.mistakes.answer(node, name)
   return {
     ...commonParts(cause, operation, t),
-    ...t.symptoms.answer,
-    legend: t.readLegend,
-    mistake: text.headline,
-    advice: text.advice,
+    ...t.cause.symptoms.answer,
     otherNode: otherNodeOf(self, operation.tag.origin),
     decision: {
       fact: decision,
-      title: t.readsAt(node),
-      sentence: text.sentence,
-      notes: { [node]: t.presents(name) },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false, column: 1 },
+      notes: { [node]: linesOf(t.cause.presents({ tag: tagName(operation.tag) })) },
+      evidence: { nodes: [node], column: 1 },
     },
   }
 }
 
 /** Returns null for a second sale of the seat, because a start position has its own closing question. */
-export function explainCause(cause: Cause, { cause: t }: PlayText): CauseExplanation<CrdtTypes> | null {
+export function explainCause(cause: Cause, t: PlayText): CausePictures<CrdtTypes> | null {
   const { decision, violation } = cause
   if (decision.kind !== 'acted' || violation.invariant === 'one-booking') return null
   const { action } = decision

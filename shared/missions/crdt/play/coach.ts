@@ -1,6 +1,7 @@
 // The coach of `crdt`: drop a tag that was removed, keep one that a later remove had not seen, and wait for a client's
 // own add. The first two cards read alike, and only the version vector tells them apart.
 
+import type { PlayText } from '#text/missions/crdt'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
@@ -9,7 +10,6 @@ import type { ItemState, Tag } from '../or-set.ts'
 import { initialDisk, stateOf } from '../state.ts'
 import type { CrdtTypes, Item } from '../state.ts'
 import { drawReplicas } from './board.ts'
-import type { PlayText } from './en.ts'
 
 type Step = ScriptStep<CrdtTypes>
 type Lesson = CoachLesson<CrdtTypes>

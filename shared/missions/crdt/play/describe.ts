@@ -1,20 +1,31 @@
+// Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
+
+import type { BadgesText, CrdtText, DebriefText, PlayText } from '#text/missions/crdt'
+import { formatText } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
-import type { CrdtText } from '../en.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
+import type { Tag } from '../or-set.ts'
+import { isReadable, openQuestion } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
-import type { CrdtFactTypes, CrdtTypes, Disk, Self } from '../state.ts'
+import type { Action, CrdtTypes, Disk, Item, Message, Operation, Reply, Self } from '../state.ts'
 
-type ViewText = CrdtText['view']
+/** Returns the arguments of a message about what a replica holds, such as "milk with tag A2" or "no milk". */
+export const holdingOf = (item: Item, tags: readonly Tag[], { items }: PlayText) => ({
+  ...items[item],
+  tags: tags.map(tagName),
+  tagCount: tags.length,
+})
 
-function studentView(self: Self, t: ViewText): StudentView {
+function studentView(self: Self, { view: t, play }: CrdtText): StudentView {
   const { disk, memory, peers } = self
   return {
     statePanel: [
       ...itemsOf(disk).map(item => ({
-        label: t.tagsOf(item),
+        label: t.tagsOf(play.items[item]),
         value: stateOf(disk, item).tags.map(tagName).join(', ') || t.noTags,
         where: 'disk' as const,
       })),
@@ -24,44 +35,101 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
+function summarizeList([first, second, third]: readonly Item[]): Coded<BadgesText> {
+  if (first === undefined) return { code: 'empty' }
+  if (second === undefined) return { code: 'oneItem', first }
+  return third === undefined ? { code: 'twoItems', first, second } : { code: 'allItems' }
+}
+
 /** Shows the node's list, so that a class can compare the replicas. A crashed node's memory is an empty object. */
-function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }, t: ViewText): NodeBadge {
+function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }): NodeBadge<Coded<BadgesText>> {
   const queued = memory.queue?.length ?? 0
   return {
     fill: queued === 0 ? 'empty' : 'third',
     isLeader: false,
     label: queued === 0 ? '' : String(queued),
-    summary: t.list(itemsOf(disk).filter(item => stateOf(disk, item).tags.length > 0)),
+    summary: summarizeList(itemsOf(disk).filter(item => stateOf(disk, item).tags.length > 0)),
   }
 }
 
 /** In a witness, a disk write names the item of the violation. */
 function describeFact(fact: Fact<CrdtTypes>, violation: FactOf<'violated'> | undefined, t: CrdtText): string | null {
-  if (fact.kind !== 'stored') return describeMissionFact(t.facts, fact)
-  const item = itemsOf(fact.disk).find(candidate => candidate === violation?.values['item'])
-  return item === undefined ? null : t.stored(fact.node, item, stateOf(fact.disk, item))
-}
-
-function describeWrongMove({ node, action }: FactOf<'acted', CrdtFactTypes>, t: CrdtText['wrongMoves']): string | null {
-  switch (action.kind) {
-    case 'decide':
-      return t[action.verdict](node, action)
-    case 'answer':
-      return t.answer(node, action)
-    case 'sell':
-      return t.sell(node)
+  switch (fact.kind) {
+    case 'timer':
+      return t.facts.timerFired({ node: fact.node, timer: fact.name })
+    case 'stored': {
+      const { node, disk } = fact
+      const item = itemsOf(disk).find(candidate => candidate === violation?.values['item'])
+      return item === undefined ? null : t.facts.stored({ node, ...holdingOf(item, stateOf(disk, item).tags, t.play) })
+    }
     default:
-      return null
+      return describeFactByKind(t.facts, fact, {
+        action: (action: Action) => (action.kind === 'decide' ? { ...action, tag: tagName(action) } : action),
+        message: ({ kind, item, state }: Message) => ({ kind, ...holdingOf(item, state.tags, t.play) }),
+      })
   }
 }
 
+function describeOperation(operation: Operation, { view, play }: CrdtText): string {
+  const names = play.items[operation.item]
+  return operation.kind === 'read-own'
+    ? view.operation[operation.kind]({ ...names, tag: tagName(operation.tag) })
+    : formatText(view.operation[operation.kind], names)
+}
+
+function describeReply(reply: Reply, { view: { reply: t }, play }: CrdtText): string {
+  switch (reply.kind) {
+    case 'added':
+      return t.added({ ...play.items[reply.item], tag: tagName(reply.tag) })
+    case 'removed':
+      return t.removed(play.items[reply.item])
+    case 'value':
+      return t.value(holdingOf(reply.item, reply.state.tags, play))
+    case 'booked':
+      return t.booked({ tag: tagName(reply.tag) })
+    case 'sold-out':
+      return t['sold-out']
+  }
+}
+
+/** Returns the text of an invariant whose violations name an item. */
+const withItemNames = <Values>(
+  entry: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
+  { items }: PlayText,
+): InvariantEntry => ({
+  ...entry,
+  sentence: (values: Values & { item: Item }) => entry.sentence({ ...values, ...items[values.item] }),
+})
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  isClue: boolean,
+  { botLog: t }: DebriefText,
+): BotLogLine | null {
+  if (action.kind === 'answer') {
+    const isSeen = self.requests.some(request => request.n === action.request && isReadable(self, request))
+    return { text: t.answer({ isSeen }), isClue }
+  }
+  const question = openQuestion(self)
+  if (action.kind !== 'decide' || question === undefined) return null
+  return { text: t.decide({ ...question, tag: tagName(question.tag), verdict: action.verdict }), isClue }
+}
+
 export const createView = (t: CrdtText): ViewDefinition<CrdtTypes> => ({
-  student: self => studentView(self, t.view),
-  describeMessage: (_self, { from, body }) => t.view.message(from, body.item, body.state),
-  describeRequest: (_self, { operation }) => t.view.operation(operation),
-  describeReply: t.view.reply,
-  describeOperation: t.view.operation,
+  student: self => studentView(self, t),
+  describeMessage: (_self, { from, body }) =>
+    t.view.message({ from, ...holdingOf(body.item, body.state.tags, t.play) }),
+  describeRequest: (_self, { operation }) => describeOperation(operation, t),
+  describeReply: reply => describeReply(reply, t),
+  describeOperation: operation => describeOperation(operation, t),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
-  describeWrongMove: (move: FactOf<'acted', CrdtFactTypes>) => describeWrongMove(move, t.wrongMoves),
-  badge: state => badge(state, t.view),
+  badge,
+  invariants: {
+    ...t.invariants,
+    'add-wins': withItemNames(t.invariants['add-wins'], t.play),
+    'read-your-writes': withItemNames(t.invariants['read-your-writes'], t.play),
+    convergence: withItemNames(t.invariants.convergence, t.play),
+  },
 })

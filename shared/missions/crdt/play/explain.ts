@@ -1,21 +1,24 @@
 // The debrief of one decision in `crdt`: the states that the node compared, what all replicas held, and the state after
 // the right decision.
 
+import type { PlayText } from '#text/missions/crdt'
+import { capitalize } from '../../../i18n/format.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
 import { add, correctVerdict, covers, includesTag, isSameTag, merge, tagName } from '../or-set.ts'
 import type { ItemState } from '../or-set.ts'
 import { isSeatFree, openQuestion } from '../protocol.ts'
+import type { Mistake } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
 import type { CrdtTypes, Item, OwnAdd, Question, ReceivedState, Request, Self } from '../state.ts'
 import { drawList, drawMerge, drawReplicas } from './board.ts'
-import type { PlayText } from './en.ts'
 
-interface Review extends ReviewedDecision<CrdtTypes> {
+interface Review extends ReviewedDecision<CrdtTypes, Mistake> {
   context: Pick<BoardContext, 'size' | 'names'>
   t: PlayText
 }
@@ -30,7 +33,7 @@ function drawTruth({ self, truth, context, t }: Review, item: Item): Board {
   )
   const partitionAfter = far.length > 0 ? near.length : undefined
   return drawReplicas(
-    { ownId: self.id, item, replicas, partitionAfter, title: t.pictures.everywhere(item) },
+    { ownId: self.id, item, replicas, partitionAfter, title: capitalize(t.pictures.everywhere(t.items[item])) },
     context,
     t,
   )
@@ -43,7 +46,10 @@ function tagTruth(review: Review, { item, tag }: OwnAdd): DebriefPanel {
   const isRemoved = states.some(({ observedByRemoves }) => covers(observedByRemoves, tag))
   const isReplaced = states.some(({ tags, seen }) => covers(seen, tag) && !includesTag(tags, tag))
   const fate = isRemoved ? 'removed' : isReplaced ? 'other' : 'live'
-  return { board: drawTruth(review, item), caption: review.t.debrief.heldBy[fate](tagName(tag), count, states.length) }
+  return {
+    board: drawTruth(review, item),
+    caption: review.t.debrief.heldBy[fate]({ tag: tagName(tag), count, total: states.length }),
+  }
 }
 
 /** Adds why the sender's true replica differs from its message, if it has gained or lost the tag since. */
@@ -54,7 +60,7 @@ function mergeTruth(review: Review, { from, state }: ReceivedState, question: Qu
     ({ self }) => self.id === from && includesTag(stateOf(self.disk, item).tags, tag),
   )
   if (isHeld === includesTag(state.tags, tag)) return panel
-  return { ...panel, caption: `${panel.caption} ${review.t.debrief.changedSince(from, tagName(tag), isHeld)}` }
+  return { ...panel, caption: `${panel.caption} ${review.t.debrief.changedSince({ from, isHeld, tag: tagName(tag) })}` }
 }
 
 /** Shows where a wrong Keep leads if the other replicas merge their true states correctly. */
@@ -65,10 +71,10 @@ function wrongKeepResult(review: Review, { item, tag }: Question): DebriefPanel 
   const replicas = [self.id, ...self.peers]
     .toSorted()
     .map(id => (id === self.id ? { id, tags: [tag, ...tags], isWrong: true } : { id, tags }))
-  const title = t.pictures.afterKeeping(tagName(tag))
+  const title = t.pictures.afterKeeping({ tag: tagName(tag) })
   return {
     board: drawReplicas({ ownId: self.id, item, replicas, title }, context, t),
-    caption: t.debrief.keptAlone(tagName(tag)),
+    caption: t.debrief.keptAlone({ tag: tagName(tag) }),
     isHypothetical: true,
   }
 }
@@ -79,85 +85,93 @@ const withState = (self: Self, item: Item, state: ItemState): Self => ({
   memory: { ...self.memory, changes: {} },
 })
 
-function explainVerdict(review: Review, received: ReceivedState, question: Question): DecisionExplanation {
-  const { self, action, isSound, violation, context, t } = review
+function explainVerdict(review: Review, received: ReceivedState, question: Question): DecisionPictures {
+  const { self, action, mistake, violation, context, t } = review
   const { item, tag } = question
+  const values = { ...question, ...t.items[item], tag: tagName(tag) }
   const right = correctVerdict(question)
   const verdict = action !== 'nothing' && action.kind === 'decide' ? action.verdict : undefined
   const text = t.debrief.verdicts[verdict ?? right]
-  const harm = violation?.invariant === 'add-wins' ? text.misledClient(item) : text.harm
+  const harm = violation?.invariant === 'add-wins' ? text.misledClient(values) : undefined
   const merged = withState(self, item, merge(stateOf(self.disk, item), received.state, correctVerdict))
   return {
-    decision: verdict === undefined ? t.debrief.leftUndecided(tagName(tag)) : text.decision(item, tagName(tag)),
-    consequence: verdict === undefined ? t.debrief.delayedMerge : isSound ? text.sound : harm,
-    saw: { board: drawMerge(self, received, question, context, t), caption: t.debrief.sawVector(question) },
+    decision: verdict === undefined ? t.debrief.leftUndecided(values) : text.decision(values),
+    consequence: verdict === undefined ? t.debrief.delayedMerge : mistake === null ? text.sound : harm,
+    saw: { board: drawMerge(self, received, question, context, t), caption: t.debrief.sawVector(values) },
     truth:
-      verdict === 'keep' && right === 'drop'
-        ? wrongKeepResult(review, question)
-        : mergeTruth(review, received, question),
-    advice: { board: drawList(merged, question, context, t), caption: t.debrief.verdicts[right].advice(question) },
+      mistake?.code === 'keptRemovedTag' ? wrongKeepResult(review, question) : mergeTruth(review, received, question),
+    advice: { board: drawList(merged, question, context, t), caption: t.debrief.verdicts[right].advice(values) },
   }
 }
 
-function explainRead(review: Review, ownAdd: OwnAdd): DecisionExplanation {
-  const { self, action, isSound, violation, context, t } = review
+function explainRead(review: Review, ownAdd: OwnAdd): DecisionPictures {
+  const { self, action, mistake, violation, context, t } = review
   const { item, tag } = ownAdd
   const text = t.debrief.read
   const state = stateOf(self.disk, item)
   const isSeen = covers(state.seen, tag)
   const arrived = isSeen ? self : withState(self, item, add(state, tag, self.clockMs))
-  const early = violation !== null || state.tags.length === 0 ? text.vanished(item) : text.otherTag
+  const early = violation === null ? undefined : text.vanished(t.items[item])
   const [sound, unsound] = action === 'nothing' ? [text.soundWait, text.needlessWait] : [text.soundAnswer, early]
   return {
-    decision: (action === 'nothing' ? text.waited : text.answered)(item, tagName(tag)),
-    consequence: isSound ? sound : unsound,
+    decision: (action === 'nothing' ? text.waited : text.answered)({ ...t.items[item], tag: tagName(tag) }),
+    consequence: mistake === null ? sound : unsound,
     saw: {
       board: drawList(self, ownAdd, context, t),
-      caption: text.saw(tag.origin, state.seen[tag.origin] ?? 0, tagName(tag), isSeen),
+      caption: text.saw({ count: state.seen[tag.origin] ?? 0, origin: tag.origin, isSeen, tag: tagName(tag) }),
     },
     truth: tagTruth(review, ownAdd),
-    advice: { board: drawList(arrived, ownAdd, context, t), caption: text.advice(tagName(tag), isSeen) },
+    advice: { board: drawList(arrived, ownAdd, context, t), caption: text.advice({ isSeen, tag: tagName(tag) }) },
   }
 }
 
 /** Returns the three pictures of a decision that concerns no particular tag. */
-function itemPanels(review: Review, item: Item, advice: string): Pick<DecisionExplanation, 'saw' | 'truth' | 'advice'> {
+function itemPanels(review: Review, item: Item, advice: string): Pick<DecisionPictures, 'saw' | 'truth' | 'advice'> {
   const { self, context, t } = review
   const board = drawList(self, { item }, context, t)
   const states = statesOf(review, item)
   const count = states.filter(({ tags }) => tags.length > 0).length
   return {
-    saw: { board, caption: t.debrief.sawItem(item, stateOf(self.disk, item).tags.length > 0) },
-    truth: { board: drawTruth(review, item), caption: t.debrief.itemHeldBy(count, states.length, item) },
+    saw: {
+      board,
+      caption: t.debrief.sawItem({ isPresent: stateOf(self.disk, item).tags.length > 0, ...t.items[item] }),
+    },
+    truth: {
+      board: drawTruth(review, item),
+      caption: t.debrief.itemHeldBy({ count, total: states.length, ...t.items[item] }),
+    },
     advice: { board, caption: advice },
   }
 }
 
-function explainBooking(review: Review): DecisionExplanation {
-  const { self, action, isSound } = review
+function explainBooking(review: Review): DecisionPictures {
+  const { self, action, mistake } = review
   const text = review.t.debrief.booking
   const kind = kindOf(action)
-  const { decision, sound, unsound } = text[kind === 'sell' || kind === 'refuse-sale' ? kind : 'nothing']
+  const { decision, sound } = text[kind === 'sell' || kind === 'refuse-sale' ? kind : 'nothing']
+  const unsound = action === 'nothing' ? text.needlessWait : undefined
   const advice = isSeatFree(self) ? text.adviceIfFree : text.adviceIfBooked
-  return { decision, consequence: isSound ? sound : unsound, ...itemPanels(review, 'booking', advice) }
+  return { decision, consequence: mistake === null ? sound : unsound, ...itemPanels(review, 'booking', advice) }
 }
 
 /** Explains a second sale of the last seat by a replica that had not seen the first. */
-function explainDoubleSale(review: Review, { values }: FactOf<'violated'>): DecisionExplanation {
+function explainDoubleSale(review: Review, { values }: FactOf<'violated'>): DecisionPictures {
   const text = review.t.debrief.doubleSale
   const [first, second] = [String(values['first']), String(values['node'])]
   const panels = itemPanels(review, 'booking', text.advice)
   return {
     ...panels,
     decision: text.decision,
-    consequence: text.consequence(first, second),
-    truth: { ...panels.truth, caption: text.truth(first, second) },
+    consequence: text.consequence({ first, second }),
+    truth: { ...panels.truth, caption: text.truth({ second, first }) },
   }
 }
 
-function explainRoutine(review: Review, item: Item): DecisionExplanation {
+function explainRoutine(review: Review, item: Item): DecisionPictures {
   const { done, omitted, advice } = review.t.debrief.routine
-  return { ...(review.action === 'nothing' ? omitted : done), ...itemPanels(review, item, advice) }
+  const panels = itemPanels(review, item, advice)
+  if (review.action === 'nothing') return { ...omitted, ...panels }
+  return { decision: done.decision, consequence: review.mistake === null ? done.consequence : undefined, ...panels }
 }
 
 function requestOfDecision({ self, action, situation }: Review): Request | undefined {
@@ -166,13 +180,13 @@ function requestOfDecision({ self, action, situation }: Review): Request | undef
 }
 
 export function explainDecision(
-  decision: ReviewedDecision<CrdtTypes>,
+  decision: ReviewedDecision<CrdtTypes, Mistake>,
   names: BoardContext['names'],
   t: PlayText,
-): DecisionExplanation {
+): DecisionPictures {
   const review: Review = { ...decision, context: { size: COMPACT_BOARD, names }, t }
-  const { self, action, isSound, violation } = decision
-  if (isSound && violation?.invariant === 'one-booking') return explainDoubleSale(review, violation)
+  const { self, action, mistake, violation } = decision
+  if (mistake === null && violation?.invariant === 'one-booking') return explainDoubleSale(review, violation)
   const operation = requestOfDecision(review)?.operation
   if (operation?.kind === 'read-own') return explainRead(review, operation)
   if (operation?.kind === 'book') return explainBooking(review)

@@ -1,14 +1,15 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/crdt'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { CrdtTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 import { describeIdleStatus } from './idle-status.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<CrdtTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<CrdtTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t),
   situations: self => listSituations(self, t),

@@ -1,13 +1,12 @@
 // The parts that every board of `crdt` has: the nodes, of which some may be silent, and the legend.
 
-import { formatSecondsWithUnit } from '../../../i18n/format.ts'
+import type { PlayText } from '#text/missions/crdt'
 import type { BoardMark, BoardSize, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { line, mark, nodeMark, packet, strong, text } from '../../../sim/model/view/shapes.ts'
 import { protocol } from '../protocol.ts'
 import { silentPeersOf } from '../state.ts'
 import type { Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { checkButton, liveTag, outlinedTag, removedTag } from './shapes.ts'
 
 const OWN_X = 1_128
@@ -39,7 +38,7 @@ export function drawNodes(self: Self, context: Pick<BoardContext, 'size' | 'name
     if (isCompact)
       return [nodeMark(node, compactAt, context, { state, label: silentMs === undefined ? undefined : t.board.silent })]
     const at: Point = [PEER_X, ownAt[1] + (peers.indexOf(node) - (peers.length - 1) / 2) * spacing]
-    const label = silentMs === undefined ? undefined : `${t.board.silent} ${formatSecondsWithUnit(silentMs, 'whole')}`
+    const label = silentMs === undefined ? undefined : t.board.silentFor({ silentMs })
     return [
       mark(`link ${node}`, [0, 0], linkShapes(ownAt, at, silentMs !== undefined)),
       nodeMark(node, at, context, { state, label }),

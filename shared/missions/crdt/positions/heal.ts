@@ -2,30 +2,25 @@
 // seen that add. A and B also removed the bread, which the other side still has, and both sides added eggs. So the
 // merge meets a concurrent add and remove, a plain remove, and two concurrent adds.
 
-import type { Fact } from '../../../sim/model/facts.ts'
+import type { StartPosition } from '../../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
-import { contentOf } from '../metrics.ts'
-import { add, nextTag, remove, tagName } from '../or-set.ts'
+import { add, nextTag, remove } from '../or-set.ts'
 import { initialDisk, stateOf } from '../state.ts'
-import type { CrdtFactTypes, CrdtTypes, Disk, Item } from '../state.ts'
+import type { CrdtTypes, Disk, Item } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'
-import type { PositionText } from './en.ts'
 
-const NODES = NODE_IDS.slice(0, 5)
+export const NODES = NODE_IDS.slice(0, 5)
 /** Leaves the instructor time to pause the round and take bets. */
-const HEAL_AT_MS = 12_000
+export const HEAL_AT_MS = 12_000
 /** How long the partition has lasted when the round begins. */
 const PARTITIONED_FOR_MS = 45_000
-/** The columns of the closing picture. Milk is last, because a row can be struck out only from some column on. */
-const PICTURED_ITEMS: readonly Item[] = ['bread', 'eggs', 'milk']
 
 const neighboursOf = (id: NodeId): NodeId[] =>
   NODES.filter(other => other !== id && SMALL_SIDE.includes(other) === SMALL_SIDE.includes(id))
 
 /** Returns a node's replica. The clock readings are negative, because the updates precede the round. */
-function diskOf(id: NodeId): Disk {
+export function diskOf(id: NodeId): Disk {
   const before = initialDisk(NODES)
   const added = (item: Item, origin: NodeId, clockMs: number) =>
     add(stateOf(before, item), nextTag(stateOf(before, item), origin), clockMs)
@@ -41,35 +36,7 @@ function diskOf(id: NodeId): Disk {
     : { items: { ...before.items, milk: removed('milk', -20_000), eggs: added('eggs', 'D', -25_000) } }
 }
 
-function watchOutcome(t: PositionText['heal']): ReturnType<ClosingQuestion['watch']> {
-  const disks = new Map(NODES.map(id => [id, diskOf(id)]))
-  let dropper: NodeId | null = null
-  return {
-    onFact(fact: Fact<CrdtFactTypes>) {
-      if (fact.kind === 'stored') disks.set(fact.node, fact.disk)
-      if (fact.kind !== 'acted' || fact.action.kind !== 'decide') return
-      const { item, verdict, isSeen } = fact.action
-      if (item === 'milk' && verdict === 'drop' && !isSeen) dropper ??= fact.node
-    },
-    outcome() {
-      const holders = [...disks].filter(([, disk]) => stateOf(disk, 'milk').tags.length > 0).map(([id]) => id)
-      const hasConverged = new Set([...disks.values()].map(contentOf)).size === 1
-      const unharmed = hasConverged ? t.verdicts.converged : t.verdicts.different
-      const lost = SMALL_SIDE.filter(id => !holders.includes(id))
-      return {
-        verdict: dropper === null ? unharmed : t.verdicts.dropped,
-        story: [...(dropper === null ? [] : [t.droppedBy(dropper)]), t.holders(holders.length, NODES.length)].join(' '),
-        lostFrom: Object.fromEntries(lost.map(id => [id, PICTURED_ITEMS.indexOf('milk')])),
-      }
-    },
-  }
-}
-
-const rowOf = (id: NodeId): string[] =>
-  PICTURED_ITEMS.map(item => stateOf(diskOf(id), item).tags.map(tagName).join() || '–')
-
-export const createHealPosition = (t: PositionText['heal']): StartPosition<CrdtTypes> => ({
-  ...t.intro,
+export const heal: Omit<StartPosition<CrdtTypes>, 'title' | 'brief' | 'runbook' | 'closing'> = {
   nodes: NODES.length,
   minutes: 2,
   seats: ['A', 'C', 'B', 'D', 'E'],
@@ -85,9 +52,4 @@ export const createHealPosition = (t: PositionText['heal']): StartPosition<CrdtT
     },
   }),
   faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: SMALL_SIDE }, durationMs: HEAL_AT_MS }],
-  closing: {
-    ...t.closing,
-    picture: { ...t.picture, rows: Object.fromEntries(NODES.map(id => [id, rowOf(id)])) },
-    watch: () => watchOutcome(t),
-  },
-})
+}

@@ -196,7 +196,7 @@ describe('the default plan', () => {
   test('exposes last-writer-wins through the partition that has just healed', () => {
     const [cause] = playRound({ rules: 'last-writer-wins' }).results.causes()
     expect(describeChain(cause!, mission).map(({ sentence }) => sentence)).toEqual([
-      expect.stringMatching(/dropped milk with tag .2, although .* had never seen that tag/),
+      expect.stringMatching(/dropped .2, although .* had never seen/),
       expect.stringContaining('partition'),
       expect.stringContaining('milk'),
     ])

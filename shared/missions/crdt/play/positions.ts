@@ -1,0 +1,106 @@
+// Adds the text to each start position, with the question that the class discusses after playing it.
+
+import type { PositionsText } from '#text/missions/crdt'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { contentOf } from '../metrics.ts'
+import { tagName } from '../or-set.ts'
+import { diskOf, heal, HEAL_AT_MS, NODES } from '../positions/heal.ts'
+import { lastSeat, SEAT_HEAL_AT_MS } from '../positions/last-seat.ts'
+import { stateOf } from '../state.ts'
+import type { CrdtFactTypes, CrdtTypes, Item } from '../state.ts'
+import { SMALL_SIDE } from '../workload.ts'
+
+/** The columns of the closing picture. Milk is last, because a row can be struck out only from some column on. */
+const PICTURED_ITEMS: readonly Item[] = ['bread', 'eggs', 'milk']
+
+function watchHeal(t: PositionsText['heal']): ReturnType<ClosingQuestion['watch']> {
+  const disks = new Map(NODES.map(id => [id, diskOf(id)]))
+  let dropper: NodeId | null = null
+  return {
+    onFact(fact: Fact<CrdtFactTypes>) {
+      if (fact.kind === 'stored') disks.set(fact.node, fact.disk)
+      if (fact.kind !== 'acted' || fact.action.kind !== 'decide') return
+      const { item, verdict, isSeen } = fact.action
+      if (item === 'milk' && verdict === 'drop' && !isSeen) dropper ??= fact.node
+    },
+    outcome() {
+      const holders = [...disks].filter(([, disk]) => stateOf(disk, 'milk').tags.length > 0).map(([id]) => id)
+      const hasConverged = new Set([...disks.values()].map(contentOf)).size === 1
+      const unharmed = hasConverged ? t.verdicts.converged : t.verdicts.different
+      const lost = SMALL_SIDE.filter(id => !holders.includes(id))
+      return {
+        verdict: dropper === null ? unharmed : t.verdicts.dropped,
+        story: [
+          ...(dropper === null ? [] : [t.droppedBy({ node: dropper })]),
+          t.holders({ count: holders.length, total: NODES.length }),
+        ].join(' '),
+        lostFrom: Object.fromEntries(lost.map(id => [id, PICTURED_ITEMS.indexOf('milk')])),
+      }
+    },
+  }
+}
+
+const rowOf = (id: NodeId): string[] =>
+  PICTURED_ITEMS.map(item => stateOf(diskOf(id), item).tags.map(tagName).join() || '–')
+
+const createHeal = (t: PositionsText['heal']): StartPosition<CrdtTypes> => ({
+  ...heal,
+  ...t.intro,
+  runbook: [
+    { ...t.intro.runbook[0], atMs: 0 },
+    { ...t.intro.runbook[1], atMs: HEAL_AT_MS },
+    { ...t.intro.runbook[2], atMs: 60_000 },
+  ],
+  closing: {
+    ...t.closing,
+    picture: { ...t.picture, rows: Object.fromEntries(NODES.map(id => [id, rowOf(id)])) },
+    watch: () => watchHeal(t),
+  },
+})
+
+function watchLastSeat(t: PositionsText['lastSeat']): ReturnType<ClosingQuestion['watch']> {
+  const sellers: NodeId[] = []
+  const bookingCounts = new Map<NodeId, number>()
+  return {
+    onFact(fact: Fact<CrdtTypes>) {
+      if (fact.kind === 'replied' && fact.reply.kind === 'booked') sellers.push(fact.node)
+      if (fact.kind === 'stored') bookingCounts.set(fact.node, stateOf(fact.disk, 'booking').tags.length)
+    },
+    outcome() {
+      const overbooked = [...bookingCounts.values()].filter(count => count > 1).length
+      return {
+        verdict:
+          sellers.length > 1 ? t.verdicts.oversold : sellers.length === 1 ? t.verdicts.soldOnce : t.verdicts.unsold,
+        story: t.story({
+          sellerCount: new Set(sellers).size,
+          sellers: [...new Set(sellers)],
+          overbooked,
+          total: lastSeat.nodes,
+        }),
+        lostFrom: {},
+      }
+    },
+  }
+}
+
+const createLastSeat = (t: PositionsText['lastSeat']): StartPosition<CrdtTypes> => ({
+  ...lastSeat,
+  ...t.intro,
+  runbook: [
+    { ...t.intro.runbook[0], atMs: 0 },
+    { ...t.intro.runbook[1], atMs: SEAT_HEAL_AT_MS },
+    { ...t.intro.runbook[2], atMs: 70_000 },
+  ],
+  closing: {
+    ...t.closing,
+    picture: { ...t.picture, lost: '', rows: Object.fromEntries(lastSeat.seats.toSorted().map(id => [id, [t.free]])) },
+    watch: () => watchLastSeat(t),
+  },
+})
+
+export const createPositions = (t: PositionsText) => ({
+  heal: createHeal(t.heal),
+  'last-seat': createLastSeat(t.lastSeat),
+})

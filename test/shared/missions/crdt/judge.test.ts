@@ -1,0 +1,61 @@
+import { describe, expect, test } from 'vitest'
+import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { add, nextTag, remove } from '#shared/missions/crdt/or-set.ts'
+import type { ItemState } from '#shared/missions/crdt/or-set.ts'
+import { initialDisk, stateOf } from '#shared/missions/crdt/state.ts'
+import type { Action, CrdtTypes, Item } from '#shared/missions/crdt/state.ts'
+import { missions } from '#shared/missions/index.ts'
+import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+
+const mission = missions['crdt']!
+const DISK = initialDisk(['A', 'B', 'C', 'D', 'E'])
+const EGGS = stateOf(DISK, 'eggs')
+
+const receive = (item: Item, state: ItemState): ScriptStep<CrdtTypes> => ({
+  from: 'C',
+  message: { kind: 'state', item, state },
+})
+const milkRemoved = receive('milk', remove(stateOf(DISK, 'milk'), 50_000))
+const eggsAdded = receive('eggs', add(EGGS, nextTag(EGGS, 'C'), 50_000))
+const readOwn = (count: number): ScriptStep<CrdtTypes> => ({
+  request: { kind: 'read-own', item: 'eggs', tag: { origin: 'D', count } },
+})
+const book: ScriptStep<CrdtTypes> = { request: { kind: 'book', item: 'booking' } }
+
+const onA1 = { kind: 'decide', origin: 'A', count: 1 } as const
+const onC2 = { kind: 'decide', origin: 'C', count: 2 } as const
+const answer = { kind: 'answer', request: 1 } as const
+const sell = { kind: 'sell', request: 1 } as const
+
+function judge(steps: readonly ScriptStep[], action: Action | 'nothing') {
+  const { self } = runScript(mission, createScriptedNode(mission), steps)
+  return mission.protocol.judge(self, { on: 'timer', name: 'merge', dueMs: self.clockMs }, action)
+}
+
+describe('judge', () => {
+  test.each([
+    ['keeping a new tag', [eggsAdded], { ...onC2, verdict: 'keep' }],
+    ['dropping a removed tag', [milkRemoved], { ...onA1, verdict: 'drop' }],
+    ['answering once the add has arrived', [readOwn(1)], answer],
+    ['selling a free seat', [book], sell],
+  ] as const)('finds no mistake in %s', (_name, steps, action) => {
+    expect(judge(steps, action)).toBeNull()
+  })
+
+  test.each([
+    ['droppedNewTag', [eggsAdded], { ...onC2, verdict: 'drop' }, { tag: 'C2', lacking: 'A' }],
+    ['keptRemovedTag', [milkRemoved], { ...onA1, verdict: 'keep' }, { tag: 'A1', lacking: 'C' }],
+    ['earlyAnswer', [readOwn(2)], answer, { item: 'eggs', tag: 'D2', isListed: false }],
+    ['overbooking', [book, { act: sell }, book], { ...sell, request: 2 }, {}],
+  ] as const)('finds the unsafe mistake %s', (code, steps, action, values) => {
+    expect(judge(steps, action)).toMatchObject({ code, severity: 'unsafe', values })
+  })
+
+  test.each([
+    ['needlessRefusal', [book], { kind: 'refuse-sale', request: 1 }],
+    ['needless', [eggsAdded], { ...onA1, verdict: 'drop' }],
+    ['delay', [eggsAdded], 'nothing'],
+  ] as const)('finds the wasteful mistake %s', (code, steps, action) => {
+    expect(judge(steps, action)).toMatchObject({ code, severity: 'wasteful' })
+  })
+})
