@@ -2,6 +2,7 @@
 // the causal past of a violation may hold many wrong moves.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
 
 export type ReplyFact = FactOf<'replied', TrueTimeTypes>
@@ -14,6 +15,7 @@ export function couldCause(
   { action, request }: FactOf<'acted', TrueTimeFactTypes>,
   { invariant, because }: FactOf<'violated'>,
   facts: readonly Fact<TrueTimeTypes>[],
+  mistake: Mistake,
 ): boolean {
   const replies = because.map(n => facts[n]).filter(fact => fact?.kind === 'replied')
   const [earlier, later] = replies
@@ -28,7 +30,7 @@ export function couldCause(
     }
     case 'assign':
       if (invariant === 'snapshot-read')
-        return action.timestamp <= action.lastUsed && replies.some(reply => reply.request === request)
+        return mistake.code !== 'lowTimestamp' && replies.some(reply => reply.request === request)
       return request === later?.request && action.latest > (earlier?.reply.version.timestamp ?? Infinity)
     case 'answer-client':
     case 'answer-peer':
@@ -37,3 +39,7 @@ export function couldCause(
       return false
   }
 }
+
+/** A reused timestamp may also be below `latest`, and only that can violate real-time order. */
+export const harmfulMistake = (mistake: Mistake, { invariant }: FactOf<'violated'>): Mistake =>
+  mistake.code === 'reusedTimestamp' && invariant !== 'snapshot-read' ? { ...mistake, code: 'lowTimestamp' } : mistake

@@ -1,22 +1,27 @@
 // The mission `truetime`: Spanner's clock intervals, commit wait and snapshot reads. Start reading at protocol.ts.
 
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
+import { texts } from '#text/missions/truetime'
+import type { TruetimeText } from '#text/missions/truetime'
 import type { Mission, RandomFaultLimits, Rng } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
-import { defineMission } from '../kit/legacy-mission.ts'
+import { defineMission } from '../kit/define-mission.ts'
 import { couldCause } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
-import { english } from './en.ts'
-import type { TrueTimeText } from './en.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createDebrief } from './play/bets.ts'
-import { createButtons } from './play/buttons.ts'
-import { createView } from './play/describe.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons } from './play/cards.ts'
+import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createPositions, driftStep, outageStep } from './positions.ts'
+import { createLesson } from './play/lesson.ts'
+import { createPositions } from './play/positions.ts'
+import { driftStep, outageStep } from './positions.ts'
 import { protocol } from './protocol.ts'
+import type { Mistake } from './protocol.ts'
 import { MASTER_COUNT, mastersAmong, timings } from './state.ts'
 import type { TrueTimeTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -66,8 +71,8 @@ const randomLimits: RandomFaultLimits = {
   'clock-drift': { ...lastsUpTo(60_000), params: { nodes: ['A', 'B', 'C'], msPerSecond: [-30, 30] } },
 }
 
-export const createMission = (t: TrueTimeText): Mission<TrueTimeTypes> =>
-  defineMission<TrueTimeTypes>(t, {
+export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTypes> =>
+  defineMission<TrueTimeTypes, Mistake>(t, kit, {
     id: 'truetime',
     version: 1,
     setup: {
@@ -88,11 +93,15 @@ export const createMission = (t: TrueTimeText): Mission<TrueTimeTypes> =>
       // No fault is needed for a wrong snapshot.
       couldExpose: (_fault, { invariant }) => invariant !== 'snapshot-read',
     },
-    buttons: createButtons(t.buttons),
+    buttons: createButtons(t),
+    lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: createDebrief(t.debrief),
+    debrief: {
+      bets: createBets(t.debrief),
+      botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
+    },
   })
 
-export const trueTime = createMission(english)
+export const trueTime = createMission(texts, kitTexts)
 export { trueTime as mission }

@@ -181,5 +181,3 @@ export const invariants = {
   'no-stale-read': noStaleRead,
   'snapshot-read': snapshotRead,
 } satisfies { [id: string]: InvariantCheck }
-
-export type InvariantId = keyof typeof invariants

@@ -17,6 +17,8 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { Effects } from '../../sim/model/mission.ts'
+import { DELAY, NEEDLESS, unsafe } from '../../sim/model/mistake.ts'
+import type { MistakeOf } from '../../sim/model/mistake.ts'
 import type { ClockMs, NodeEvent } from '../../sim/model/types.ts'
 import type { ProtocolDefinition } from '../kit/define-mission.ts'
 import { appendRecent, field, isMessage, ruleBuilder } from '../kit/protocol.ts'
@@ -35,7 +37,6 @@ import {
   forwardedReads,
   intervalNow,
   isDue,
-  isSafeSource,
   mayCommit,
   mustCommit,
   newWrites,
@@ -383,22 +384,44 @@ function mayIgnore(self: Self, event: NodeEvent<TrueTimeTypes>): boolean {
   return event.on === 'start' || (event.name !== 'poll' && !tasksOf(self).some(other => isDue(self, other)))
 }
 
-/** Returns whether a correct node could respond to `event` with `action`, given what it knows. */
-function allows(self: Self, event: NodeEvent<TrueTimeTypes>, action: Action | 'nothing'): boolean {
-  if (action === 'nothing') return mayIgnore(self, event)
+/** A commit timestamp must be above every one used so far, and no less than `latest` was on arrival. */
+function judgeTimestamp(self: Self, write: NewWrite, source: TimestampSource) {
+  const timestamp = timestampFrom(self, write, source)
+  const { latest } = write.interval
+  const { lastUsed } = self.disk
+  const safeSource = rightSourceFor(self, write)
+  const values = { timestamp, latest, lastUsed, safeSource, safeTimestamp: timestampFrom(self, write, safeSource) }
+  if (timestamp <= lastUsed) return unsafe('reusedTimestamp', values)
+  return timestamp < latest ? unsafe('lowTimestamp', values) : null
+}
+
+function judgeAnswer(self: Self, timestamp: Timestamp, value: number) {
+  const readable = readableVersion(self, timestamp)
+  if (readable?.value === value) return null
+  const details = answerDetails(self, timestamp, value)
+  if (readable !== undefined) return unsafe('wrongVersion', details)
+  return value === details.visible ? unsafe('uncommittedRead', details) : unsafe('skippedPendingWrite', details)
+}
+
+/** Returns the mistake in responding to `event` with `action`, given what the node knows, or null if there is none. */
+function judge(self: Self, event: NodeEvent<TrueTimeTypes>, action: Action | 'nothing') {
+  if (action === 'nothing') return mayIgnore(self, event) ? null : DELAY
   const task = findTask(self, action)
   switch (action.kind) {
     case 'assign':
-      return task?.step === 'assign' && isSafeSource(self, task, action.source)
+      return task?.step === 'assign' ? judgeTimestamp(self, task, action.source) : NEEDLESS
     case 'commit':
-      return task?.step === 'commit' && mayCommit(self, task)
+      if (task?.step !== 'commit') return NEEDLESS
+      return mayCommit(self, task) ? null : unsafe('earlyCommit', commitDetails(self, task))
     case 'answer-client':
     case 'answer-peer':
-      return task?.step === 'answer' && readableVersion(self, task.timestamp)?.value === action.value
+      return task?.step === 'answer' ? judgeAnswer(self, task.timestamp, action.value) : NEEDLESS
     default:
-      return true
+      return null
   }
 }
+
+export type Mistake = MistakeOf<typeof judge>
 
 // Misconceptions: plausible but wrong changes to the rules.
 
@@ -432,7 +455,7 @@ const misconceptions: ProtocolDefinition<TrueTimeTypes>['misconceptions'] = {
   },
 }
 
-export const protocol: ProtocolDefinition<TrueTimeTypes> = {
+export const protocol: ProtocolDefinition<TrueTimeTypes, Mistake> = {
   messages: {
     'time-request': { family: 'ask', name: 'TIME_REQUEST', subject: ({ sentAtMs }) => String(sentAtMs) },
     'time-reply': { family: 'beat', name: 'TIME_REPLY', subject: ({ sentAtMs }) => String(sentAtMs) },
@@ -446,6 +469,6 @@ export const protocol: ProtocolDefinition<TrueTimeTypes> = {
   timers,
   actions,
   rules,
-  allows,
+  judge,
   misconceptions,
 }

@@ -76,12 +76,6 @@ export const timestampFrom = ({ disk }: Self, { interval }: NewWrite, source: Ti
 export const rightSourceFor = ({ disk }: Self, { interval }: NewWrite): TimestampSource =>
   interval.latest > disk.lastUsed ? 'latest' : 'after-last'
 
-/** Returns whether a commit timestamp is no less than `latest` was on arrival, and above every one used so far. */
-export function isSafeSource(self: Self, write: NewWrite, source: TimestampSource): boolean {
-  const timestamp = timestampFrom(self, write, source)
-  return timestamp >= write.interval.latest && timestamp > self.disk.lastUsed
-}
-
 export function mayCommit(self: Self, { timestamp }: Version): boolean {
   const bounds = boundsNow(self)
   return bounds !== null && isAfter(bounds, timestamp)

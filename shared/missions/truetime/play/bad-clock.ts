@@ -1,13 +1,13 @@
 // The debrief of a violation for which nobody is at fault, because a clock left its bound: the student's interval, true
 // time outside the bad clock's interval, and an interval that would have been wide enough.
 
+import type { PlayText } from '#text/missions/truetime'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { intervalsOf, trueTimeOf } from './bets.ts'
 import { intervalNow } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
+import { intervalsOf, trueTimeOf } from './bets.ts'
 import { timelineOf } from './board.ts'
-import type { PlayText } from './en.ts'
 import { intervalsPanel, panelOf } from './panels.ts'
 import type { Marker } from './timeline.ts'
 
@@ -16,8 +16,13 @@ type Moment = ReviewedDecision<TrueTimeTypes> & { violation: FactOf<'violated'> 
 function describeViolation({ invariant, values }: Moment['violation'], t: PlayText['debrief']['badClock']): string {
   const node = String(values['node'])
   return invariant === 'external-consistency'
-    ? t.outOfOrder(String(values['writer']), Number(values['writeTimestamp']), node, Number(values['timestamp']))
-    : t.staleRead(Number(values['newer']), node, Number(values['value']))
+    ? t.outOfOrder({
+        writer: String(values['writer']),
+        committed: Number(values['writeTimestamp']),
+        node,
+        later: Number(values['timestamp']),
+      })
+    : t.staleRead({ newer: Number(values['newer']), node, older: Number(values['value']) })
 }
 
 export function explainBadClock(moment: Moment, t: PlayText): DecisionExplanation {
@@ -38,18 +43,16 @@ export function explainBadClock(moment: Moment, t: PlayText): DecisionExplanatio
   }
   const marker: Marker = { timestamp: trueTime, label: t.pictures.trueTime, color: 'ink', isElsewhere: true }
   const truthCaption =
-    missed === null
-      ? t.debrief.truth.unknown(trueTime)
-      : badClock.outside(trueTime, badNode, missed.earliest, missed.latest)
+    missed === null ? t.debrief.truth.unknown({ trueTime }) : badClock.outside({ trueTime, node: badNode, ...missed })
   const isOwn = badNode === self.id
   return {
-    decision: isOwn ? (missed === null ? badClock.ownClock : badClock.leftOwnInterval) : badClock.otherClock(badNode),
+    decision: isOwn
+      ? missed === null
+        ? badClock.ownClock
+        : badClock.leftOwnInterval
+      : badClock.otherClock({ node: badNode }),
     consequence: describeViolation(violation, badClock),
-    saw: panelOf(
-      timeline,
-      interval === null ? saw.noInterval : badClock.trusted(interval.earliest, interval.latest),
-      t,
-    ),
+    saw: panelOf(timeline, interval === null ? saw.noInterval : badClock.trusted(interval), t),
     truth: intervalsPanel(moment, undefined, truthCaption, t),
     advice: panelOf({ key: timeline.key, versions: [], interval: widened, marker }, badClock.advice, t),
   }

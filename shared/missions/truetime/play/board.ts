@@ -1,5 +1,6 @@
 // The board of `truetime`: the timeline of the node's key, its uncertainty over time, and the nodes that it talks to.
 
+import type { PlayText } from '#text/missions/truetime'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Bounds, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
@@ -8,7 +9,6 @@ import { boundsNow, findTaskFor, uncommittedWrites, versionsOf } from '../querie
 import type { Task } from '../queries.ts'
 import { keyOf, mastersAmong, nodesOf, ownersAmong } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 import { drawSawtooth, REPLY_WITHIN_MS } from './sawtooth.ts'
 import { drawTimeline, summarizeTimeline } from './timeline.ts'
 import type { Marker, Timeline, TimelineLayout } from './timeline.ts'
@@ -64,7 +64,7 @@ const COMMIT_SHOWN_MS = 6_000
 
 const lastUsedMarker = ({ disk }: Self, t: BoardText): Marker => ({
   timestamp: disk.lastUsed,
-  label: timestamp => t.lastUsed(timestamp, disk.lastRead?.timestamp === timestamp),
+  label: ({ timestamp }) => t.lastUsed({ timestamp, isRead: disk.lastRead?.timestamp === timestamp }),
   color: 'ink',
   mayLeaveWindow: true,
 })

@@ -1,13 +1,27 @@
 // The decision cards of `truetime`: a write's timestamp, its commit, and the answer to a read. A card names the
-// request, and leaves it to the board to show what decides it.
+// request, and leaves it to the board to show what decides it. The buttons of all actions follow the cards.
 
+import type { PlayText, TruetimeText } from '#text/missions/truetime'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
-import { answerWith, eventOf, isDue, tasksOf, versionAt, versionsOf } from '../queries.ts'
+import type { ActionButtons } from '../../kit/view.ts'
+import {
+  answerWith,
+  earlierAnswerTo,
+  eventOf,
+  findNewWrite,
+  findTask,
+  findUncommittedWrite,
+  forwardedReads,
+  isDue,
+  pollIntervalOf,
+  tasksOf,
+  versionAt,
+  versionsOf,
+} from '../queries.ts'
 import type { KnownVersion, OpenRead, Task } from '../queries.ts'
-import { keyOf, TIMESTAMP_SOURCES } from '../state.ts'
+import { isMaster, keyOf, TIMESTAMP_SOURCES } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type Card = Pick<Situation<TrueTimeTypes>, 'facts' | 'rule' | 'options'>
 
@@ -27,7 +41,7 @@ function cardFor(self: Self, task: Task, t: PlayText['cards']): Card {
   switch (task.step) {
     case 'assign':
       return {
-        facts: t.writing(key, task.value),
+        facts: t.writing({ key, value: task.value }),
         rule: t.assignRule,
         options: TIMESTAMP_SOURCES.map(source => ({
           id: source,
@@ -37,7 +51,7 @@ function cardFor(self: Self, task: Task, t: PlayText['cards']): Card {
       }
     case 'commit':
       return {
-        facts: t.committing(key, task.value, task.timestamp),
+        facts: t.committing({ key, value: task.value, timestamp: task.timestamp }),
         rule: t.commitRule,
         options: [
           { id: 'commit', label: t.commit, choice: { kind: 'commit', request: task.request.n } },
@@ -48,12 +62,14 @@ function cardFor(self: Self, task: Task, t: PlayText['cards']): Card {
       const { event, timestamp } = task
       const answers = candidatesFor(self, task).map((version, index): DecisionOption<TrueTimeTypes> => ({
         id: index === 0 ? 'older' : 'newer',
-        label: t.returnValue(key, version.value),
+        label: t.returnValue({ key, value: version.value }),
         choice: answerWith(task, version),
       }))
       return {
         facts:
-          event.on === 'request' ? t.reading(key, timestamp) : t.readingThrough(event.message.from, key, timestamp),
+          event.on === 'request'
+            ? t.reading({ key, timestamp })
+            : t.readingThrough({ node: event.message.from, key, timestamp }),
         rule: t.readRule,
         options: [...answers, waitOption(t.wait)],
       }
@@ -74,3 +90,45 @@ export const listSituations = (self: Self, t: PlayText['cards']): Situation<True
       ...cardFor(self, task, t),
     }
   })
+
+export const createButtons = ({ buttons: t, play }: TruetimeText): ActionButtons<TrueTimeTypes> => ({
+  poll: { label: t.poll, isOffered: self => !isMaster(self) },
+  'send-time': { label: t.sendTime },
+  synchronize: { label: t.synchronize },
+  'read-clock': {
+    label: t.readClock,
+    isOffered: ({ memory }, { n }) => memory.bounds !== null && !(n in memory.started),
+  },
+  assign: {
+    label: t.assign,
+    fields: { source: { label: t.sourceField, names: play.cards.sources } },
+    isOffered: (self, { n }) => findNewWrite(self, n) !== undefined,
+  },
+  commit: {
+    label: t.commit,
+    isOffered: (self, { n }) => findUncommittedWrite(self, n) !== undefined,
+  },
+  'answer-client': {
+    label: t.answerClient,
+    fields: { value: { label: t.valueField } },
+    isOffered: (self, { n }) => findTask(self, { request: n })?.step === 'answer',
+  },
+  'answer-peer': {
+    label: t.answerPeer,
+    fields: { value: { label: t.valueField } },
+    isOffered: (self, message) => !message.handled && earlierAnswerTo(self, message) === undefined,
+  },
+  'repeat-answer': {
+    label: t.repeatAnswer,
+    isOffered: (self, message) => !message.handled && earlierAnswerTo(self, message) !== undefined,
+  },
+  'relay-answer': { label: t.relayAnswer },
+  retransmit: { label: t.retransmit, isOffered: self => forwardedReads(self).length > 0 },
+  'set-poll-interval': {
+    label: t.setPollInterval,
+    isNeverOffered: true,
+    fields: { intervalMs: { label: t.pollIntervalField } },
+    currentValues: self => ({ intervalMs: pollIntervalOf(self) }),
+    tradeoff: t.pollIntervalTradeoff,
+  },
+})

@@ -1,27 +1,29 @@
 // The class's debrief of a violation in `truetime`. A wrong timestamp or commit is pictured with each node's interval,
 // and a wrong answer to a read with each node's latest versions.
 
+import type { PlayText } from '#text/missions/truetime'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { CauseCell, CauseExplanation, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
+import type { CauseCell, CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { culpritAt, otherNodeOf } from '../../kit/cause-facts.ts'
+import type { CausePictures } from '../../kit/mistakes.ts'
+import { harmfulMistake } from '../blame.ts'
 import type { ReplyFact } from '../blame.ts'
 import { masterTimestamp } from '../clock.ts'
 import type { Interval } from '../clock.ts'
+import type { Mistake } from '../protocol.ts'
 import { findNewWrite, intervalNow, versionAt, versionsOf } from '../queries.ts'
 import { isMaster, keyOf } from '../state.ts'
 import type { AnswerDetails, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
-import type { PlayText } from './en.ts'
 
-type Cause = TracedCause<TrueTimeTypes>
+type Cause = TracedCause<TrueTimeTypes, Mistake>
 type Scene = CauseScene<TrueTimeTypes>
 type State = GlobalState<TrueTimeTypes>
 type CauseText = PlayText['cause']
 type Move = FactOf<'acted', TrueTimeFactTypes>['action']
 
-/** What the explanations of the different mistakes do not have in common. */
-interface Mistake extends Pick<CauseExplanation<TrueTimeTypes>, 'columns' | 'rowsOf'> {
-  text: ReturnType<CauseText['mistakes']['earlyCommit']>
+/** What the pictures of the different moves do not have in common. */
+interface MovePicture extends Pick<CausePictures<TrueTimeTypes>, 'columns' | 'rowsOf'> {
   outcome: { heading: string; value: string }
   /** The culprit's cell that shows the mistake. Default: all. */
   column?: number
@@ -52,9 +54,9 @@ const intervalPicture = (t: CauseText) => ({
   rowsOf: rowsWith(self => intervalCells(intervalNow(self), self), t),
 })
 
-function wrongTimestamp(cause: Cause, move: Extract<Move, { kind: 'assign' }>, t: CauseText): Mistake {
+function wrongTimestamp(cause: Cause, move: Extract<Move, { kind: 'assign' }>, t: CauseText): MovePicture {
   const { node, decision } = cause
-  const isReused = cause.violation.invariant === 'snapshot-read'
+  const isReused = harmfulMistake(cause.mistake, cause.violation).code === 'reusedTimestamp'
   // The rule is about the interval at the write's arrival, which has moved on since.
   function cellsOf(self: Self): CauseCell[] {
     const write = self.id === node ? findNewWrite(self, move.request) : undefined
@@ -63,14 +65,13 @@ function wrongTimestamp(cause: Cause, move: Extract<Move, { kind: 'assign' }>, t
   return {
     ...intervalPicture(t),
     rows: rowsWith(cellsOf, t)(cause.stateAt(decision)),
-    text: isReused ? t.mistakes.reusedTimestamp(node, move) : t.mistakes.lowTimestamp(node, move),
     outcome: { heading: t.timestamp, value: String(move.timestamp) },
     column: isReused ? 2 : 1,
   }
 }
 
 /** Pictures two versions of each key. The culprit's are the one that it returned and the one that the read falls on. */
-function wrongAnswer({ node }: Cause, move: AnswerDetails, t: CauseText): Mistake {
+function wrongAnswer({ node }: Cause, move: AnswerDetails, t: CauseText): MovePicture {
   function cellsOf(self: Self): CauseCell[] {
     const versions = versionsOf(self)
     const visible = self.id === node ? versionAt(versions, move.timestamp) : undefined
@@ -78,26 +79,24 @@ function wrongAnswer({ node }: Cause, move: AnswerDetails, t: CauseText): Mistak
       version => version === visible || (self.id === node && version.value === move.value),
     )
     return (involved.length === 2 ? involved : versions.slice(-2)).map(({ value, timestamp, isCommitted }) => ({
-      label: t.version(keyOf(self.id), value, timestamp),
+      label: t.version({ key: keyOf(self.id), value, timestamp }),
       fill: isCommitted ? 'solid' : 'outlined',
     }))
   }
   return {
     columns: t.versionColumns,
     rowsOf: rowsWith(cellsOf, t),
-    text: move.value === move.visible ? t.mistakes.uncommittedRead(node, move) : t.mistakes.wrongVersion(node, move),
-    outcome: { heading: t.readAt(move.timestamp), value: `${move.key} = ${move.value}` },
+    outcome: { heading: t.readAt({ timestamp: move.timestamp }), value: `${move.key} = ${move.value}` },
   }
 }
 
-function mistakeOf(cause: Cause, move: Move, t: CauseText): Mistake | null {
+function pictureMove(cause: Cause, move: Move, t: CauseText): MovePicture | null {
   switch (move.kind) {
     case 'assign':
       return wrongTimestamp(cause, move, t)
     case 'commit':
       return {
         ...intervalPicture(t),
-        text: t.mistakes.earlyCommit(cause.node, move),
         outcome: { heading: t.commitsAt, value: String(move.timestamp) },
         column: 0,
       }
@@ -115,15 +114,21 @@ function replyScene(fact: ReplyFact, isWrong: boolean, t: CauseText): Scene {
   if (reply.kind === 'committed')
     return {
       fact,
-      title: t.commitsWrite(node),
-      sentence: t.wrote(key, version.value, version.timestamp),
+      title: t.commitsWrite({ node }),
+      sentence: t.wrote({ key, value: version.value, timestamp: version.timestamp }),
       outcome: { node, sources: [node], heading: t.commitsAt, value: String(version.timestamp), isWrong },
     }
   return {
     fact,
-    title: t.repliesToRead(node),
-    sentence: t.read(key, version.value, reply.timestamp),
-    outcome: { node, sources: [node], heading: t.readAt(reply.timestamp), value: `${key} = ${version.value}`, isWrong },
+    title: t.repliesToRead({ node }),
+    sentence: t.read({ key, value: version.value, timestamp: reply.timestamp }),
+    outcome: {
+      node,
+      sources: [node],
+      heading: t.readAt({ timestamp: reply.timestamp }),
+      value: `${key} = ${version.value}`,
+      isWrong,
+    },
   }
 }
 
@@ -134,8 +139,8 @@ function nextRequestScene({ facts }: Cause, { node, request, reply }: ReplyFact,
   if (fact === undefined) return null
   return {
     fact,
-    title: t.startsRequest(node),
-    sentence: t.laterRequest(timestamp),
+    title: t.startsRequest({ node }),
+    sentence: t.laterRequest({ timestamp }),
     outcome: { node, sources: [node], heading: t.timestamp, value: String(timestamp), isWrong: true },
   }
 }
@@ -150,33 +155,29 @@ const hadLowTimestamp = ({ facts }: Cause, { request }: ReplyFact): boolean =>
       ({ action, ...fact }) => fact.request === request && action.kind === 'assign' && action.timestamp < action.latest,
     )
 
-export function explainCause(cause: Cause, t: CauseText): CauseExplanation<TrueTimeTypes> | null {
+export function explainCause(cause: Cause, t: CauseText): CausePictures<TrueTimeTypes> | null {
   const { node, decision, witness, violation } = cause
   const replies = witness.filter(fact => fact.kind === 'replied')
   const [first, last] = [replies[0], replies.at(-1)]
   if (!isMove(decision) || first === undefined || last === undefined) return null
-  const mistake = mistakeOf(cause, decision.action, t)
+  const move = pictureMove(cause, decision.action, t)
   const isEarlyCommit = decision.action.kind === 'commit'
   const effect = isEarlyCommit ? nextRequestScene(cause, last, t) : replyScene(last, true, t)
   // The question would have two right answers if the later request's node broke a rule too.
-  if (mistake === null || effect === null || (isEarlyCommit && hadLowTimestamp(cause, last))) return null
-  const { text, outcome, column, rows, ...picture } = mistake
+  if (move === null || effect === null || (isEarlyCommit && hadLowTimestamp(cause, last))) return null
+  const { outcome, column, rows, ...picture } = move
   const { 'external-consistency': order, 'no-stale-read': stale, 'snapshot-read': snapshot } = t.symptoms
   const hasContext = !isEarlyCommit && first !== last && first.request !== decision.request
   return {
     ...(violation.invariant === 'snapshot-read' ? snapshot : violation.invariant === 'no-stale-read' ? stale : order),
     ...picture,
-    legend: text.legend,
-    mistake: text.headline,
-    advice: text.advice,
+    picturedMistake: harmfulMistake(cause.mistake, violation),
     otherNode: otherNodeOf(culpritAt(cause), last.node, first.node),
     decision: {
       fact: decision,
-      title: text.title,
-      sentence: text.sentence,
       ...(rows && { rows }),
       outcome: { ...outcome, node, sources: [node] },
-      evidence: { nodes: [node], text: text.evidence, isCorrect: false, ...(column !== undefined && { column }) },
+      evidence: { nodes: [node], ...(column !== undefined && { column }) },
     },
     ...(hasContext && { fault: replyScene(first, false, t) }),
     effect,

@@ -1,11 +1,11 @@
 // The coach of `truetime`: a write takes `latest`, waits before it commits, and goes above a read that was answered.
 
+import type { PlayText } from '#text/missions/truetime'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import type { Timestamp } from '../clock.ts'
 import type { KnownVersion } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { drawBoardWith, timelineOf } from './board.ts'
-import type { PlayText } from './en.ts'
 import type { Marker } from './timeline.ts'
 
 type Step = ScriptStep<TrueTimeTypes>
@@ -102,7 +102,7 @@ export const createLessons = (t: PlayText): Lesson[] => [
     drawRisk: drawRiskOf(
       option => ({
         written: { value: NEW.value, timestamp: option === 'middle' ? MIDDLE : NEW.timestamp, isCommitted: true },
-        marker: { timestamp: READ_AT, label: timestamp => t.pictures.returned(timestamp, NEW.value) },
+        marker: { timestamp: READ_AT, label: ({ timestamp }) => t.pictures.returned({ timestamp, value: NEW.value }) },
       }),
       t,
     ),

@@ -1,16 +1,24 @@
-import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
-import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeMissionFact, lastHeardView } from '../../kit/view.ts'
+// Puts a node's state, its messages, the facts and the violations into words, for the instructor and the replay.
+
+import type {
+  BadgesText,
+  DebriefText,
+  FactsText,
+  InvariantsText,
+  TruetimeText,
+  ViewText,
+} from '#text/missions/truetime'
+import { formatByKind } from '../../../i18n/message.ts'
+import type { Coded } from '../../../i18n/message.ts'
+import type { Fact } from '../../../sim/model/facts.ts'
+import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
+import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
 import { masterTimestamp, uncertaintyOf } from '../clock.ts'
 import type { Interval } from '../clock.ts'
-import type { TrueTimeText } from '../en.ts'
-import { intervalNow, uncommittedWrites } from '../queries.ts'
+import { findTask, intervalNow, readableVersion, timestampFrom, uncommittedWrites } from '../queries.ts'
 import { isMaster, keyOf, mastersAmong, nodesOf } from '../state.ts'
-import type { Message, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
-
-type ViewText = TrueTimeText['view']
+import type { Action, Message, Self, TrueTimeFactTypes, TrueTimeTypes } from '../state.ts'
 
 const formatInterval = (interval: Interval | null, t: ViewText): string =>
   interval === null ? t.unknown : `[${interval.earliest}, ${interval.latest}]`
@@ -20,7 +28,7 @@ function statePanelOf(self: Self, t: ViewText): StudentView['statePanel'] {
   return [
     { label: t.interval, value: formatInterval(intervalNow(self), t), where: 'memory' },
     { label: t.lastUsed, value: String(self.disk.lastUsed), where: 'disk' },
-    { label: t.ownKey(keyOf(self.id)), value: String(self.disk.versions.at(-1)?.value), where: 'disk' },
+    { label: t.ownKey({ key: keyOf(self.id) }), value: String(self.disk.versions.at(-1)?.value), where: 'disk' },
   ]
 }
 
@@ -35,56 +43,76 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
 }
 
-function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
-  switch (body.kind) {
-    case 'time-request':
-      return t.timeRequest(from)
-    case 'time-reply':
-      return t.timeReply(from, Math.floor(body.timeMs / 1_000))
-    case 'read':
-      return t.read(from, body.key, body.timestamp)
-    case 'read-reply':
-      return t.readReply(from, body.key, body.version.value)
-  }
+/** Returns a message's fields as its text names them. */
+function argumentsOf(message: Message) {
+  if (message.kind === 'time-reply') return { ...message, timestamp: Math.floor(message.timeMs / 1_000) }
+  return message.kind === 'read-reply' ? { ...message, value: message.version.value } : message
 }
 
 /** Shows the node's uncertainty, so that a class can watch it grow. */
-function badge({ memory }: { memory: Partial<Self['memory']> }, self: Self, t: ViewText): NodeBadge {
-  if (isMaster(self)) return { fill: 'full', isLeader: false, label: '', summary: t.master }
+function badge({ memory }: { memory: Partial<Self['memory']> }, self: Self): NodeBadge<Coded<BadgesText>> {
+  if (isMaster(self)) return { fill: 'full', isLeader: false, label: '', summary: { code: 'master' } }
   // A crashed node's memory is an empty object.
   const interval = memory.bounds === undefined ? null : intervalNow(self)
   return {
     fill: interval === null || uncommittedWrites(self).length === 0 ? 'empty' : 'third',
     isLeader: false,
     label: '',
-    summary: interval === null ? t.unknown : `± ${uncertaintyOf(interval)} s`,
+    summary: interval === null ? { code: 'unknown' } : { code: 'uncertainty', seconds: uncertaintyOf(interval) },
   }
 }
 
-function describeWrongMove(
-  { node, action }: FactOf<'acted', TrueTimeFactTypes>,
-  t: TrueTimeText['wrongMoves'],
-): string | null {
-  switch (action.kind) {
-    case 'assign':
-      return action.timestamp <= action.lastUsed ? t.reusedTimestamp(node, action) : t.lowTimestamp(node, action)
-    case 'commit':
-      return t.earlyCommit(node, action)
-    case 'answer-client':
-    case 'answer-peer':
-      return action.value === action.visible ? t.uncommittedRead(node, action) : t.wrongVersion(node, action)
-    default:
-      return null
-  }
+function describeFact(fact: Fact<TrueTimeFactTypes>, t: FactsText): string | null {
+  if (fact.kind !== 'timer') return describeFactByKind(t, fact, { message: argumentsOf })
+  const timers: { readonly [name: string]: FactsText['timerFired']['poll'] } = { ...t.timerFired }
+  return timers[fact.name]?.(fact) ?? null
 }
 
-export const createView = (t: TrueTimeText): ViewDefinition<TrueTimeTypes> => ({
+/** Returns the text of an invariant about real-time order. Its violations have `badClock` only if there was one. */
+const realTimeText = <Values extends object>(
+  entry: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
+): InvariantEntry => ({
+  ...entry,
+  sentence: (values: Values) => entry.sentence({ ...values, hasBadClock: 'badClock' in values }),
+})
+
+const snapshotText = (entry: InvariantsText['snapshot-read']): InvariantEntry => ({
+  ...entry,
+  sentence: (values: Parameters<typeof entry.sentence>[0]) =>
+    entry.sentence({ ...values, isTooNew: values.value === values.other }),
+})
+
+/** Returns a bot's log entry about the action that it is about to take, or null. */
+export function describeBotAction(
+  self: Self,
+  action: Action,
+  isClue: boolean,
+  { botLog: t }: DebriefText,
+): BotLogLine | null {
+  const task = findTask(self, action)
+  if (action.kind === 'assign' && task?.step === 'assign') {
+    const timestamp = timestampFrom(self, task, action.source)
+    return { text: t.assign({ latest: task.interval.latest, lastUsed: self.disk.lastUsed, timestamp }), isClue }
+  }
+  if (action.kind === 'commit' && task?.step === 'commit')
+    return { text: t.commit({ earliest: intervalNow(self)?.earliest ?? 0, timestamp: task.timestamp }), isClue }
+  if (!('value' in action) || task?.step !== 'answer') return null
+  const describe = readableVersion(self, task.timestamp) === undefined ? t.answerDuringWait : t.answer
+  return { text: describe({ timestamp: task.timestamp, value: action.value }), isClue }
+}
+
+export const createView = (t: TruetimeText): ViewDefinition<TrueTimeTypes> => ({
   student: self => studentView(self, t.view),
-  describeMessage: (_self, message) => describeMessage(message, t.view),
-  describeRequest: (_self, { operation }) => t.view.operation(operation),
-  describeReply: t.view.reply,
-  describeOperation: t.view.operation,
-  describeFact: (fact: Fact<TrueTimeFactTypes>) => describeMissionFact(t.facts, fact),
-  describeWrongMove: (move: FactOf<'acted', TrueTimeFactTypes>) => describeWrongMove(move, t.wrongMoves),
-  badge: (state, self) => badge(state, self, t.view),
+  describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
+  describeRequest: (_self, { operation }) => formatByKind(t.view.operation, operation),
+  // A read's own timestamp replaces that of its version.
+  describeReply: reply => formatByKind(t.view.reply, { ...reply.version, ...reply }),
+  describeOperation: operation => formatByKind(t.view.operation, operation),
+  describeFact: (fact: Fact<TrueTimeFactTypes>) => describeFact(fact, t.facts),
+  badge,
+  invariants: {
+    'external-consistency': realTimeText(t.invariants['external-consistency']),
+    'no-stale-read': realTimeText(t.invariants['no-stale-read']),
+    'snapshot-read': snapshotText(t.invariants['snapshot-read']),
+  },
 })

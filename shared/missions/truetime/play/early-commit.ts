@@ -1,15 +1,15 @@
 // What an early commit risked, if no client noticed it: a later write at another node gets a lower timestamp.
 
+import type { PlayText } from '#text/missions/truetime'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardColor, BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { circle, line, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Timestamp } from '../clock.ts'
-import { intervalsOf, trueTimeOf } from './bets.ts'
 import { intervalNow } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
+import { intervalsOf, trueTimeOf } from './bets.ts'
 import { PANEL } from './board.ts'
-import type { PlayText } from './en.ts'
 
 type Moment = Pick<ReviewedDecision<TrueTimeTypes>, 'self' | 'truth'>
 
@@ -39,15 +39,15 @@ function drawReversal(own: Timestamp, node: NodeId, lower: Timestamp, { pictures
         }),
         text([fromX, WRITE_Y], label, strong(FONT_PX, 'ink')),
         circle([toX, AXIS_Y], 7, { fill: color }),
-        text([toX, AXIS_Y + 24], pictures.timestamp(timestamp), strong(FONT_PX, 'ink')),
+        text([toX, AXIS_Y + 24], pictures.timestamp({ timestamp }), strong(FONT_PX, 'ink')),
       ],
     )
   return [
     mark('title', [CENTRE_X, PANEL.boundsY], [text([0, 0], risk.title, strong(FONT_PX))]),
     mark('axis', [0, AXIS_Y], [line([PANEL.left, 0], [PANEL.right, 0], { stroke: 'edge' })]),
     drawWrite(risk.first, own, LEFT_X, RIGHT_X, 'accent'),
-    drawWrite(risk.second(node), lower, RIGHT_X, LEFT_X, 'fault'),
-    mark('outcome', [CENTRE_X, OUTCOME_Y], [text([0, 0], risk.outcome(node), strong(FONT_PX, 'fault'))]),
+    drawWrite(risk.second({ node }), lower, RIGHT_X, LEFT_X, 'fault'),
+    mark('outcome', [CENTRE_X, OUTCOME_Y], [text([0, 0], risk.outcome({ node }), strong(FONT_PX, 'fault'))]),
   ]
 }
 
@@ -62,8 +62,8 @@ export function riskPanel(moment: Moment, timestamp: Timestamp, t: PlayText): De
   const isLower = other.latest < timestamp
   const lower = isLower ? other.latest : Math.floor((earliest + timestamp) / 2)
   const caption = isLower
-    ? t.debrief.truth.couldBeLower(trueTimeOf(moment.truth), other.id, lower)
-    : t.debrief.truth.couldHaveBeenLower(other.id, other.latest, lower)
+    ? t.debrief.truth.couldBeLower({ trueTime: trueTimeOf(moment.truth), node: other.id, lower })
+    : t.debrief.truth.couldHaveBeenLower({ node: other.id, latest: other.latest, lower })
   return {
     board: { summary: caption.replaceAll('**', ''), marks: drawReversal(timestamp, other.id, lower, t) },
     caption,

@@ -1,9 +1,12 @@
 // The debrief of one decision in `truetime`: the node's timeline, every node's interval around true time, and the
 // timeline after the right decision.
 
-import type { DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/truetime'
+import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { harmfulMistake } from '../blame.ts'
 import type { Interval, Timestamp } from '../clock.ts'
-import { trueTimeOf } from './bets.ts'
+import type { Mistake } from '../protocol.ts'
 import {
   byTimestamp,
   findTask,
@@ -17,14 +20,16 @@ import {
 } from '../queries.ts'
 import type { KnownVersion, Task } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
+import { trueTimeOf } from './bets.ts'
 import { timelineOf } from './board.ts'
 import { findLowestLatest, riskPanel } from './early-commit.ts'
-import type { PlayText } from './en.ts'
 import { intervalsPanel, panelOf } from './panels.ts'
 import type { Marker, Timeline } from './timeline.ts'
 
+type Decision = ReviewedDecision<TrueTimeTypes, Mistake>
+
 /** A decision, with what its three panels have in common. */
-interface Review extends ReviewedDecision<TrueTimeTypes> {
+interface Review extends Decision {
   /** Undefined for a routine step. */
   task: Task | undefined
   /** The version that the task is about: the write as the student timestamped it, or the one that a read falls on. */
@@ -33,17 +38,14 @@ interface Review extends ReviewedDecision<TrueTimeTypes> {
   changedRead: { timestamp: Timestamp; value: number; newValue: number } | undefined
 }
 
-function subjectOf({ self, action }: ReviewedDecision<TrueTimeTypes>, task: Task): KnownVersion | undefined {
+function subjectOf({ self, action }: Decision, task: Task): KnownVersion | undefined {
   if (task.step === 'answer') return versionAt(versionsOf(self), task.timestamp)
   if (task.step === 'commit') return { value: task.value, timestamp: task.timestamp, isCommitted: false }
   const source = action !== 'nothing' && action.kind === 'assign' ? action.source : rightSourceFor(self, task)
   return { value: task.value, timestamp: timestampFrom(self, task, source), isCommitted: false }
 }
 
-function findChangedRead(
-  { self, violation }: ReviewedDecision<TrueTimeTypes>,
-  write: KnownVersion,
-): Review['changedRead'] {
+function findChangedRead({ self, violation }: Decision, write: KnownVersion): Review['changedRead'] {
   const { lastRead } = self.disk
   // A violation of real-time order is the greater harm, and needs the picture of true time.
   if (lastRead === null || (violation !== null && violation.invariant !== 'snapshot-read')) return undefined
@@ -51,7 +53,7 @@ function findChangedRead(
   return versionAt(versions, lastRead.timestamp) === write ? { ...lastRead, newValue: write.value } : undefined
 }
 
-function reviewOf(decision: ReviewedDecision<TrueTimeTypes>): Review {
+function reviewOf(decision: Decision): Review {
   const { self, action, situation } = decision
   const task =
     action === 'nothing' ? (situation ? findTaskFor(self, situation.event) : undefined) : findTask(self, action)
@@ -62,29 +64,30 @@ function reviewOf(decision: ReviewedDecision<TrueTimeTypes>): Review {
 
 function describeDecision({ action, task, subject }: Review, t: PlayText['debrief']['decisions']): string {
   if (task === undefined || subject === undefined) return t.routine
-  if (action === 'nothing' && task.step === 'answer') return t.letReadWait(task.timestamp)
+  if (action === 'nothing' && task.step === 'answer') return t.letReadWait({ timestamp: task.timestamp })
   if (action === 'nothing') return task.step === 'assign' ? t.leftUnassigned : t.leftUncommitted
-  if (task.step === 'answer' && 'value' in action) return t.answered(action.value, task.timestamp)
-  if (action.kind === 'assign') return t.assigned(subject.timestamp)
-  return action.kind === 'commit' ? t.committed(subject.timestamp) : t.routine
+  if (task.step === 'answer' && 'value' in action) return t.answered({ value: action.value, timestamp: task.timestamp })
+  if (action.kind === 'assign') return t.assigned({ timestamp: subject.timestamp })
+  return action.kind === 'commit' ? t.committed({ timestamp: subject.timestamp }) : t.routine
 }
 
-function describeConsequence(review: Review, t: PlayText['debrief']['consequences']): string {
-  const { action, task, subject, violation, isSound, truth, changedRead } = review
-  if (changedRead !== undefined) return t.changedRead(changedRead.timestamp, changedRead.value, changedRead.newValue)
+function describeConsequence(review: Review, t: PlayText['debrief']['consequences']): string | undefined {
+  const { action, task, violation, mistake, truth, changedRead } = review
+  if (changedRead !== undefined) return t.changedRead(changedRead)
   if (violation?.invariant === 'external-consistency')
     return task?.step === 'assign' ? t.beforeEarlierWrite : t.overtaken
   if (violation?.invariant === 'snapshot-read') return task?.step === 'assign' ? t.changedEarlierRead : t.wrongSnapshot
   if (violation !== null) return t.staleRead
-  if (isSound) return t.sound
+  if (mistake === null) return t.sound
   if (action === 'nothing') return t.delayed[task?.step ?? 'answer']
-  const wasPast = task?.step === 'commit' && subject !== undefined && trueTimeOf(truth) >= subject.timestamp
+  if (mistake.severity === 'wasteful') return undefined
+  const wasPast = mistake.code === 'earlyCommit' && trueTimeOf(truth) >= mistake.values.timestamp
   return wasPast ? t.alreadyPast : t.unnoticed
 }
 
 const answerMarker = (timestamp: Timestamp, value: number, isRight: boolean, t: PlayText): Marker => ({
   timestamp,
-  label: () => t.pictures.returned(timestamp, value),
+  label: () => t.pictures.returned({ timestamp, value }),
   color: isRight ? 'ink' : 'fault',
 })
 
@@ -95,25 +98,28 @@ const withWrite = (timeline: Timeline, write: KnownVersion): Timeline => ({
 })
 
 /** Returns the timeline that the student saw, with the timestamp or the answer that they chose. */
-function timelineWithChoice({ self, task, subject, action, isSound, changedRead }: Review, t: PlayText): Timeline {
+function timelineWithChoice({ self, task, subject, action, mistake, changedRead }: Review, t: PlayText): Timeline {
   const timeline = timelineOf(self, task, t.board)
   if (action === 'nothing' || subject === undefined) return timeline
   if (changedRead !== undefined)
     return { ...timeline, marker: answerMarker(changedRead.timestamp, changedRead.value, true, t) }
   if (action.kind === 'assign') return withWrite(timeline, subject)
   if (task?.step !== 'answer' || !('value' in action)) return timeline
-  return { ...timeline, marker: answerMarker(task.timestamp, action.value, isSound, t) }
+  return { ...timeline, marker: answerMarker(task.timestamp, action.value, mistake === null, t) }
 }
 
 function describeKnowledge({ self, task, subject, changedRead }: Review, t: PlayText['debrief']['saw']): string {
-  if (changedRead !== undefined) return t.answeredRead(changedRead.timestamp, changedRead.value, self.disk.lastUsed)
+  if (changedRead !== undefined) return t.answeredRead({ ...changedRead, lastUsed: self.disk.lastUsed })
   const interval = intervalNow(self)
-  if (task?.step === 'assign') return t.arrival(task.interval.latest, self.disk.lastUsed)
+  if (task?.step === 'assign') return t.arrival({ latest: task.interval.latest, lastUsed: self.disk.lastUsed })
   if (task?.step === 'answer' && subject !== undefined)
-    return (subject.isCommitted ? t.committedVersion : t.uncommittedVersion)(task.timestamp, subject.value)
+    return (subject.isCommitted ? t.committedVersion : t.uncommittedVersion)({
+      timestamp: task.timestamp,
+      value: subject.value,
+    })
   if (interval === null) return t.noInterval
-  if (task?.step !== 'commit') return t.interval(interval.earliest, interval.latest)
-  return (mayCommit(self, task) ? t.passed : t.notPassed)(interval.earliest, task.timestamp)
+  if (task?.step !== 'commit') return t.interval(interval)
+  return (mayCommit(self, task) ? t.passed : t.notPassed)({ earliest: interval.earliest, timestamp: task.timestamp })
 }
 
 function truthPanel(review: Review, t: PlayText): DebriefPanel {
@@ -122,15 +128,19 @@ function truthPanel(review: Review, t: PlayText): DebriefPanel {
     const { timestamp, newValue } = changedRead
     const timeline = withWrite(timelineOf(self, task, t.board), subject)
     const marker = answerMarker(timestamp, newValue, false, t)
-    return panelOf({ ...timeline, marker }, t.debrief.truth.sameRead(subject.timestamp, newValue), t)
+    return panelOf(
+      { ...timeline, marker },
+      t.debrief.truth.sameRead({ timestamp: subject.timestamp, value: newValue }),
+      t,
+    )
   }
   const trueTime = trueTimeOf(truth)
   const isInCommitWait = task?.step !== 'assign' && subject?.isCommitted === false
   const lowest = findLowestLatest(review)
   const caption =
     isInCommitWait && lowest !== undefined && lowest.latest <= subject.timestamp
-      ? t.debrief.truth.lowerElsewhere(trueTime, lowest.id, lowest.latest)
-      : t.debrief.truth.unknown(trueTime)
+      ? t.debrief.truth.lowerElsewhere({ trueTime, node: lowest.id, latest: lowest.latest })
+      : t.debrief.truth.unknown({ trueTime })
   const timestamp = task?.step === 'answer' && !isInCommitWait ? task.timestamp : subject?.timestamp
   return intervalsPanel(review, timestamp, caption, t)
 }
@@ -148,12 +158,12 @@ function advicePanel({ self, task, subject, changedRead }: Review, t: PlayText):
   if (task.step === 'assign') {
     const source = rightSourceFor(self, task)
     const timestamp = timestampFrom(self, task, source)
-    const caption = source === 'latest' ? advice.latest(timestamp) : advice.afterLast(timestamp)
+    const caption = source === 'latest' ? advice.latest({ timestamp }) : advice.afterLast({ timestamp })
     const marker = changedRead ? answerMarker(changedRead.timestamp, changedRead.value, true, t) : timeline.marker
     return panelOf({ ...withWrite(timeline, { ...subject, timestamp }), marker }, caption, t)
   }
   const marker = task.step === 'answer' ? answerMarker(task.timestamp, subject.value, true, t) : undefined
-  if (subject.isCommitted) return panelOf({ ...timeline, marker }, advice.answer(subject.value), t)
+  if (subject.isCommitted) return panelOf({ ...timeline, marker }, advice.answer({ value: subject.value }), t)
   const committed: Timeline = {
     ...timeline,
     interval: timeline.interval && movedPast(timeline.interval, subject.timestamp),
@@ -163,15 +173,18 @@ function advicePanel({ self, task, subject, changedRead }: Review, t: PlayText):
     commitAt: subject.timestamp,
     marker,
   }
-  const caption = task.step === 'commit' ? advice.commit(subject.timestamp) : advice.awaitCommit(subject.value)
+  const caption =
+    task.step === 'commit'
+      ? advice.commit({ timestamp: subject.timestamp })
+      : advice.awaitCommit({ value: subject.value })
   return panelOf(committed, caption, t)
 }
 
-export function explainDecision(decision: ReviewedDecision<TrueTimeTypes>, t: PlayText): DecisionExplanation {
+export function explainDecision(decision: Decision, t: PlayText): DecisionPictures {
   const review = reviewOf(decision)
-  const { action, task, isSound, violation } = review
-  const isUnnoticedMistake = action !== 'nothing' && !isSound && violation === null
-  const risk = isUnnoticedMistake && task?.step === 'commit' ? riskPanel(review, task.timestamp, t) : undefined
+  const { mistake, violation } = review
+  const isUnnoticedEarlyCommit = mistake?.code === 'earlyCommit' && violation === null
+  const risk = isUnnoticedEarlyCommit ? riskPanel(review, mistake.values.timestamp, t) : undefined
   const { consequences } = t.debrief
   return {
     decision: describeDecision(review, t.debrief.decisions),
@@ -179,5 +192,6 @@ export function explainDecision(decision: ReviewedDecision<TrueTimeTypes>, t: Pl
     saw: panelOf(timelineWithChoice(review, t), describeKnowledge(review, t.debrief.saw), t),
     truth: risk ?? truthPanel(review, t),
     advice: advicePanel(review, t),
+    picturedMistake: mistake && violation ? harmfulMistake(mistake, violation) : mistake,
   }
 }

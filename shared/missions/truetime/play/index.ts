@@ -1,21 +1,22 @@
-import type { MissionPlay } from '../../../sim/model/view/play.ts'
+import type { PlayText } from '#text/missions/truetime'
+import type { PlayDefinition } from '../../kit/mistakes.ts'
+import type { Mistake } from '../protocol.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { explainBadClock } from './bad-clock.ts'
 import { drawBoard, drawBriefing } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from './en.ts'
 import { explainDecision } from './explain.ts'
 
-export const createPlay = (t: PlayText): MissionPlay<TrueTimeTypes> => ({
+export const createPlay = (t: PlayText): PlayDefinition<TrueTimeTypes, Mistake> => ({
   goal: t.goal,
   board: (self, context) => drawBoard(self, context, t.board),
   briefingBoard: () => drawBriefing(t.board),
   situations: self => listSituations(self, t.cards),
   coach: () => createLessons(t),
   explain: ({ violation, ...decision }) =>
-    violation !== null && decision.isSound
+    violation !== null && decision.mistake === null
       ? explainBadClock({ ...decision, violation }, t)
       : explainDecision({ ...decision, violation }, t),
   reviewsBrokenAssumptions: true,

@@ -1,14 +1,14 @@
 // The two kinds of picture in the debrief of `truetime`: one node's timeline, and every node's interval.
 
+import type { PlayText } from '#text/missions/truetime'
 import { COMPACT_BOARD, estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { line, mark, nodeMark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { Timestamp } from '../clock.ts'
-import { intervalsOf, trueTimeOf } from './bets.ts'
 import type { TrueTimeTypes } from '../state.ts'
+import { intervalsOf, trueTimeOf } from './bets.ts'
 import { drawPanel, PANEL } from './board.ts'
-import type { PlayText } from './en.ts'
 import { drawAxis, keepInside, windowAround } from './timeline.ts'
 import type { Timeline } from './timeline.ts'
 
@@ -39,9 +39,9 @@ export function intervalsPanel(
     const width = xOf(interval.latest) - xOf(interval.earliest)
     return [node, mark(`interval ${id}`, [xOf(interval.earliest), y], [rect([0, -8], width, 16, { fill: 'beat' })])]
   })
-  const name = t.pictures.trueTime(trueTime)
+  const name = t.pictures.trueTime({ timestamp: trueTime })
   const nameX = keepInside(xOf(trueTime), estimateTextWidth(name, 15), size)
-  const label = timestamp === undefined ? undefined : { timestamp, content: t.pictures.timestamp(timestamp) }
+  const label = timestamp === undefined ? undefined : { timestamp, content: t.pictures.timestamp({ timestamp }) }
   const pole = line([0, PANEL.top], [0, PANEL.axisY + 9], { stroke: 'accent', strokeWidth: 3, dash: 'dashed' })
   const marks = [
     ...drawAxis(window, PANEL.axisY, size, label),

@@ -1,11 +1,11 @@
 // The node's uncertainty over the last two minutes. It grows with drift, and falls when a time master replies.
 
+import type { PlayText } from '#text/missions/truetime'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Bounds, Point, Shape } from '../../../sim/model/view/board.ts'
 import { circle, mark, polygon, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { advance, toInterval, uncertaintyOf, wideningMs, widthMs } from '../clock.ts'
 import type { Poll, Self } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 const HISTORY_MS = 120_000
 /** The width of the interval at which the chart is full, unless the interval has been wider. */
@@ -92,7 +92,7 @@ export function drawSawtooth(self: Self, area: Bounds, size: BoardSize, t: PlayT
       'uncertainty',
       [area.right + gap, area.bottom],
       [
-        text([0, -size.fontPxMin - valuePx / 2 - 2], `± ${uncertainty} s`, {
+        text([0, -size.fontPxMin - valuePx / 2 - 2], t.uncertaintyValue({ seconds: uncertainty }), {
           ...strong(valuePx, 'beat'),
           anchor: 'start',
         }),

@@ -1,6 +1,7 @@
 // The main picture of `truetime`: the versions of a key along the time axis, and the interval that slides over them.
 // The board, the coach and the debrief all draw it.
 
+import type { PlayText } from '#text/missions/truetime'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, BoardSize, Font, Handle, Shape } from '../../../sim/model/view/board.ts'
 import {
@@ -18,14 +19,13 @@ import {
 import type { Interval, Timestamp } from '../clock.ts'
 import type { KnownVersion } from '../queries.ts'
 import type { Key } from '../state.ts'
-import type { PlayText } from './en.ts'
 
 type BoardText = PlayText['board']
 
 /** A labelled point in time, such as the timestamp of a read. */
 export interface Marker {
   timestamp: Timestamp
-  label(this: void, timestamp: Timestamp): string
+  label(this: void, values: { timestamp: Timestamp }): string
   color: BoardColor
   /** Set if the student can drag the marker. It is where they have put it. */
   movedTo?: Timestamp
@@ -184,7 +184,10 @@ function drawArrivalHeading({ earliest, latest }: Interval, { xOf, captionY, siz
 /** Draws the two ends of the interval. Their labels move apart if the interval is narrow. */
 function drawBounds({ earliest, latest }: Interval, isAtArrival: boolean, canvas: Canvas): BoardMark[] {
   const { top, axisY, boundsY, xOf, size, largePx, t } = canvas
-  const labels = [t.earliest(earliest, isAtArrival), t.latest(latest, isAtArrival)] as const
+  const labels = [
+    t.earliest({ isPast: isAtArrival, timestamp: earliest }),
+    t.latest({ isPast: isAtArrival, timestamp: latest }),
+  ] as const
   const width = Math.max(...labels.map(label => estimateTextWidth(label, largePx)))
   const distance = Math.min(size.width - width - 4, Math.max(xOf(latest) - xOf(earliest), width + 6))
   const centre = keepInside((xOf(earliest) + xOf(latest)) / 2, distance + width, size)
@@ -258,7 +261,7 @@ function drawCommitWait(commitAt: Timestamp, { earliest }: Interval, canvas: Can
     [neck, half],
     [-length, half],
   ] as const
-  const label = t.commitWait(commitAt - earliest)
+  const label = t.commitWait({ seconds: commitAt - earliest })
   const width = estimateTextWidth(label, size.fontPxMin)
   const isInside = width + 4 <= length + neck / 2
   const besideX = xOf(earliest) - left > width + 8 ? -length - 8 - width / 2 : 8 + width / 2
@@ -275,7 +278,7 @@ function drawCommitWait(commitAt: Timestamp, { earliest }: Interval, canvas: Can
 /** Draws the client of a write that has just committed, with how long it waited, in the place of the arrow. */
 function drawCommitted(timestamp: Timestamp, tookMs: number, canvas: Canvas): BoardMark {
   const { left, right, xOf, waitY, size, largePx, t } = canvas
-  const label = t.committedAfter(Math.round(tookMs / 1_000))
+  const label = t.committedAfter({ seconds: Math.round(tookMs / 1_000) })
   const iconWidth = 2 * largePx
   const width = estimateTextWidth(label, largePx) + iconWidth + 12
   const height = size.isCompact ? 24 : 44
@@ -299,7 +302,7 @@ function drawMarker({ timestamp, label, color, movedTo, isElsewhere }: Marker, c
   const { from, to, xOf, versionY, markerY, axisY, size } = canvas
   const value = movedTo === undefined ? timestamp : clamp(movedTo, from + 1, to - 1)
   const x = xOf(clamp(value, from, to))
-  const content = label(value)
+  const content = label({ timestamp: value })
   const pin = [
     line([0, isElsewhere ? markerY : versionY], [0, axisY], { stroke: color, strokeWidth: 3 }),
     circle([0, isElsewhere ? axisY : versionY], size.isCompact ? 5 : 8, {
@@ -375,7 +378,8 @@ export function drawTimeline(timeline: Timeline, layout: TimelineLayout, size: B
     t,
   }
   const interval = timeline.interval && roundOutwards(timeline.interval)
-  const label = commitAt === undefined ? undefined : { timestamp: commitAt, content: t.commitTimestamp(commitAt) }
+  const label =
+    commitAt === undefined ? undefined : { timestamp: commitAt, content: t.commitTimestamp({ timestamp: commitAt }) }
   const unknown = text([0, 0], t.awaitingMaster, strong(canvas.largePx, 'beat'))
   return [
     ...(interval === null
@@ -397,10 +401,10 @@ export function drawTimeline(timeline: Timeline, layout: TimelineLayout, size: B
 export function summarizeTimeline({ key, interval, versions, marker }: Timeline, t: BoardText): string {
   const rounded = interval && roundOutwards(interval)
   return [
-    rounded === null ? `${t.awaitingMaster}.` : t.intervalSummary(rounded.earliest, rounded.latest),
+    rounded === null ? `${t.awaitingMaster}.` : t.intervalSummary(rounded),
     ...versions
       .slice(-3)
-      .map(({ value, timestamp, isCommitted }) => t.versionSummary(key, value, timestamp, isCommitted)),
-    ...(marker === undefined ? [] : [`${marker.label(marker.timestamp)}.`]),
+      .map(({ value, timestamp, isCommitted }) => t.versionSummary({ key, value, timestamp, isCommitted })),
+    ...(marker === undefined ? [] : [`${marker.label(marker)}.`]),
   ].join(' ')
 }

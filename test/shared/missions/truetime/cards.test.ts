@@ -51,7 +51,7 @@ describe('an extra poll during commit wait', () => {
     })
     const decisions = computeDecisionQuality(recording, mission).flatMap(seat => seat.decisions)
     expect(pollCount).toBeGreaterThan(2)
-    expect(decisions.filter(({ isSound }) => !isSound)).toEqual([])
+    expect(decisions.filter(({ mistake }) => mistake !== null)).toEqual([])
   })
 })
 

@@ -4,7 +4,7 @@ import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { faultRegistry as faults } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { masterTimeMs } from '#shared/missions/truetime/clock.ts'
-import { english } from '#shared/missions/truetime/en.ts'
+import { texts } from '#text/missions/truetime'
 import { driftStep, outageStep } from '#shared/missions/truetime/positions.ts'
 import { boundsNow } from '#shared/missions/truetime/queries.ts'
 import type { Self, TrueTimeTypes } from '#shared/missions/truetime/state.ts'
@@ -153,7 +153,7 @@ describe.each(Object.entries(mission.setup.positions!))('the position %s', (id, 
       for (const fact of play({ seed, position: id }).facts) watcher.onFact(fact)
       return watcher.outcome().verdict
     })
-    const expected = id === 'outage' ? english.positions.outage.held : english.positions.badClock.noticed
+    const expected = id === 'outage' ? texts.positions.outage.held : texts.positions.badClock.noticed
     expect(verdicts.filter(verdict => verdict === expected).length).toBeGreaterThanOrEqual(
       (id === 'outage' ? 1 : 0.95) * SEEDS.length,
     )

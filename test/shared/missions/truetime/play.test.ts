@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { buildDebriefInSteps } from '#shared/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -55,11 +56,9 @@ describe('the debrief of truetime', () => {
   test('shows the same read with two answers after a write below it', () => {
     const self = selfAfter(...lastUsed!.script)
     const action = { kind: 'assign', request: 1, source: 'latest' }
+    const { mistake } = judgeUnprompted(mission, self, action)
     const truth = { nodes: [{ self }] } as unknown as GlobalState
-    const { saw, ...panels } = play.explain(
-      { self, situation: null, action, isSound: false, violation: null, truth },
-      {},
-    )
+    const { saw, ...panels } = play.explain({ self, situation: null, action, mistake, violation: null, truth }, {})
     expect([saw, panels.truth, panels.advice].map(({ board }) => textsOf(board).at(-1))).toEqual(
       [40, 50, 40].map(value => `Read at 120 gets ${value}`),
     )
@@ -74,7 +73,8 @@ describe('the debrief of truetime', () => {
     const other = { ...selfAfter(...lastUsed!.script, ...otherSteps), id: 'B' }
     const truth = { nodes: [{ self }, { self: other }] } as unknown as GlobalState
     const action = { kind: 'commit', request: 1 }
-    const explanation = play.explain({ self, situation: null, action, isSound: false, violation: null, truth }, {})
+    const { mistake } = judgeUnprompted(mission, self, action)
+    const explanation = play.explain({ self, situation: null, action, mistake, violation: null, truth }, {})
     expect(explanation.truth.caption).toMatch(caption)
     expect(textsOf(explanation.truth.board)).toContain('Clients see B’s write before yours')
   })

@@ -1,0 +1,97 @@
+// Adds the text to each start position, with the question that the class discusses after playing it.
+
+import type { PositionsText } from '#text/missions/truetime'
+import type { Fact } from '../../../sim/model/facts.ts'
+import { CLOCK_START_MS } from '../../../sim/model/limits.ts'
+import { brokenAssumptionOf } from '../../../sim/model/results.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { initialBounds, toInterval } from '../clock.ts'
+import {
+  afterOutage,
+  BAD_DRIFT_PERCENT,
+  badClock,
+  outage,
+  OUTAGE_MS,
+  OUTAGE_WIDENING_MS,
+  OWNERS,
+} from '../positions.ts'
+import type { TrueTimeTypes } from '../state.ts'
+
+function watchOutage(t: PositionsText['outage']): ReturnType<ClosingQuestion['watch']> {
+  const longestMs = { cutOff: 0, others: 0 }
+  let violationCount = 0
+  return {
+    onFact(fact: Fact<TrueTimeTypes>) {
+      if (fact.kind === 'violated') violationCount++
+      if (fact.kind !== 'replied' || fact.reply.kind !== 'committed') return
+      const group = fact.node in OUTAGE_WIDENING_MS ? 'cutOff' : 'others'
+      longestMs[group] = Math.max(longestMs[group], fact.tookMs)
+    },
+    outcome: () => ({
+      verdict: violationCount === 0 ? t.held : t.violated,
+      story: t.story({
+        cutOffSeconds: Math.round(longestMs.cutOff / 1_000),
+        otherSeconds: Math.round(longestMs.others / 1_000),
+      }),
+      lostFrom: {},
+    }),
+  }
+}
+
+function watchBadClock(t: PositionsText['badClock']): ReturnType<ClosingQuestion['watch']> {
+  const counts = { byClock: 0, byMove: 0 }
+  return {
+    onFact(fact) {
+      if (fact.kind === 'violated') counts[brokenAssumptionOf(fact) === undefined ? 'byMove' : 'byClock']++
+    },
+    outcome: () => ({
+      verdict: counts.byClock === 0 ? t.unnoticed : t.noticed,
+      story: t.story(counts),
+      lostFrom: {},
+    }),
+  }
+}
+
+function intervalRow(id: NodeId): number[] {
+  const { earliest, latest } = toInterval(afterOutage(id, initialBounds(CLOCK_START_MS)))
+  return [earliest, latest]
+}
+
+const createOutage = (t: PositionsText['outage']): StartPosition<TrueTimeTypes> => ({
+  ...outage,
+  ...t.intro,
+  runbook: [
+    { ...t.intro.runbook[0], atMs: 0 },
+    { ...t.intro.runbook[1], atMs: 40_000 },
+    { ...t.intro.runbook[2], atMs: OUTAGE_MS },
+  ],
+  closing: {
+    ...t.closing,
+    picture: { ...t.picture, lost: '', rows: Object.fromEntries(OWNERS.map(id => [id, intervalRow(id)])) },
+    watch: () => watchOutage(t),
+  },
+})
+
+const createBadClock = (t: PositionsText['badClock']): StartPosition<TrueTimeTypes> => ({
+  ...badClock,
+  ...t.intro,
+  runbook: [
+    { ...t.intro.runbook[0], atMs: 0 },
+    { ...t.intro.runbook[1], atMs: 60_000 },
+  ],
+  closing: {
+    ...t.closing,
+    picture: {
+      ...t.picture,
+      lost: '',
+      rows: Object.fromEntries(OWNERS.map(id => [id, [`${id === 'B' ? BAD_DRIFT_PERCENT : 0}%`]])),
+    },
+    watch: () => watchBadClock(t),
+  },
+})
+
+export const createPositions = (t: PositionsText) => ({
+  outage: createOutage(t.outage),
+  'bad-clock': createBadClock(t.badClock),
+})
