@@ -1,5 +1,5 @@
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
-import { defineMetric, medianLatency, metricMembersFromTotals, recoveryTime } from '../kit/checks.ts'
+import { countMetric, defineMetric, medianLatency, metricMembersFromTotals, recoveryTime } from '../kit/checks.ts'
 import { tagName } from './or-set.ts'
 import { itemsOf, stateOf } from './state.ts'
 import type { CrdtTypes, Disk } from './state.ts'
@@ -39,18 +39,7 @@ const divergence = defineMetric<DivergenceState, CrdtTypes>({
   objective: null,
 })
 
-const messages = defineMetric<{ count: number }>({
-  unit: 'count',
-  init: () => ({ count: 0 }),
-  fold(state, fact) {
-    if (fact.kind === 'sent') state.count++
-  },
-  ...metricMembersFromTotals(
-    ({ count }: { count: number }) => ({ count }),
-    ({ count }) => count,
-  ),
-  objective: null,
-})
+const messages = countMetric(fact => fact.kind === 'sent')
 
 export const metrics = {
   'read-time': medianLatency('value', READ_OBJECTIVE_MS),

@@ -4,7 +4,7 @@
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
 import type { Metric, MetricTotals } from '../../sim/model/metric.ts'
-import type { MissionTypes, NodeId, SimMs } from '../../sim/model/types.ts'
+import type { Json, MissionTypes, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
 import type { Histogram } from '../../sim/model/histogram.ts'
 
@@ -16,6 +16,15 @@ export function defineInvariant<T, S extends MissionTypes>(check: InvariantCheck
   // The engine passes an invariant only its own state and the facts of its own mission.
   return check as unknown as InvariantCheck
 }
+
+/** Maps a read or a write to its call in the history of a register, as `HistorySpec.call`. */
+export const registerCall = (
+  operation: { kind: 'read'; key: string } | { kind: 'write'; key: string; value: Json },
+) => ({
+  f: operation.kind,
+  key: operation.key,
+  arg: operation.kind === 'write' ? operation.value : null,
+})
 
 /** A metric without its title. */
 export type MetricDefinition = Omit<Metric, 'title'>
@@ -41,6 +50,21 @@ export function metricMembersFromTotals<T, Totals extends MetricTotals>(
 ) {
   return { totals: { at, value }, value: (state: T, nowMs: SimMs) => value(at(state, nowMs)) }
 }
+
+/** Returns a metric for the number of facts that match. It has no objective. */
+export const countMetric = <S extends MissionTypes>(matches: (fact: Fact<S>) => boolean): MetricDefinition =>
+  defineMetric<{ count: number }, S>({
+    unit: 'count',
+    init: () => ({ count: 0 }),
+    fold(state, fact) {
+      if (matches(fact)) state.count++
+    },
+    ...metricMembersFromTotals(
+      ({ count }: { count: number }) => ({ count }),
+      ({ count }) => count,
+    ),
+    objective: null,
+  })
 
 /** Returns a metric for the median latency of the requests that got a reply of the given kind. */
 export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>

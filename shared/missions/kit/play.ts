@@ -1,4 +1,17 @@
-// Helpers for a mission's decision cards and for the debrief of a decision.
+// Helpers for a mission's decision cards, its pictures and the debrief of a decision.
+
+import type { InboxMessage, MissionTypes, PendingRequest, Self } from '../../sim/model/types.ts'
+import type { BoardContext, ClosingCard, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
+
+/** The part of a board's context that a picture needs if it does not depend on the decision card. */
+export type PictureContext = Pick<BoardContext, 'size' | 'names'>
+
+/** Returns an option whose id is the kind of its action, so a card can have only one of each kind. */
+export const actionOption = <const Choice extends { kind: string }>(label: string, choice: Choice) => ({
+  id: choice.kind,
+  label,
+  choice,
+})
 
 /** Returns the option of a card with which the student decides to wait. */
 export const waitOption = (label: string) => ({ id: 'wait', label, choice: 'wait' }) as const
@@ -6,3 +19,44 @@ export const waitOption = (label: string) => ({ id: 'wait', label, choice: 'wait
 /** Returns the kind of a reviewed action, or `nothing` if the student took none. */
 export const kindOf = <Kind extends string>(action: { kind: Kind } | 'nothing'): Kind | 'nothing' =>
   action === 'nothing' ? action : action.kind
+
+/** Returns the message that a decision card is about, if any. */
+export const messageOnCard = <S extends MissionTypes>(
+  situation: Pick<Situation<S>, 'event'> | null,
+): InboxMessage<S['message']> | undefined => (situation?.event.on === 'message' ? situation.event.message : undefined)
+
+/** Returns the request that a decision card is about, if any. */
+export const requestOnCard = <S extends MissionTypes>(
+  situation: Pick<Situation<S>, 'event'> | null,
+): PendingRequest<S['operation']> | undefined =>
+  situation?.event.on === 'request' ? situation.event.request : undefined
+
+type Move = { kind: string; message?: number; request?: number } | 'nothing'
+
+/** Returns the message that an action names, if it names one that is still in the inbox. */
+export const messageOfAction = <S extends MissionTypes>(
+  { inbox }: Self<S>,
+  action: Move,
+): InboxMessage<S['message']> | undefined =>
+  action === 'nothing' ? undefined : inbox.find(({ n }) => n === action.message)
+
+/** Returns the request that an action names, if it names one that is still pending. */
+export const requestOfAction = <S extends MissionTypes>(
+  { requests }: Self<S>,
+  action: Move,
+): PendingRequest<S['operation']> | undefined =>
+  action === 'nothing' ? undefined : requests.find(({ n }) => n === action.request)
+
+/** Returns the message or request that a reviewed action names or, if the student did nothing, the one on the card. */
+export const subjectOfDecision = <S extends MissionTypes>({ self, action, situation }: ReviewedDecision<S>) =>
+  action === 'nothing'
+    ? { message: messageOnCard(situation), request: requestOnCard(situation) }
+    : { message: messageOfAction(self, action), request: requestOfAction(self, action) }
+
+type ClosingText = Omit<ClosingCard, 'exam'> & { exam: Omit<ClosingCard['exam'], 'rightIndex'> }
+
+/** Joins the text of a closing card with the index of the right answer to its exam question. */
+export const closingCard = (t: ClosingText, { rightIndex }: { rightIndex: number }): ClosingCard => ({
+  ...t,
+  exam: { ...t.exam, rightIndex },
+})

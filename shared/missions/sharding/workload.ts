@@ -1,4 +1,5 @@
 import type { Workload, HistorySpec } from '../../sim/model/mission.ts'
+import { registerCall } from '../kit/checks.ts'
 import { SHARD_IDS } from './state.ts'
 import type { ShardingTypes } from './state.ts'
 
@@ -16,10 +17,7 @@ const KEY_SUFFIXES = [4, 7]
 export const historySpec: HistorySpec<ShardingTypes> = {
   model: 'register',
   init: 0,
-  call: operation =>
-    operation.kind === 'write'
-      ? { f: 'write', key: operation.key, arg: operation.value }
-      : { f: 'read', key: operation.key, arg: null },
+  call: registerCall,
   response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.value : undefined }),
 }
 

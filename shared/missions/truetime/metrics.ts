@@ -1,19 +1,8 @@
-import { defineMetric, medianLatency, metricMembersFromTotals, recoveryTime } from '../kit/checks.ts'
+import { countMetric, medianLatency, recoveryTime } from '../kit/checks.ts'
 import type { TrueTimeTypes } from './state.ts'
 
 /** The number of polls, which is what a shorter poll interval costs. */
-const polls = defineMetric<{ count: number }, TrueTimeTypes>({
-  unit: 'count',
-  init: () => ({ count: 0 }),
-  fold(state, fact) {
-    if (fact.kind === 'acted' && fact.action.kind === 'poll') state.count++
-  },
-  ...metricMembersFromTotals(
-    ({ count }: { count: number }) => ({ count }),
-    ({ count }) => count,
-  ),
-  objective: null,
-})
+const polls = countMetric<TrueTimeTypes>(fact => fact.kind === 'acted' && fact.action.kind === 'poll')
 
 const LATENCY_OBJECTIVE_MS = 25_000
 

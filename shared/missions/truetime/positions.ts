@@ -2,14 +2,14 @@
 // there. In `bad-clock`, B's clock drifts more than it may, and correct play no longer keeps the invariants.
 
 import type { PlannedFault } from '../../sim/model/plan.ts'
-import type { StartPosition } from '../../sim/model/start-position.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import type { PositionSetup } from '../kit/protocol.ts'
 import type { Bounds } from './clock.ts'
 import { MASTER_COUNT } from './state.ts'
 import type { TrueTimeTypes } from './state.ts'
 
 /** play/positions.ts adds the text. */
-type Position = Omit<StartPosition<TrueTimeTypes>, 'title' | 'brief' | 'runbook' | 'closing'>
+type Position = PositionSetup<TrueTimeTypes>
 
 export const OWNERS: readonly NodeId[] = ['A', 'B', 'C', 'D', 'E']
 

@@ -5,13 +5,13 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { mark, strong, text } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { draftOf, liesOf, withNextLie } from '../lies.ts'
 import { canBetray } from '../protocol.ts'
 import { commanderOf, isCommander, isTraitor, lieutenantsOf, movesOf, opposite, recipientsOf } from '../state.ts'
 import type { ByzantineTypes, Self } from '../state.ts'
 import { heldOrderOf } from '../votes.ts'
 import { drawPastBattles, layoutOf, suspectGrip } from './layout.ts'
-import type { Context } from './layout.ts'
 import { drawLieutenantBoard, suspectsOf } from './lieutenant-board.ts'
 import { drawOverview, outcomeOf, playOut, toAll } from './overview.ts'
 import type { Messages, Overview } from './overview.ts'
@@ -31,7 +31,7 @@ function ownArmyOf(self: Self): Pick<Overview, 'senderArmy'> {
 }
 
 /** Returns the handle that gives one recipient the next kind of lie. */
-function lieHandle(self: Self, recipient: NodeId, size: Context['size'], t: Text): Handle {
+function lieHandle(self: Self, recipient: NodeId, size: PictureContext['size'], t: Text): Handle {
   const action = { kind: 'draft', plan: withNextLie(self, draftOf(self), recipient) }
   const height = 0.86 * layoutOf(size, recipientsOf(self).length).pitch
   const valueText = t.lies[liesOf(self, draftOf(self))[recipient] ?? 'silence']
@@ -55,7 +55,7 @@ export function expectedByTraitor(self: Self): Overview {
   return playOut(self, { traitors: [self.id], ...messages })
 }
 
-function drawTraitorBoard(self: Self, context: Context, t: Text): Board {
+function drawTraitorBoard(self: Self, context: PictureContext, t: Text): Board {
   const { size } = context
   const lies = plannedLiesOf(self)
   const battle = expectedByTraitor(self)
@@ -79,7 +79,7 @@ function drawTraitorBoard(self: Self, context: Context, t: Text): Board {
 }
 
 /** A loyal commander hears nothing back. It can try out that no lying lieutenant changes the outcome. */
-function drawCommanderBoard(self: Self, suspectIndex: number | undefined, context: Context, t: Text): Board {
+function drawCommanderBoard(self: Self, suspectIndex: number | undefined, context: PictureContext, t: Text): Board {
   const { sent, decision } = movesOf(self)
   const suspects = lieutenantsOf(self)
   const suspect = suspects[suspectIndex ?? 0]

@@ -6,7 +6,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { judgeDecision } from '../protocol.ts'
 import { battleOf, clockAtStep, isCommander, movesOf } from '../state.ts'
 import type { Action, ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
@@ -23,7 +23,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       ...(isCommander(self) ? [] : [votes]),
       { label: t.decision, value: t.orders[decision ?? 'none'], where: 'disk' },
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, lastHeardView(self.memory.lastHeard, peer)])),
+    peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer)),
   }
 }
 
@@ -43,10 +43,7 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
     const traitors = Object.keys(fact.roles)
     return t.battleBegins({ battle: fact.period, traitors, traitorCount: traitors.length })
   }
-  if (fact.kind === 'timer') {
-    const sentences: { readonly [timer: string]: (values: { node: NodeId }) => string } = { ...t.timerFired }
-    return sentences[fact.name]?.(fact) ?? null
-  }
+  if (fact.kind === 'timer') return describeTimer(t.timerFired, fact)
   return describeFactByKind(t, fact, {
     action: (action: ByzantineFactTypes['action']) =>
       action.kind === 'betray'

@@ -13,6 +13,7 @@ import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/pla
 import { mark, strong, text } from '../../../sim/model/view/shapes.ts'
 import { nodesWhere } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { liesOf } from '../lies.ts'
 import { correctDecisionOf, mustRelay } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
@@ -21,7 +22,6 @@ import type { ByzantineTypes, Self } from '../state.ts'
 import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
 import { drawBoard } from './board.ts'
 import { drawPhases } from './layout.ts'
-import type { Context } from './layout.ts'
 import { drawLieutenantBoard } from './lieutenant-board.ts'
 import { drawOverview, outcomeOf, playOut, toAll, withWrongDecision } from './overview.ts'
 import type { Messages, Overview, Scenario } from './overview.ts'
@@ -112,7 +112,7 @@ function captionsOf(decision: Decision, t: Text): { saw: string; advice: string 
   return { saw: t.sawVotes(tally), advice: formatText(t.decideAdvice[correct], tally) }
 }
 
-function drawRisk(self: Self, battle: Overview, context: Context, t: PlayText): Board {
+function drawRisk(self: Self, battle: Overview, context: PictureContext, t: PlayText): Board {
   const { size } = context
   const { summary, marks } = drawOverview(self, battle, context, t.board)
   const label = text([0, 0], t.debrief.imagined({ traitor: battle.traitors.join() }), strong(15, 'fault'))

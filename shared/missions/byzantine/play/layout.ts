@@ -4,7 +4,6 @@
 import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   circle,
   grip,
@@ -19,13 +18,12 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { battleOf, battleStartMs, hasSent, isCommander, pastBattlesOf, SCHEDULE } from '../state.ts'
 import type { Self } from '../state.ts'
 import { heldOrderOf } from '../votes.ts'
 import { drawIcon, drawMask, ORDER_COLORS } from './icons.ts'
 import type { Icon } from './icons.ts'
-
-export type Context = Pick<BoardContext, 'size' | 'names'>
 
 const WIDE = {
   phases: { labelX: 124, left: 250, right: 1248, top: 34, height: 38 },
@@ -131,7 +129,7 @@ export function drawPastBattles(self: Self, size: BoardSize, t: PlayText['board'
 }
 
 /** Returns the mark of a general whose name stands above the lane that leaves it. */
-export function laneNode(id: NodeId, at: Point, self: Self, context: Context, t: PlayText['board']): BoardMark {
+export function laneNode(id: NodeId, at: Point, self: Self, context: PictureContext, t: PlayText['board']): BoardMark {
   const isOwn = id === self.id
   const style = { state: isOwn ? 'own' : 'known', nameSide: 'right', label: isOwn ? t.you : undefined } as const
   // A compact board has little room between a node and the votes.
@@ -146,7 +144,7 @@ export function laneNode(id: NodeId, at: Point, self: Self, context: Context, t:
 export function drawSender(
   { id, title, hasFlag }: { id: NodeId; title: string; hasFlag: boolean },
   self: Self,
-  context: Context,
+  context: PictureContext,
   t: PlayText['board'],
 ): BoardMark[] {
   const { size } = context

@@ -5,6 +5,7 @@ import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import { arrow, line, mark, nodeRadius, rect, strong, tag, text } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { clockAtStep, commanderOf, movesOf, ORDERS, recipientsOf, usesSignatures } from '../state.ts'
 import type { Order, Self } from '../state.ts'
 import { attackThresholdOf, couldBeTraitor, messageFrom, votesOf } from '../votes.ts'
@@ -12,7 +13,7 @@ import type { Vote } from '../votes.ts'
 import { drawIcon, messageIcon, ORDER_COLORS, voteIcon } from './icons.ts'
 import type { Icon } from './icons.ts'
 import { drawLane, drawPhases, drawSender, laneNode, lanePaint, layoutOf, maskMark, suspectGrip } from './layout.ts'
-import type { Context, Layout } from './layout.ts'
+import type { Layout } from './layout.ts'
 
 type Text = PlayText['board']
 
@@ -34,7 +35,7 @@ function orderIcon(self: Self, vote: Vote, suspect: NodeId | null): Icon {
     : { content: 'unknown' }
 }
 
-function drawLanes(self: Self, suspect: NodeId | null, layout: Layout, context: Context, t: Text): BoardMark[] {
+function drawLanes(self: Self, suspect: NodeId | null, layout: Layout, context: PictureContext, t: Text): BoardMark[] {
   const { size } = context
   const { messageX, nodeX, iconPx, laneY } = layout
   const columns = columnsOf(size)
@@ -140,7 +141,7 @@ function summaryOf(self: Self, t: Text): string {
 }
 
 /** `suspect` is the general that the student supposes to be the traitor. Null leaves out that part of the board. */
-export function drawLieutenantBoard(self: Self, suspect: NodeId | null, context: Context, t: Text): Board {
+export function drawLieutenantBoard(self: Self, suspect: NodeId | null, context: PictureContext, t: Text): Board {
   const { size } = context
   const layout = layoutOf(size, self.peers.length)
   const { top, bottom } = layout

@@ -16,13 +16,14 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { commanderOf, lieutenantsOf, opposite, ORDERS, usesSignatures } from '../state.ts'
 import type { Lie, Order, Self } from '../state.ts'
 import { decisionFrom, messageFrom } from '../votes.ts'
 import type { Vote } from '../votes.ts'
 import { drawIcon, lieIcon, messageIcon, ORDER_COLORS, voteIcon } from './icons.ts'
 import { drawLane, drawPhases, drawSender, laneNode, layoutOf, maskMark } from './layout.ts'
-import type { Context, Layout } from './layout.ts'
+import type { Layout } from './layout.ts'
 
 type Text = PlayText['board']
 
@@ -184,7 +185,7 @@ function drawHeadings(overview: Overview, { top, footerY }: Layout, size: BoardS
 }
 
 /** Draws the commander and its order above a lieutenant who is the sender. */
-function drawCommanderAside(self: Self, { senderX, headingY }: Layout, context: Context, t: Text): BoardMark[] {
+function drawCommanderAside(self: Self, { senderX, headingY }: Layout, context: PictureContext, t: Text): BoardMark[] {
   const { size } = context
   const radius = nodeRadius(size)
   const y = headingY + 1.1 * radius
@@ -195,7 +196,7 @@ function drawCommanderAside(self: Self, { senderX, headingY }: Layout, context: 
   ]
 }
 
-export function drawOverview(self: Self, overview: Overview, context: Context, t: Text): Board {
+export function drawOverview(self: Self, overview: Overview, context: PictureContext, t: Text): Board {
   const { sender, traitors, isSupposed, rows, commanderDecision } = overview
   const { size } = context
   const layout = layoutOf(size, rows.length)

@@ -13,7 +13,6 @@ import type {
   Point,
   Shape,
 } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   arcPoints,
   arrow,
@@ -30,6 +29,8 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import type { ThreadItem } from '../protocol.ts'
 import { THREAD_LENGTH } from '../workload.ts'
 import { borrowAction } from './picture.ts'
@@ -88,7 +89,7 @@ interface Frame extends Layout {
   t: PlayText['board']
 }
 
-const coinCount = (amount: number): number => Math.max(0, Math.min(COINS_MAX, Math.ceil(amount / COIN_VALUE)))
+const coinCount = (amount: number): number => clamp(Math.ceil(amount / COIN_VALUE), 0, COINS_MAX)
 const columnX = ({ left, columnWidth }: Frame, column: number): number => left + (column + 0.5) * columnWidth
 const heightY = ({ stackBaseY, pitch }: Frame, coins: number): number => stackBaseY - coins * pitch
 
@@ -337,11 +338,7 @@ function summaryOf({ shares, balance, thread }: Picture, t: PlayText['board']): 
   return [...posts, t.balanceSummary({ label: balance }), ...stacks].join(' ')
 }
 
-export function drawPicture(
-  picture: Picture,
-  context: Pick<BoardContext, 'size' | 'names'>,
-  { board: t }: PlayText,
-): Board {
+export function drawPicture(picture: Picture, context: PictureContext, { board: t }: PlayText): Board {
   const { size } = context
   const { shares, note, subject } = picture
   const layout = size.isCompact ? COMPACT_LAYOUT : WIDE_LAYOUT

@@ -7,7 +7,8 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { requestOfAction } from '../../kit/play.ts'
+import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
 import {
   balanceOf,
@@ -19,7 +20,7 @@ import {
   shareOf,
   unansweredPeers,
 } from '../protocol.ts'
-import type { Action, CapTypes, Request, Self } from '../state.ts'
+import type { Action, CapTypes, Self } from '../state.ts'
 
 function peerView(self: Self, peer: NodeId, t: ViewText): PeerView {
   const share = shareOf(self.disk.ledgers, peer)
@@ -36,7 +37,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       { label: t.statePanel.share, value: String(localShare(self)), where: 'disk' },
       { label: t.statePanel.balance, value: String(balanceOf(self.disk.ledgers)), where: 'disk' },
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
+    peers: peerViews(self, peer => peerView(self, peer, t)),
   }
 }
 
@@ -73,9 +74,6 @@ const livenessText = <Values>(t: LivenessText<Values>, withinMs: number): Invari
   sentence: (values: Values) => t.sentence({ ...values, withinMs }),
 })
 
-const requestFor = (self: Self, action: Action): Request | undefined =>
-  'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
-
 /** Returns a bot's log entry about the action that it is about to take, or (null) about not acting. */
 export function describeBotAction(
   self: Self,
@@ -88,7 +86,7 @@ export function describeBotAction(
     return hasStoppedGossiping ? { text: t.noGossip, isClue: true } : null
   }
   if (action.kind === 'lend' || action.kind === 'lend-without-debit') return { text: t[action.kind], isClue }
-  const request = requestFor(self, action)
+  const request = requestOfAction(self, action)
   if (request === undefined) return null
   const { operation } = request
   const answered = self.peers.length - unansweredPeers(self, request).length

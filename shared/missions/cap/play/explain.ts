@@ -6,6 +6,7 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { messageOnCard, requestOfAction, requestOnCard } from '../../kit/play.ts'
 import {
   balanceOf,
   balanceToReport,
@@ -26,7 +27,7 @@ import type { Action, CapTypes, Request } from '../state.ts'
 import { trueBalance, trueLedgers } from './bets.ts'
 import { drawPicture } from './board.ts'
 import { offeredLender } from './cards.ts'
-import { chainTo, heldIdsOf, knownPicture, requestOnDecisionCard } from './picture.ts'
+import { chainTo, heldIdsOf, knownPicture } from './picture.ts'
 import type { Picture, Share } from './picture.ts'
 
 /** A decision, with the request that it was about. */
@@ -186,7 +187,7 @@ function adviceFor({ self, request, action, situation }: Decision): Advice {
   if (request === undefined) {
     const isAboutLoan =
       action === 'nothing'
-        ? situation?.event.on === 'message' && situation.event.message.body.kind === 'request-loan'
+        ? messageOnCard(situation)?.body.kind === 'request-loan'
         : action.kind === 'lend' || action.kind === 'lend-without-debit'
     if (isAboutLoan) return 'lend'
     return action !== 'nothing' && action.kind === 'set-policy' ? 'no-credit' : 'replicate'
@@ -276,10 +277,7 @@ export function explainDecision(
   t: PlayText,
 ): DecisionPictures {
   const { self, action, situation } = reviewed
-  const request =
-    action !== 'nothing' && 'request' in action
-      ? self.requests.find(({ n }) => n === action.request)
-      : requestOnDecisionCard(situation)
+  const request = action !== 'nothing' && 'request' in action ? requestOfAction(self, action) : requestOnCard(situation)
   const decision = { ...reviewed, request }
   const draw = (picture: Picture) => drawPicture(picture, { size: COMPACT_BOARD, names }, t)
   const known = knownPicture(self, request, t)

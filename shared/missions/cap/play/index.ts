@@ -1,5 +1,6 @@
 import type { PlayText } from '#text/missions/cap'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
+import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { CapTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
@@ -16,5 +17,5 @@ export const createPlay = (t: PlayText): PlayDefinition<CapTypes, Mistake> => ({
   coach: () => createLessons(t),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
-  closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 1 } },
+  closing: closingCard(t.closing, { rightIndex: 1 }),
 })

@@ -5,7 +5,8 @@ import type { PlayText } from '#text/missions/cap'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
-import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
+import type { BoardContext } from '../../../sim/model/view/play.ts'
+import { requestOnCard } from '../../kit/play.ts'
 import {
   balanceOf,
   balanceToReport,
@@ -80,9 +81,6 @@ function visibleThread(self: Self): ThreadItem[] {
   return chainTo(thread, (postsToHold(thread)[0] ?? thread[0])?.id)
 }
 
-export const requestOnDecisionCard = (situation: Situation<CapTypes> | null): Request | undefined =>
-  situation?.event.on === 'request' ? situation.event.request : undefined
-
 export const borrowAction = (request: number, lender: NodeId): PartialAction<CapTypes> => ({
   kind: 'borrow',
   request,
@@ -148,8 +146,7 @@ function withSilentSharesSpent(picture: Picture, { board: t }: PlayText): Pictur
 /** Returns the picture of a round: what the node knows, what it has just done, and what the student can touch. */
 export function livePicture(self: Self, { situation, explored }: BoardContext<CapTypes>, t: PlayText): Picture {
   // A request on which the student waits has no card, but its answers should be seen to arrive.
-  const request =
-    requestOnDecisionCard(situation) ?? self.requests.find(pending => queryFor(self, pending) !== undefined)
+  const request = requestOnCard(situation) ?? self.requests.find(pending => queryFor(self, pending) !== undefined)
   const known = knownPicture(self, request, t)
   const { lastOutcome } = self.memory
   const outcome = lastOutcome !== null && self.clockMs - lastOutcome.atMs < OUTCOME_VISIBLE_MS ? lastOutcome : null

@@ -7,6 +7,8 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { mark, nodeMark, partitionLine, strong, text } from '../../../sim/model/view/shapes.ts'
+import { requestOnCard } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { includesTag, isSameTag, latestAdds, maxVector, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import { earlierVerdict, openQuestion, questionsOf } from '../protocol.ts'
@@ -19,7 +21,7 @@ import { drawProbeArrow, drawState, middleY } from './state-picture.ts'
 import type { ExploreHandle, Grid, StatePicture } from './state-picture.ts'
 
 /** Only a board that the student can touch has `explored`. The debrief's pictures do not, and cover nothing. */
-type Context = Pick<BoardContext, 'size' | 'names'> & Partial<Pick<BoardContext<CrdtTypes>, 'explored' | 'situation'>>
+type Context = PictureContext & Partial<Pick<BoardContext<CrdtTypes>, 'explored' | 'situation'>>
 
 const WIDE = { lefts: [84, 432, 780], width: 290 } as const
 const COMPACT = { lefts: [6, 206], width: 178 } as const
@@ -226,8 +228,8 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
 }
 
 export function drawBoard(self: Self, context: BoardContext<CrdtTypes>, t: PlayText): Board {
-  const event = context.situation?.event
-  if (event?.on === 'request') return drawList(self, event.request.operation, context, t)
+  const request = requestOnCard(context.situation)
+  if (request !== undefined) return drawList(self, request.operation, context, t)
   const question = openQuestion(self)
   const [received] = self.memory.queue
   return question === undefined || received === undefined

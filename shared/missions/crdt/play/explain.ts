@@ -9,17 +9,18 @@ import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { add, correctVerdict, covers, includesTag, isSameTag, merge, tagName } from '../or-set.ts'
 import type { ItemState } from '../or-set.ts'
 import { isSeatFree, openQuestion } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
-import type { CrdtTypes, Item, OwnAdd, Question, ReceivedState, Request, Self } from '../state.ts'
+import type { CrdtTypes, Item, OwnAdd, Question, ReceivedState, Self } from '../state.ts'
 import { drawList, drawMerge, drawReplicas } from './board.ts'
 
 interface Review extends ReviewedDecision<CrdtTypes, Mistake> {
-  context: Pick<BoardContext, 'size' | 'names'>
+  context: PictureContext
   t: PlayText
 }
 
@@ -174,11 +175,6 @@ function explainRoutine(review: Review, item: Item): DecisionPictures {
   return { decision: done.decision, consequence: review.mistake === null ? done.consequence : undefined, ...panels }
 }
 
-function requestOfDecision({ self, action, situation }: Review): Request | undefined {
-  if (action !== 'nothing') return 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
-  return situation?.event.on === 'request' ? situation.event.request : undefined
-}
-
 export function explainDecision(
   decision: ReviewedDecision<CrdtTypes, Mistake>,
   names: BoardContext['names'],
@@ -187,7 +183,7 @@ export function explainDecision(
   const review: Review = { ...decision, context: { size: COMPACT_BOARD, names }, t }
   const { self, action, mistake, violation } = decision
   if (mistake === null && violation?.invariant === 'one-booking') return explainDoubleSale(review, violation)
-  const operation = requestOfDecision(review)?.operation
+  const operation = subjectOfDecision(review).request?.operation
   if (operation?.kind === 'read-own') return explainRead(review, operation)
   if (operation?.kind === 'book') return explainBooking(review)
   const question = openQuestion(self)

@@ -1,5 +1,6 @@
 import type { PlayText } from '#text/missions/crdt'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
+import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { CrdtTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -18,5 +19,5 @@ export const createPlay = (t: PlayText): PlayDefinition<CrdtTypes, Mistake> => (
   explain: (decision, names) => explainDecision(decision, names, t),
   reviewsBrokenAssumptions: true,
   explainCause: cause => explainCause(cause, t),
-  closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 2 } },
+  closing: closingCard(t.closing, { rightIndex: 2 }),
 })

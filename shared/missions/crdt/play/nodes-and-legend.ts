@@ -2,8 +2,8 @@
 
 import type { PlayText } from '#text/missions/crdt'
 import type { BoardMark, BoardSize, Point, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { line, mark, nodeMark, packet, strong, text } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { protocol } from '../protocol.ts'
 import { silentPeersOf } from '../state.ts'
 import type { Self } from '../state.ts'
@@ -24,7 +24,7 @@ function linkShapes([x0, y0]: Point, [x1, y1]: Point, isSilent: boolean): Shape[
 }
 
 /** Draws the nodes, between which the messages travel: at the right of a wide board, and on top of a compact one. */
-export function drawNodes(self: Self, context: Pick<BoardContext, 'size' | 'names'>, t: PlayText): BoardMark[] {
+export function drawNodes(self: Self, context: PictureContext, t: PlayText): BoardMark[] {
   const { width, height, isCompact } = context.size
   const { id, peers } = self
   const silent = silentPeersOf(self)

@@ -2,9 +2,9 @@
 // seen that add. A and B also removed the bread, which the other side still has, and both sides added eggs. So the
 // merge meets a concurrent add and remove, a plain remove, and two concurrent adds.
 
-import type { StartPosition } from '../../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
+import type { PositionSetup } from '../../kit/protocol.ts'
 import { add, nextTag, remove } from '../or-set.ts'
 import { initialDisk, stateOf } from '../state.ts'
 import type { CrdtTypes, Disk, Item } from '../state.ts'
@@ -36,7 +36,7 @@ export function diskOf(id: NodeId): Disk {
     : { items: { ...before.items, milk: removed('milk', -20_000), eggs: added('eggs', 'D', -25_000) } }
 }
 
-export const heal: Omit<StartPosition<CrdtTypes>, 'title' | 'brief' | 'runbook' | 'closing'> = {
+export const heal: PositionSetup<CrdtTypes> = {
   nodes: NODES.length,
   minutes: 2,
   seats: ['A', 'C', 'B', 'D', 'E'],

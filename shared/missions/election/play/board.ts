@@ -16,6 +16,7 @@ import {
   text,
   wedge,
 } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
 import { majority } from '../../kit/protocol.ts'
 import { isCandidate, isLeader, knowsLeader, VISIBLE_TERMS_MAX } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
@@ -73,7 +74,7 @@ function chevron(width: number, height: number, paint: Paint): Shape {
 function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
   const { left, right, y, height, nextWidth } = layoutOf(size).terms
   const current = self.disk.term
-  const count = Math.max(1, Math.min(VISIBLE_TERMS_MAX, current))
+  const count = clamp(current, 1, VISIBLE_TERMS_MAX)
   const width = (right - left - (isLeader(self) ? 0 : nextWidth)) / count
   const fontPx = size.isCompact ? 13 : 20
   const terms = Array.from({ length: count }, (_, column) => {

@@ -4,7 +4,7 @@ import type { ButtonsText, PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import { actionOption, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -28,12 +28,6 @@ type CardText = PlayText['cards']
 /** After this many heartbeat intervals of silence, a follower is asked whether to start an election. */
 const SILENT_INTERVALS = 2
 
-const option = (label: string, choice: Extract<Option['choice'], { kind: string }>): Option => ({
-  id: choice.kind,
-  label,
-  choice,
-})
-
 function requestCard(self: Self, request: PendingRequest<ElectionTypes['operation']>, t: CardText): Card {
   const { role, leader } = self.memory
   const peers = self.peers.map((to): Option => ({
@@ -50,9 +44,9 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
     facts: t.request,
     rule: isLeader(self) ? t.leaseRule : t.redirectRule,
     options: [
-      option(t.serve, { kind: 'serve', request: request.n }),
+      actionOption(t.serve, { kind: 'serve', request: request.n }),
       { id: 'redirect', label: t.redirect, choice: { options: peers } },
-      ...(isLeader(self) ? [option(t.stepDown, { kind: 'step-down' })] : []),
+      ...(isLeader(self) ? [actionOption(t.stepDown, { kind: 'step-down' })] : []),
       waitOption(t.wait),
     ],
   }
@@ -77,9 +71,9 @@ const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card
   facts: t.voteRequested({ node: message.from, term: message.body.term }),
   rule: t.voteRule({ delayMs: self.timings.voteDelayMs }),
   options: [
-    option(t.grant, { kind: 'grant-vote', message: message.n }),
+    actionOption(t.grant, { kind: 'grant-vote', message: message.n }),
     // A message that has been handled cannot be denied any more, but the node can still withhold its vote.
-    message.handled ? waitOption(t.wait) : option(t.deny, { kind: 'deny-vote', message: message.n }),
+    message.handled ? waitOption(t.wait) : actionOption(t.deny, { kind: 'deny-vote', message: message.n }),
   ],
 })
 
@@ -96,9 +90,9 @@ function candidacyCard(self: Self, t: CardText, kit: KitText): Card {
     facts: t.candidacy({ count: memory.votes.length, total: self.peers.length + 1 }),
     rule: t.majorityRule({ majority: majority(self) }),
     options: [
-      option(t.lead, { kind: 'become-leader' }),
+      actionOption(t.lead, { kind: 'become-leader' }),
       {
-        ...option(t.startTerm({ term: disk.term + 1 }), { kind: 'start-election' }),
+        ...actionOption(t.startTerm({ term: disk.term + 1 }), { kind: 'start-election' }),
         ...(hasWonElection(self) && { warning: kit.confirmation({ warning: t.alreadyWon }) }),
       },
       waitOption(t.wait),
@@ -129,7 +123,7 @@ function silenceCards(self: Self, t: CardText): Card[] {
         timeoutMs: dueMs - memory.electionTimerStartedAtMs,
       }),
       rule: t.timeoutRule,
-      options: [option(t.startElection, { kind: 'start-election' }), waitOption(t.wait)],
+      options: [actionOption(t.startElection, { kind: 'start-election' }), waitOption(t.wait)],
     },
   ]
 }

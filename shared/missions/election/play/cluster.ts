@@ -5,7 +5,6 @@ import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   mark,
   nodeMark,
@@ -16,6 +15,8 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { pennant } from './pennant.ts'
 
 export interface Member {
@@ -59,7 +60,7 @@ function layoutOf({ width, isCompact }: BoardSize, count: number) {
 
 export function drawCluster(
   { ownId, members, groups, partitionAfter }: ClusterPicture,
-  context: Pick<BoardContext, 'size' | 'names'>,
+  context: PictureContext,
   { pictures: t, board }: PlayText,
 ): Board {
   const { size } = context
@@ -111,7 +112,7 @@ export function drawCluster(
   const brackets = groups.map(({ first, count, label, color }, index) => {
     const [left, right] = [xOf(first) - pitch / 2 + 6, xOf(first + count - 1) + pitch / 2 - 6]
     const halfWidth = estimateTextWidth(label, fontPx) / 2
-    const x = Math.min(size.width - halfWidth, Math.max(halfWidth, (left + right) / 2))
+    const x = clamp((left + right) / 2, halfWidth, size.width - halfWidth)
     return mark(
       `group ${index}`,
       [0, baseY + 2.3 * fontPx + index * groupPitch],

@@ -9,7 +9,7 @@ import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority, messageOf } from '../../kit/protocol.ts'
 import { conflictingVote, ROLE_FILL } from '../../kit/raft.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, peerViews } from '../../kit/view.ts'
 import { electionTimeoutMs, holdsLease, leaseExpiresAtMs } from '../protocol.ts'
 import type { Action, ElectionTypes, Message, Self } from '../state.ts'
 
@@ -65,7 +65,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       },
       roleRow(self, t),
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
+    peers: peerViews(self, peer => peerView(self, peer, t)),
   }
 }
 
@@ -100,8 +100,7 @@ function badge(
 
 function describeFact(fact: Fact<ElectionTypes>, t: FactsText): string | null {
   if (fact.kind !== 'timer') return describeFactByKind(t, fact)
-  const { name } = fact
-  return name === 'heartbeat' || name === 'vote-retry' || name === 'election' ? t.timers[name](fact) : null
+  return describeTimer(t.timerFired, fact)
 }
 
 /**

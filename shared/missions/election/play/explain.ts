@@ -8,8 +8,9 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { nodesInOrder } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   adoptTermIfHigher,
@@ -39,13 +40,6 @@ type DebriefText = PlayText['debrief']
 type Advice = keyof DebriefText['advice'] | 'persist'
 type Received = InboxMessage<Message>
 
-/** Returns the message that the decision was about, if any. */
-function messageIn({ self, action, situation }: Decision): Received | undefined {
-  if (action !== 'nothing' && 'message' in action) return self.inbox.find(({ n }) => n === action.message)
-  const event = situation?.event
-  return action === 'nothing' && event?.on === 'message' ? event.message : undefined
-}
-
 function isAboutClient({ action, situation }: Decision): boolean {
   if (action === 'nothing' || action.kind === 'step-down') return situation?.event.on === 'request'
   return action.kind === 'serve' || action.kind === 'redirect'
@@ -71,7 +65,7 @@ function adviceForMessage(self: Self, message: Received): Advice {
 function adviceFor(decision: Decision): Advice {
   const { self, action } = decision
   const kind = kindOf(action)
-  const message = messageIn(decision)
+  const { message } = subjectOfDecision(decision)
   if (decision.mistake?.code === 'notPersisted') return 'persist'
   if (kind === 'set-timeout' || kind === 'set-random-timeout') return 'vary-timeouts'
   if (isAboutClient(decision)) return adviceForClient(self)
@@ -111,7 +105,7 @@ function labelMove(decision: Decision, { move: t }: PlayText['pictures']): strin
   const { self, action } = decision
   if (action === 'nothing') return t.waited
   if (decision.mistake?.code === 'notPersisted') return t.notPersisted
-  const from = messageIn(decision)?.from ?? ''
+  const from = subjectOfDecision(decision).message?.from ?? ''
   switch (action.kind) {
     case 'serve':
       return t.served
@@ -178,7 +172,7 @@ function drawSeen(decision: Decision, advice: Advice, context: Context, t: PlayT
 
 /** Returns the board of a node that has followed the advice, on which the right option is marked. */
 function drawAdvice(decision: Decision, advice: Advice, context: Context, t: PlayText): Board {
-  const self = stateAfter(advice, decision.self, messageIn(decision))
+  const self = stateAfter(advice, decision.self, subjectOfDecision(decision).message)
   const board = drawBoard(self, context, t)
   const { option, evidence } = reasoningOf(advice, t)
   if (option === null) return board
@@ -196,18 +190,14 @@ function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPict
   const { self, truth, mistake } = decision
   const { near, far } = sidesOf(truth, self.id)
   const leaders = leadersIn(decision)
-  const members = [...near, ...far].flatMap(id =>
-    truth.nodes
-      .filter(node => node.self.id === id)
-      .map(({ self: { disk }, state }): Member => ({
-        id,
-        term: disk.term,
-        votedFor: disk.votedFor === null ? [] : [disk.votedFor],
-        isLeader: leaders.some(leader => leader.id === id),
-        isMistaken: id === self.id && mistake !== null,
-        ...(state !== 'ok' && { fault: state }),
-      })),
-  )
+  const members = nodesInOrder(truth, [...near, ...far]).map(({ self: { id, disk }, state }): Member => ({
+    id,
+    term: disk.term,
+    votedFor: disk.votedFor === null ? [] : [disk.votedFor],
+    isLeader: leaders.some(leader => leader.id === id),
+    isMistaken: id === self.id && mistake !== null,
+    ...(state !== 'ok' && { fault: state }),
+  }))
   const leases = leaders.map((leader): Group => ({
     first: members.findIndex(({ id }) => id === leader.id),
     count: 1,
@@ -242,7 +232,7 @@ function describeLease(self: Self, { saw: t }: DebriefText): string {
 function describeKnowledge(decision: Decision, t: DebriefText): string {
   const { self } = decision
   const { disk, memory, clockMs } = self
-  const message = messageIn(decision)
+  const { message } = subjectOfDecision(decision)
   const delay = (): string =>
     t.saw[memory.leader === null ? 'restarted' : 'heardLeader']({
       ms: clockMs - voteDelayEndsAtMs(self) + self.timings.voteDelayMs,
@@ -266,7 +256,7 @@ function describeKnowledge(decision: Decision, t: DebriefText): string {
 function describeDecision(decision: Decision, { decision: t }: DebriefText): string {
   const { self, action } = decision
   if (action === 'nothing') return t.waited
-  const { from = '', body = self.disk } = messageIn(decision) ?? {}
+  const { from = '', body = self.disk } = subjectOfDecision(decision).message ?? {}
   switch (action.kind) {
     case 'serve':
       if (holdsLease(self)) return t.served

@@ -18,6 +18,7 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   electionDueAtMs,
@@ -65,7 +66,7 @@ function layoutOf(self: Self, { isCompact }: BoardSize) {
     pxPerMs,
     nowX,
     height: Math.round(area.pitch * (isCompact ? 0.84 : 0.66)),
-    xOf: (atMs: ClockMs) => Math.min(area.right, Math.max(area.left, nowX + (atMs - self.clockMs) * pxPerMs)),
+    xOf: (atMs: ClockMs) => clamp(nowX + (atMs - self.clockMs) * pxPerMs, area.left, area.right),
     yOf: (row: number) => area.top + (row + 0.5) * area.pitch + (row >= gapAfter ? area.gap : 0),
   }
 }

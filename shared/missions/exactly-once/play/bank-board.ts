@@ -17,11 +17,12 @@ import {
   tag,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { messageOfAction, messageOnCard } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { awaitsAdmission, readyCharge, similarEntry, waitingCount } from '../protocol.ts'
 import { CLIENT_COUNT_MAX, QUEUE_CAPACITY } from '../state.ts'
 import type { Action, Charge, ExactlyOnceTypes, Self } from '../state.ts'
 import { bankBuilding, ENTRY_PAINT } from './stories.ts'
-import type { Frame } from './stories.ts'
 
 const WIDE = {
   queue: { y: 118, titleY: 48, arrivalX: 236, firstX: 360, step: 112, width: 102, height: 84, keyPx: 22 },
@@ -37,7 +38,7 @@ const COMPACT: typeof WIDE = {
   titlePx: 13,
   linkY: 135,
 }
-const layoutOf = ({ size }: Frame): typeof WIDE => (size.isCompact ? COMPACT : WIDE)
+const layoutOf = ({ size }: PictureContext): typeof WIDE => (size.isCompact ? COMPACT : WIDE)
 
 /** The number of entries that a client's column shows. */
 const ROW_COUNT = 3
@@ -55,7 +56,7 @@ function chargeShapes(
   { key, amount }: Charge,
   { width, height, keyPx }: { width: number; height: number; keyPx: number },
   { ink, ...paint }: (typeof ENTRY_PAINT)['booked'],
-  { size }: Frame,
+  { size }: PictureContext,
   t: PlayText,
 ): Shape[] {
   const gap = size.isCompact ? 1 : height / 16
@@ -78,12 +79,18 @@ function markKeysOf({ disk, memory }: Self): string[] {
   })
 }
 
-function columnX(clientNumber: number, frame: Frame): number {
+function columnX(clientNumber: number, frame: PictureContext): number {
   const { left, width } = layoutOf(frame).ledger
   return left + ((clientNumber - 0.5) * width) / CLIENT_COUNT_MAX
 }
 
-function queueMarks(self: Self, keys: readonly string[], frame: Frame, options: BankOptions, t: PlayText): BoardMark[] {
+function queueMarks(
+  self: Self,
+  keys: readonly string[],
+  frame: PictureContext,
+  options: BankOptions,
+  t: PlayText,
+): BoardMark[] {
   const { queue, titlePx } = layoutOf(frame)
   const slotAt = (position: number): Point => [queue.firstX + (QUEUE_CAPACITY - position) * queue.step, queue.y]
   const slot = centredRect(queue.width, queue.height, { stroke: 'ink-3', dash: 'dashed' }, 8)
@@ -119,7 +126,7 @@ function queueMarks(self: Self, keys: readonly string[], frame: Frame, options: 
 }
 
 /** Draws the head of the queue, with the progress of its processing. Once it is ready, it can be dragged. */
-function headMarks(self: Self, key: string, frame: Frame, t: PlayText): BoardMark[] {
+function headMarks(self: Self, key: string, frame: PictureContext, t: PlayText): BoardMark[] {
   const { queue, head } = layoutOf(frame)
   const { isCompact } = frame.size
   const { memory, clockMs, timings } = self
@@ -157,7 +164,7 @@ function headMarks(self: Self, key: string, frame: Frame, t: PlayText): BoardMar
 function ledgerMarks(
   self: Self,
   keys: readonly string[],
-  frame: Frame,
+  frame: PictureContext,
   options: BankOptions,
   t: PlayText,
 ): BoardMark[] {
@@ -207,7 +214,7 @@ function ledgerMarks(
 /**
  * Draws the line from the head of the queue to its client's column, and the texts between the queue and the ledger.
  */
-function captionMarks(self: Self, frame: Frame, options: BankOptions, t: PlayText): BoardMark[] {
+function captionMarks(self: Self, frame: PictureContext, options: BankOptions, t: PlayText): BoardMark[] {
   const { queue, head, ledger, titlePx, linkY } = layoutOf(frame)
   const { isCompact, fontPxMin } = frame.size
   const [charge] = self.memory.queue
@@ -232,7 +239,7 @@ function captionMarks(self: Self, frame: Frame, options: BankOptions, t: PlayTex
   return [mark('link', [0, 0], [polyline(link, { stroke: 'accent-ink', strokeWidth: 3 })]), ...marks]
 }
 
-function nodeMarks({ id, peers, memory }: Self, frame: Frame, t: PlayText): BoardMark[] {
+function nodeMarks({ id, peers, memory }: Self, frame: PictureContext, t: PlayText): BoardMark[] {
   const { isCompact, height, fontPxMin } = frame.size
   const tills = peers.map((peer, index) => {
     const at: Point = isCompact ? [26 + index * 55, 17] : [92, height / 2 - 10 + (index - (peers.length - 1) / 2) * 80]
@@ -256,7 +263,7 @@ function nodeMarks({ id, peers, memory }: Self, frame: Frame, t: PlayText): Boar
 }
 
 /** Draws the queue and the ledger of `self`. */
-export function drawQueueAndLedger(self: Self, frame: Frame, options: BankOptions, t: PlayText): Board {
+export function drawQueueAndLedger(self: Self, frame: PictureContext, options: BankOptions, t: PlayText): Board {
   const keys = markKeysOf(self)
   const queueKeys = keys.slice(self.disk.ledger.length)
   const [head] = self.memory.queue
@@ -278,15 +285,20 @@ export function drawQueueAndLedger(self: Self, frame: Frame, options: BankOption
 }
 
 export function drawBank(self: Self, context: BoardContext<ExactlyOnceTypes>, t: PlayText): Board {
-  const event = context.situation?.event
-  return drawQueueAndLedger(self, context, { arrival: event?.on === 'message' ? event.message.n : undefined }, t)
+  return drawQueueAndLedger(self, context, { arrival: messageOnCard(context.situation)?.n }, t)
 }
 
 /** Draws the bank as it would be after an action. */
-export function drawOutcome(self: Self, action: Action, frame: Frame, options: BankOptions, t: PlayText): Board {
+export function drawOutcome(
+  self: Self,
+  action: Action,
+  frame: PictureContext,
+  options: BankOptions,
+  t: PlayText,
+): Board {
   const after = cloneJson(self)
   const { disk, memory } = after
-  const message = after.inbox.find(({ n }) => 'message' in action && n === action.message)
+  const message = messageOfAction(after, action)
   if (message !== undefined) message.handled = true
   if (action.kind === 'enqueue' && message?.body.kind === 'charge') memory.queue.push(message.body)
   if (action.kind === 'book') disk.ledger.push(...memory.queue.slice(0, 1))

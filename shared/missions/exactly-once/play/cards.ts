@@ -3,8 +3,8 @@
 
 import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import type { Situation } from '../../../sim/model/view/play.ts'
+import { actionOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
@@ -20,14 +20,7 @@ import type { Payment } from '../protocol.ts'
 import type { Charge, ExactlyOnceTypes, Message, Self } from '../state.ts'
 
 type Card = Situation<ExactlyOnceTypes>
-type Option = DecisionOption<ExactlyOnceTypes>
 type CardText = PlayText['cards']
-
-const option = (label: string, choice: Extract<Option['choice'], { kind: string }>): Option => ({
-  id: choice.kind,
-  label,
-  choice,
-})
 
 /** The part of the first timeout within which a response usually arrives. */
 const USUAL_RESPONSE_FRACTION = 2 / 3
@@ -73,10 +66,10 @@ function paymentCard(self: Self, payment: Payment, t: CardText): Card {
     rule: isAboutRetry ? retryRule : t.replyRule,
     options: [
       isAboutRetry
-        ? option(t.retryWithNewKey, { kind: 'charge-with-new-key', request: request.n })
-        : option(t.paid, { kind: 'reply-paid', request: request.n }),
-      option(t.retry, { kind: 'retry', request: request.n }),
-      option(t.notCharged, { kind: 'reply-not-charged', request: request.n }),
+        ? actionOption(t.retryWithNewKey, { kind: 'charge-with-new-key', request: request.n })
+        : actionOption(t.paid, { kind: 'reply-paid', request: request.n }),
+      actionOption(t.retry, { kind: 'retry', request: request.n }),
+      actionOption(t.notCharged, { kind: 'reply-not-charged', request: request.n }),
       waitOption(t.wait),
     ],
   }
@@ -92,7 +85,10 @@ function headCard({ memory }: Self, { key, client, amount }: Charge, t: PlayText
     deadlineMs: null,
     facts: t.cards.charge({ client, amount: t.money({ amount }), key }),
     rule: t.cards.bookRule,
-    options: [option(t.cards.book, { kind: 'book' }), option(t.cards.ackDuplicate, { kind: 'ack-duplicate' })],
+    options: [
+      actionOption(t.cards.book, { kind: 'book' }),
+      actionOption(t.cards.ackDuplicate, { kind: 'ack-duplicate' }),
+    ],
   }
 }
 
@@ -105,8 +101,8 @@ const admissionCard = (self: Self, message: InboxMessage<Message>, t: CardText):
   facts: t.arrival({ till: message.from, key: message.body.key, waiting: waitingCount(self) }),
   rule: t.admissionRule({ capacity: self.disk.queueCapacity }),
   options: [
-    option(t.enqueue, { kind: 'enqueue', message: message.n }),
-    option(t.reject, { kind: 'reject', message: message.n }),
+    actionOption(t.enqueue, { kind: 'enqueue', message: message.n }),
+    actionOption(t.reject, { kind: 'reject', message: message.n }),
   ],
 })
 

@@ -15,18 +15,15 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { requestOf } from '../../kit/protocol.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import { confirmedKeys, isBank, pendingPayments, purchaseId, similarEntry, waitingCount } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { Action, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 
 const studentView = (self: Self, t: ViewText): StudentView => ({
   statePanel: [],
-  peers: Object.fromEntries(
-    self.peers.map(peer => [
-      peer,
-      lastHeardView(self.memory.lastHeard, peer, self.roles?.[peer] === 'bank' ? t.peerRole.bank : t.peerRole.till),
-    ]),
+  peers: peerViews(self, peer =>
+    lastHeardView(self.memory.lastHeard, peer, self.roles?.[peer] === 'bank' ? t.peerRole.bank : t.peerRole.till),
   ),
 })
 

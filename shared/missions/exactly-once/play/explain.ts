@@ -6,7 +6,8 @@ import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/ty
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { bankId, freshKey, hasKey, isBank, nextStepOf, purchaseId, waitingCount } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import { BACKOFF_MULTIPLIER, QUEUE_CAPACITY } from '../state.ts'
@@ -14,7 +15,7 @@ import type { Action, Charge, ExactlyOnceTypes, Message, Operation, Self } from 
 import { drawOutcome, drawQueueAndLedger } from './bank-board.ts'
 import { bankOf, bankQueue, statusAtBank } from './bets.ts'
 import { drawStories } from './stories.ts'
-import type { Entry, Frame, Story, StoryPicture } from './stories.ts'
+import type { Entry, Story, StoryPicture } from './stories.ts'
 import { afterCharge, castOf, drawPayment, drawPurchase, withDoubleChargeMarked } from './till-board.ts'
 
 type Decision = ReviewedDecision<ExactlyOnceTypes, Mistake>
@@ -43,7 +44,7 @@ function duplicateCount({ truth }: Decision): number {
 }
 
 /** Draws the bank's queue as it really was. */
-function loadPanel(decision: Decision, frame: Frame, t: PlayText): DebriefPanel {
+function loadPanel(decision: Decision, frame: PictureContext, t: PlayText): DebriefPanel {
   const { self, action, truth, mistake } = decision
   const { length } = bankQueue(truth)
   const workMs = length * self.timings.serviceTimeMs
@@ -93,7 +94,7 @@ function describeKnowledge(self: Self, { n }: Request, { saw }: PlayText['debrie
   return attempts.isRejected ? saw.busy({ elapsedMs }) : saw.silence({ elapsedMs })
 }
 
-function paymentPanels(decision: Decision, request: Request, frame: Frame, t: PlayText): Panels {
+function paymentPanels(decision: Decision, request: Request, frame: PictureContext, t: PlayText): Panels {
   const { self, truth, mistake } = decision
   const purchase = purchaseId(request.operation)
   const story = trueStory(decision, request)
@@ -121,7 +122,7 @@ function paymentPanels(decision: Decision, request: Request, frame: Frame, t: Pl
   }
 }
 
-function backoffPanels(decision: Decision, frame: Frame, t: PlayText): Panels {
+function backoffPanels(decision: Decision, frame: PictureContext, t: PlayText): Panels {
   const { self } = decision
   const [request] = self.requests
   const backoff = { initialTimeoutMs: self.timings.initialTimeoutMs, backoffMultiplier: BACKOFF_MULTIPLIER }
@@ -137,7 +138,7 @@ function backoffPanels(decision: Decision, frame: Frame, t: PlayText): Panels {
 
 // Bank
 
-function headPanels(decision: Decision, head: Charge, frame: Frame, t: PlayText): Panels {
+function headPanels(decision: Decision, head: Charge, frame: PictureContext, t: PlayText): Panels {
   const { self, truth, mistake } = decision
   const { key, till, amount } = head
   const kind = kindOf(decision.action)
@@ -166,7 +167,7 @@ function headPanels(decision: Decision, head: Charge, frame: Frame, t: PlayText)
 function queuePanels(
   decision: Decision,
   message: InboxMessage<Message> | undefined,
-  frame: Frame,
+  frame: PictureContext,
   t: PlayText,
 ): Panels {
   const { self, mistake } = decision
@@ -236,23 +237,16 @@ function describeConsequence(
   return consequence && consequences[consequence]
 }
 
-/** Returns the request or message that a decision is about: that of its action, or else that of its situation. */
-function subjectOf({ self, action, situation }: Decision) {
-  const event = action === 'nothing' ? situation?.event : undefined
-  const numbers: { kind?: string; request?: number; message?: number } = action === 'nothing' ? {} : action
-  const requestNumber = event?.on === 'request' ? event.request.n : numbers.request
-  const messageNumber = event?.on === 'message' ? event.message.n : numbers.message
-  const fallback = action === 'nothing' ? self.requests[0] : undefined
-  return {
-    request: self.requests.find(({ n }) => n === requestNumber) ?? fallback,
-    message: self.inbox.find(({ n }) => n === messageNumber),
-  }
+/** Returns what a decision is about. A wait concerns the oldest request, unless its card has another. */
+function subjectOf(decision: Decision) {
+  const { message, request } = subjectOfDecision(decision)
+  return { message, request: request ?? (decision.action === 'nothing' ? decision.self.requests[0] : undefined) }
 }
 
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self, action } = decision
   const { decisions } = t.debrief
-  const frame: Frame = { size: COMPACT_BOARD, names }
+  const frame: PictureContext = { size: COMPACT_BOARD, names }
   const { request, message } = subjectOf(decision)
   const [head] = self.memory.queue
   const explain = (key: string, panels: Panels): DecisionPictures => ({

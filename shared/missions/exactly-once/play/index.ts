@@ -1,5 +1,6 @@
 import type { PlayText } from '#text/missions/exactly-once'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
+import { closingCard } from '../../kit/play.ts'
 import { isBank } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { ExactlyOnceTypes } from '../state.ts'
@@ -17,5 +18,5 @@ export const createPlay = (t: PlayText): PlayDefinition<ExactlyOnceTypes, Mistak
   coach: role => (role === 'bank' ? createBankLessons(t) : createTillLessons(t)),
   explain: (decision, names) => explainDecision(decision, names, t),
   explainCause: cause => explainCause(cause, t),
-  closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 3 } },
+  closing: closingCard(t.closing, { rightIndex: 3 }),
 })

@@ -5,7 +5,6 @@
 import type { PlayText } from '#text/missions/exactly-once'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   arrow,
   mark,
@@ -19,8 +18,8 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 
-export type Frame = Pick<BoardContext, 'size' | 'names'>
 type StoryKind = keyof PlayText['board']['stories']
 
 /** A ledger entry. `pending` will be booked, `imagined` would be after a retry, and `faulty` is one too many. */
@@ -71,7 +70,7 @@ const COMPACT: typeof WIDE = {
 }
 type Layout = typeof WIDE
 
-export const storyLayout = ({ size }: Frame): Layout => (size.isCompact ? COMPACT : WIDE)
+export const storyLayout = ({ size }: PictureContext): Layout => (size.isCompact ? COMPACT : WIDE)
 
 /** How far a message gets, as a fraction of the link, and what is drawn there. */
 interface Trip {
@@ -226,7 +225,11 @@ export function bankBuilding(width: number, name: string, fontPx: number, color:
   ]
 }
 
-function nodeMarks({ ownId, till, bank, otherTills, faults }: StoryPicture, frame: Frame, t: PlayText): BoardMark[] {
+function nodeMarks(
+  { ownId, till, bank, otherTills, faults }: StoryPicture,
+  frame: PictureContext,
+  t: PlayText,
+): BoardMark[] {
   const { rows, tillX, bankX, otherTills: others } = storyLayout(frame)
   const { isCompact, fontPxMin } = frame.size
   const y = rows.top + rows.height / 2
@@ -252,7 +255,7 @@ function nodeMarks({ ownId, till, bank, otherTills, faults }: StoryPicture, fram
   ]
 }
 
-export function drawStories(picture: StoryPicture, frame: Frame, t: PlayText): Board {
+export function drawStories(picture: StoryPicture, frame: PictureContext, t: PlayText): Board {
   const layout = storyLayout(frame)
   const { headline, rows, link, ledger, tillX, bankX } = layout
   const { stories, amount } = picture

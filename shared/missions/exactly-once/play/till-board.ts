@@ -7,11 +7,13 @@ import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, circle, client, mark, polygon, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { requestOnCard } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { bankId, confirmedKeys, freshKey, purchaseId, retryTimeoutMs } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ChargeAttempts, ExactlyOnceTypes, Operation, Self } from '../state.ts'
 import { drawStories, storyLayout } from './stories.ts'
-import type { Entry, Frame, Story, StoryPicture } from './stories.ts'
+import type { Entry, Story, StoryPicture } from './stories.ts'
 
 type Request = PendingRequest<Operation>
 type Context = BoardContext<ExactlyOnceTypes>
@@ -94,7 +96,7 @@ function knowledgeAbout(self: Self, { n, operation }: Request, t: PlayText): Kno
 const RECEIPT = { x: 122, width: 156, height: 176, toothCount: 12 }
 
 /** Draws the client above a receipt with the item, its price and the idempotency key. */
-function purchaseMarks({ operation }: Request, frame: Frame, t: PlayText): BoardMark[] {
+function purchaseMarks({ operation }: Request, frame: PictureContext, t: PlayText): BoardMark[] {
   const { rows, tillX } = storyLayout(frame)
   const y = rows.top + rows.height / 2
   const purchase = purchaseId(operation)
@@ -120,7 +122,7 @@ function purchaseMarks({ operation }: Request, frame: Frame, t: PlayText): Board
 const TIMEOUT_COUNT_MAX = 3
 
 /** Draws one bar for each recent attempt, as long as its timeout, and a dot that moves along the last one. */
-function timeoutMarks(self: Self, attempts: ChargeAttempts, frame: Frame, t: PlayText): BoardMark[] {
+function timeoutMarks(self: Self, attempts: ChargeAttempts, frame: PictureContext, t: PlayText): BoardMark[] {
   const { rows } = storyLayout(frame)
   const { isCompact, fontPxMin } = frame.size
   const [y, thickness, spanMsMin] = isCompact ? [245, 6, 36_000] : [430, 12, 40_000]
@@ -173,7 +175,7 @@ function whatIfMarks({ size, explored }: Context, { board: t }: PlayText): Board
 export function drawPayment(
   self: Self,
   request: Request | undefined,
-  frame: Frame,
+  frame: PictureContext,
   t: PlayText,
   triedKey?: string,
 ): Board {
@@ -191,7 +193,7 @@ export function drawPurchase(
   self: Self,
   request: Request,
   picture: Pick<StoryPicture, 'headline' | 'stories' | 'faults'>,
-  frame: Frame,
+  frame: PictureContext,
   t: PlayText,
 ): Board {
   const board = drawStories({ ...castOf(self), amount: ITEM_PRICES[request.operation.item], ...picture }, frame, t)
@@ -199,8 +201,7 @@ export function drawPurchase(
 }
 
 export function drawTill(self: Self, context: Context, t: PlayText): Board {
-  const event = context.situation?.event
-  const request = self.requests.find(({ n }) => event?.on === 'request' && event.request.n === n) ?? self.requests[0]
+  const request = self.requests.find(({ n }) => n === requestOnCard(context.situation)?.n) ?? self.requests[0]
   const attempts = request === undefined ? undefined : self.memory.attempts[request.n]
   if (request === undefined || attempts?.confirmedKey !== null || knowledgeAbout(self, request, t).stories.length === 1)
     return drawPayment(self, request, context, t)

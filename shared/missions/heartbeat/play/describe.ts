@@ -7,7 +7,7 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { messageOf, requestOf } from '../../kit/protocol.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import { describeFactByKind, peerViews } from '../../kit/view.ts'
 import {
   hasManualTimeout,
   peerOfTimer,
@@ -59,7 +59,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       },
       { label: t.statePanel.heartbeatsSent, value: String(self.memory.heartbeatSeq), where: 'memory' },
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
+    peers: peerViews(self, peer => peerView(self, peer, t)),
   }
 }
 

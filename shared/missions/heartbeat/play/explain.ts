@@ -6,6 +6,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { messageOfAction } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
 import {
@@ -57,7 +58,7 @@ const isRefuted = (self: Self, peer: NodeId): boolean => refutationsFrom(self, p
 function subjectOf({ self, action, situation, mistake, violation }: Decision): NodeId {
   const candidates = [
     action !== 'nothing' && 'peer' in action && action.peer,
-    action !== 'nothing' && action.kind === 'trust' && self.inbox.find(({ n }) => n === action.message)?.from,
+    action !== 'nothing' && action.kind === 'trust' && messageOfAction(self, action)?.from,
     action !== 'nothing' &&
       'request' in action &&
       self.requests.flatMap(request => (request.n === action.request ? [assignmentOf(self, request)?.worker] : []))[0],

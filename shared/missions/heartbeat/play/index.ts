@@ -1,5 +1,6 @@
 import type { DebriefText, PlayText } from '#text/missions/heartbeat'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
+import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 import { drawBoard } from './board.ts'
@@ -18,5 +19,5 @@ export const createPlay = (t: PlayText, actual: DebriefText['actual']): PlayDefi
   costOf,
   explainCause: cause => explainCause(cause, t),
   discussedLiveness: ['strong-completeness', 'accuracy-returns'],
-  closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 1 } },
+  closing: closingCard(t.closing, { rightIndex: 1 }),
 })

@@ -2,14 +2,14 @@
 
 import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { nodeRadius } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import type { Self } from '../state.ts'
 
 /** What really kept a peer silent, or might have. Only the coach and the debrief show it. */
 export type Cause = keyof PlayText['causes']
 
-export interface StripOptions extends Pick<BoardContext, 'size' | 'names'> {
+export interface StripOptions extends PictureContext {
   /** The peer that the picture is about. */
   focus: NodeId | null
   causes?: { readonly [peer: NodeId]: Cause }
@@ -23,7 +23,7 @@ const COMPACT = { left: 6, now: 250, top: 62, pitchMax: 52, ownY: 20, clientPx: 
 const SPAN_IN_TIMEOUTS = 2
 
 /** Returns the geometry of strips that end at or above `bottomMax`. */
-export function layoutOf(self: Self, { size, names }: Pick<BoardContext, 'size' | 'names'>, bottomMax: number) {
+export function layoutOf(self: Self, { size, names }: PictureContext, bottomMax: number) {
   const base = size.isCompact ? COMPACT : WIDE
   const nameWidth = self.peers.some(peer => names[peer] !== undefined) ? base.nameWidth : 0
   // In the wide size, the strips give up the room that the players' names take.

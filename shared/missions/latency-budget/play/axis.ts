@@ -5,6 +5,7 @@ import { formatSeconds } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark, BoardSize, Font, Paint, Shape } from '../../../sim/model/view/board.ts'
 import { mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS } from '../state.ts'
 
 /** The edges of a plot, whose width spans the latencies from 0 to the client's deadline. */
@@ -19,7 +20,7 @@ const TICKS_MS = [0, 10_000, 20_000, 40_000, 50_000]
 
 /** Maps a latency to its position in a plot. */
 export const xOf = ({ left, right }: Plot, ms: number): number =>
-  left + ((right - left) * Math.min(Math.max(ms, 0), CLIENT_DEADLINE_MS)) / CLIENT_DEADLINE_MS
+  left + ((right - left) * clamp(ms, 0, CLIENT_DEADLINE_MS)) / CLIENT_DEADLINE_MS
 
 export const verticalLine = (x: number, top: number, bottom: number, paint: Paint): Shape =>
   polyline(
@@ -33,7 +34,7 @@ export const verticalLine = (x: number, top: number, bottom: number, paint: Pain
 /** Returns a label for a mark at `x`. It is centred, unless it would then cross the left or right edge of `plot`. */
 export function labelWithin({ left, right }: Plot, x: number, y: number, content: string, font: Font): Shape {
   const halfWidth = estimateTextWidth(content, font.sizePx) / 2
-  return text([Math.min(right - halfWidth, Math.max(left + halfWidth, x)) - x, y], content, font)
+  return text([clamp(x, left + halfWidth, right - halfWidth) - x, y], content, font)
 }
 
 /** Draws the axis below a plot, and shades the latencies that exceed the budget. */

@@ -6,6 +6,7 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
 import { mark, nodeMark, packet, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { messageOnCard } from '../../kit/play.ts'
 import { findRequest, isStalled, needsFanOut, outstandingGets, queueLimit } from '../protocol.ts'
 import { hasSliders } from '../state.ts'
 import type { LatencyBudgetTypes, Message, PageRequest, Self } from '../state.ts'
@@ -32,10 +33,7 @@ function requestInFocus(self: Self, situation: Situation<LatencyBudgetTypes> | n
 
 /** Returns the GET that the card is about, until it has been queued or rejected. */
 function incomingGet({ inbox }: Self, situation: Context['situation']): InboxMessage<Message> | undefined {
-  const event = situation?.event
-  return inbox.find(
-    ({ n, body, handled }) => event?.on === 'message' && n === event.message.n && body.kind === 'get' && !handled,
-  )
+  return inbox.find(({ n, body, handled }) => n === messageOnCard(situation)?.n && body.kind === 'get' && !handled)
 }
 
 function positionOf(self: Self, id: NodeId, { isCompact, width }: BoardSize): Point {

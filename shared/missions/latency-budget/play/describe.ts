@@ -9,7 +9,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { Chart } from '../../../sim/model/view/chart.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import {
   dueHedges,
   findRequest,
@@ -47,7 +47,7 @@ function studentView(self: Self, t: ViewText): StudentView {
   }
   return {
     statePanel: [],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, lastHeardView(lastHeard, peer, noteFor(peer))])),
+    peers: peerViews(self, peer => lastHeardView(lastHeard, peer, noteFor(peer))),
   }
 }
 

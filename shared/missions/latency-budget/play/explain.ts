@@ -7,10 +7,9 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import {
   dueHedges,
-  findRequest,
   hasAllParts,
   isQueueFull,
   isStalled,
@@ -251,20 +250,11 @@ function explainRoutine(decision: Decision, panels: Panels, t: PlayText): Decisi
 const isSetting = (action: Action): action is Setting => action.kind.startsWith('set-')
 
 function pictureDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
-  const { self, action, situation } = decision
+  const { action } = decision
   const panels = createPanels(decision, names, t)
   if (action !== 'nothing' && isSetting(action)) return explainSetting(decision, action, panels, t)
-  const event = situation?.event
-  const subject =
-    action === 'nothing'
-      ? {
-          request: event?.on === 'request' ? event.request.n : undefined,
-          message: event?.on === 'message' ? event.message.n : undefined,
-        }
-      : action
-  const request = 'request' in subject ? findRequest(self, subject.request ?? -1) : undefined
+  const { message, request } = subjectOfDecision(decision)
   if (request !== undefined) return explainPage(decision, request, panels, t)
-  const message = 'message' in subject ? self.inbox.find(({ n }) => n === subject.message) : undefined
   if (message?.body.kind === 'get') return explainGet(decision, message.from, panels, t.debrief)
   return explainRoutine(decision, panels, t)
 }

@@ -3,8 +3,8 @@
 import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { arrow, mark, nodeMark, partitionLine, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import type { Self } from '../state.ts'
 import { labelWithin } from './axis.ts'
 
@@ -72,7 +72,7 @@ export const knownQueues = ({ id, peers, memory }: Self, added: readonly QueuedG
   ...peers.map(peer => ({ id: peer, gets: null })),
 ]
 
-export function drawQueues(picture: QueuesPicture, context: Pick<BoardContext, 'size' | 'names'>, t: PlayText): Board {
+export function drawQueues(picture: QueuesPicture, context: PictureContext, t: PlayText): Board {
   const { ownId, queues, limit, partitionAfter, rejected } = picture
   const { size } = context
   const { margin, top, bottom, slotHeightMax, nodeGap } = size.isCompact ? COMPACT : WIDE

@@ -4,8 +4,8 @@
 import type { LeaseText, PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import type { Situation } from '../../../sim/model/view/play.ts'
+import { actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -46,7 +46,6 @@ import { lockServiceId, parseRole } from '../state.ts'
 import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Self } from '../state.ts'
 
 type Card = Situation<LeaseTypes>
-type Option = DecisionOption<LeaseTypes>
 type CardText = PlayText['cards']
 
 /** A worker that waits for the lock is asked whether to go on waiting after this long, and then at each interval. */
@@ -54,8 +53,6 @@ const FIRST_REMINDER_MS = 10_000
 const REMINDER_INTERVAL_MS = 20_000
 /** The lock service is asked whether to pass the lock on once its holder has had it for this long. */
 const LONG_HOLD_MS = 15_000
-
-const option = (label: string, choice: PartialAction<LeaseTypes>): Option => ({ id: choice.kind, label, choice })
 
 const onTimer = (name: string, dueMs: ClockMs) =>
   ({ event: { on: 'timer', name, dueMs }, sinceMs: dueMs, deadlineMs: null, revision: '' }) as const
@@ -93,9 +90,9 @@ function cardsWithoutLease(self: Self, t: CardText): Card[] {
     .findLast(message => needsHandling(self, message) && isWantedGrant(self, message))
   if (grant !== undefined) return [grantCard(grant, t)]
   const common = { ...onTimer('idle', memory.idleOrReadyAtMs), deadlineMs: oldest.deadlineAtMs, rule: t.lockRule }
-  const replyNow = option(t.replyNow({ count: memory.lastSeenCount + 1 }), { kind: 'reply-without-lock' })
+  const replyNow = actionOption(t.replyNow({ count: memory.lastSeenCount + 1 }), { kind: 'reply-without-lock' })
   if (memory.acquireId === null) {
-    const options = [option(t.acquire, { kind: 'acquire' }), replyNow]
+    const options = [actionOption(t.acquire, { kind: 'acquire' }), replyNow]
     return [{ ...common, key: 'idle', facts: t.idle({ count: memory.lastSeenCount }), options }]
   }
   // The id of an ACQUIRE is the time of its first attempt.
@@ -115,8 +112,8 @@ function cardsWithoutLease(self: Self, t: CardText): Card[] {
 
 /** The cards do not say whether the lease is valid, because looking at the clock is what a holder has to learn. */
 function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t: CardText): Card[] {
-  const release = option(t.release, { kind: 'release' })
-  const giveUp = hasRequests(self) ? option(t.reacquire, { kind: 'acquire' }) : release
+  const release = actionOption(t.release, { kind: 'release' })
+  const giveUp = hasRequests(self) ? actionOption(t.reacquire, { kind: 'acquire' }) : release
   if (batch !== null && isInPhase(self, 'finished'))
     return [
       {
@@ -129,7 +126,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
           count: batch.count,
         }),
         rule: t.writeRule,
-        options: [option(t.write({ count: batch.count }), { kind: 'write' }), giveUp],
+        options: [actionOption(t.write({ count: batch.count }), { kind: 'write' }), giveUp],
       },
     ]
   if (isInPhase(self, 'ready'))
@@ -140,7 +137,9 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
         revision: String(hasRequests(self)),
         facts: t.ready({ clients: self.requests.length }),
         rule: hasRequests(self) ? t.beginRule({ marginMs: self.disk.marginMs }) : t.releaseRule,
-        options: hasRequests(self) ? [option(t.begin, { kind: 'begin-batch' }), giveUp] : [release, waitOption(t.wait)],
+        options: hasRequests(self)
+          ? [actionOption(t.begin, { kind: 'begin-batch' }), giveUp]
+          : [release, waitOption(t.wait)],
       },
     ]
   if (!isDoneWithLease(self)) return []
@@ -151,7 +150,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
       key: `expired ${token}`,
       facts: isUnanswered ? t.unanswered({ count: batch.count }) : t.expired,
       rule: t.writeRule,
-      options: isUnanswered ? [option(t.resend({ count: batch.count }), { kind: 'retry' }), giveUp] : [giveUp],
+      options: isUnanswered ? [actionOption(t.resend({ count: batch.count }), { kind: 'retry' }), giveUp] : [giveUp],
     },
   ]
 }
@@ -181,7 +180,10 @@ function queueCards(self: Self, t: CardText): Card[] {
           ? t.notReleased({ holder: grant.node, next: first.node })
           : t.firstInQueue({ node: first.node }),
       rule: t.regrantRule,
-      options: [option(t.grantTo({ node: first.node }), { kind: 'grant-next', to: first.node }), waitOption(t.wait)],
+      options: [
+        actionOption(t.grantTo({ node: first.node }), { kind: 'grant-next', to: first.node }),
+        waitOption(t.wait),
+      ],
     },
   ]
 }
@@ -195,8 +197,8 @@ const lockCards = (self: Self, t: CardText): Card[] => [
       facts: t.asks({ node: message.from }),
       rule: t.grantRule,
       options: [
-        option(t.grantTo({ node: message.from }), { kind: 'grant', message: message.n }),
-        option(t.enqueue, { kind: 'enqueue', message: message.n }),
+        actionOption(t.grantTo({ node: message.from }), { kind: 'grant', message: message.n }),
+        actionOption(t.enqueue, { kind: 'enqueue', message: message.n }),
       ],
     })),
   ...queueCards(self, t),
@@ -220,7 +222,7 @@ const fileCards = (self: Self, t: CardText): Card[] =>
           ? t.reads({ node: from, token: body.token })
           : t.writes({ node: from, count: body.count, token: body.token }),
       rule: t.fenceRule,
-      options: [option(t.accept, acceptActionOf(access)), option(t.reject, { kind: 'reject', message: n })],
+      options: [actionOption(t.accept, acceptActionOf(access)), actionOption(t.reject, { kind: 'reject', message: n })],
     }
   })
 

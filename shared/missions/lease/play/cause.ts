@@ -7,6 +7,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
+import { messageOfAction } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import { grantExpiresAtMs, isInDriftMargin, leaseRemainingMs, nextToken } from '../queries.ts'
 import { fileServerId, lockServiceId, parseRole } from '../state.ts'
@@ -160,7 +161,7 @@ function wrongStartStory(cause: Cause, self: Self, action: ActionOf<'accept-gran
   const { start, token } = action
   if (violation.invariant !== 'lease-kept' || violation.values['token'] !== token || start === 'acquire-sent')
     return undefined
-  const grant = self.inbox.find(({ n }) => n === action.message)?.body
+  const grant = messageOfAction(self, action)?.body
   const acquire = facts
     .slice(0, decision.n)
     .findLast(

@@ -7,7 +7,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { messageOf } from '../../kit/protocol.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { activeGrant, grantExpiresAtMs, isInDriftMargin, leaseRemainingMs } from '../queries.ts'
 import { parseRole } from '../state.ts'
 import type { Action, LeaseStart, LeaseTypes, Self } from '../state.ts'
@@ -15,16 +15,13 @@ import type { Action, LeaseStart, LeaseTypes, Self } from '../state.ts'
 function studentView(self: Self, t: ViewText): StudentView {
   return {
     statePanel: [],
-    peers: Object.fromEntries(
-      self.peers.map(peer => [peer, lastHeardView(self.memory.lastHeard, peer, t.role[parseRole(self.roles?.[peer])])]),
-    ),
+    peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer, t.role[parseRole(self.roles?.[peer])])),
   }
 }
 
 function describeFact(fact: Fact<LeaseTypes>, t: FactsText): string | null {
   if (fact.kind !== 'timer') return describeFactByKind(t, fact)
-  const sentences: { readonly [timer: string]: FactsText['timerFired']['idle'] } = { ...t.timerFired }
-  return sentences[fact.name]?.(fact) ?? null
+  return describeTimer(t.timerFired, fact)
 }
 
 export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({

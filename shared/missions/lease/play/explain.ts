@@ -8,6 +8,7 @@ import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { messageOfAction, messageOnCard } from '../../kit/play.ts'
 import { remainingAtDecisionMs } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import {
@@ -50,8 +51,8 @@ const serverOf = ({ truth }: Decision, role: 'lock' | 'file'): Self =>
 
 /** Returns the message that the decision was about, if any. */
 function messageOfDecision({ self, action, situation }: Decision): ReceivedMessage | undefined {
-  if (action !== 'nothing' && 'message' in action) return self.inbox.find(({ n }) => n === action.message)
-  return situation?.event.on === 'message' ? situation.event.message : undefined
+  if (action !== 'nothing' && 'message' in action) return messageOfAction(self, action)
+  return messageOnCard(situation)
 }
 
 /** Returns the lease in a worker's memory, relative to its own clock. The memory of a crashed node is empty. */

@@ -4,7 +4,7 @@
 import type { PlayText } from '#text/missions/lease'
 import type { NodeId, Roles } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, Handle, Point } from '../../../sim/model/view/board.ts'
-import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
+import type { Situation } from '../../../sim/model/view/play.ts'
 import {
   circle,
   line,
@@ -16,12 +16,13 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { messageOnCard } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { countToWrite, undecidedAccesses } from '../queries.ts'
 import type { AccessRecord, FileAccess, LeaseTypes, Self } from '../state.ts'
 import { acceptActionOf } from './cards.ts'
 import { cross, file, pill } from './icons.ts'
 
-type Context = Pick<BoardContext, 'size' | 'names'>
 type BoardText = PlayText['board']
 
 /** `isAccepted` is null while the access awaits a decision. */
@@ -55,12 +56,12 @@ const LAYOUTS = {
   },
 } as const
 
-const layoutOf = ({ size }: Context) => LAYOUTS[size.isCompact ? 'compact' : 'wide']
+const layoutOf = ({ size }: PictureContext) => LAYOUTS[size.isCompact ? 'compact' : 'wide']
 
 /** Returns the decided accesses, followed by the one on the card if there is one. */
 export function fencePictureOf(self: Self, situation: Pick<Situation<LeaseTypes>, 'event'> | null): FencePicture {
   const { disk, memory } = self
-  const shown = situation?.event.on === 'message' ? situation.event.message.n : null
+  const shown = messageOnCard(situation)?.n
   const pending = undecidedAccesses(self)
     .filter(({ n }) => n === shown)
     .map(access => ({
@@ -101,7 +102,7 @@ const fenceAfter = ({ token, fenceBefore, isAccepted }: Column): number =>
 const rowTokens = (columns: readonly Column[], fence: number): number[] =>
   [...new Set([fence, ...columns.flatMap(column => [column.token, fenceAfter(column)])])].toSorted((a, b) => a - b)
 
-function drawColumn(column: Column, at: Point, context: Context, t: BoardText): BoardMark {
+function drawColumn(column: Column, at: Point, context: PictureContext, t: BoardText): BoardMark {
   const { seq, from, count, isAccepted, access } = column
   const { packetPx, fontPx } = layoutOf(context)
   const isPending = isAccepted === null
@@ -127,7 +128,7 @@ function drawColumn(column: Column, at: Point, context: Context, t: BoardText): 
   return mark(`access ${seq}`, at, shapes, handle)
 }
 
-function drawChart({ columns: all, fence }: FencePicture, context: Context, t: BoardText): BoardMark[] {
+function drawChart({ columns: all, fence }: FencePicture, context: PictureContext, t: BoardText): BoardMark[] {
   const { chart, fontPx } = layoutOf(context)
   const columns = all.slice(-chart.columns)
   while (rowTokens(columns, fence).length > chart.rows) columns.shift()
@@ -173,7 +174,7 @@ function drawChart({ columns: all, fence }: FencePicture, context: Context, t: B
   ]
 }
 
-function drawPeers({ ownId, roles, heardFrom }: FencePicture, context: Context): BoardMark[] {
+function drawPeers({ ownId, roles, heardFrom }: FencePicture, context: PictureContext): BoardMark[] {
   const { width, height, isCompact } = context.size
   const peers = Object.keys(roles).filter(id => id !== ownId)
   return peers.map((id, index) => {
@@ -184,7 +185,7 @@ function drawPeers({ ownId, roles, heardFrom }: FencePicture, context: Context):
   })
 }
 
-export function drawFence(picture: FencePicture, context: Context, t: BoardText): Board {
+export function drawFence(picture: FencePicture, context: PictureContext, t: BoardText): Board {
   const { ownId, fence, count } = picture
   const { fontPx, title, file: sheet } = layoutOf(context)
   const setTolerance: Handle = {

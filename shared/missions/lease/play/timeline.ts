@@ -5,7 +5,6 @@ import type { PlayText } from '#text/missions/lease'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   arrow,
   line,
@@ -17,8 +16,9 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
+import type { PictureContext } from '../../kit/play.ts'
 
-type Context = Pick<BoardContext, 'size' | 'names'>
 type BoardText = PlayText['board']
 
 /** An interval in ms, relative to now. */
@@ -56,13 +56,13 @@ const LAYOUTS = {
   compact: { nodeX: 66, left: 96, right: 386, top: 24, pitchMax: 84, barPx: 22, fontPx: 13 },
 } as const
 
-export function drawTimeline({ ownId, lanes, write }: Timeline, context: Context, t: BoardText): Board {
+export function drawTimeline({ ownId, lanes, write }: Timeline, context: PictureContext, t: BoardText): Board {
   const { size } = context
   const { nodeX, left, right, top, pitchMax, barPx, fontPx } = LAYOUTS[size.isCompact ? 'compact' : 'wide']
   const pitch = Math.min(pitchMax, (size.height - top) / lanes.length)
   const yOf = (row: number): number => (top + size.height) / 2 + (row - (lanes.length - 1) / 2) * pitch
   const xOf = (atMs: number): number =>
-    left + ((Math.max(-PAST_MS, Math.min(FUTURE_MS, atMs)) + PAST_MS) / (PAST_MS + FUTURE_MS)) * (right - left)
+    left + ((clamp(atMs, -PAST_MS, FUTURE_MS) + PAST_MS) / (PAST_MS + FUTURE_MS)) * (right - left)
 
   function drawBar({ fromMs, toMs, token, isFaulty = false }: Bar, id: NodeId): Shape[] {
     const x = xOf(fromMs)

@@ -6,6 +6,7 @@ import type { Board, BoardMark, Handle } from '../../../sim/model/view/board.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { arcPoints, arrow, centredRect, mark, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
+import { messageOnCard, requestOnCard } from '../../kit/play.ts'
 import { appliedCounts, findEntry, heldMessage, missingCount, pairToCompare, seatOf } from '../protocol.ts'
 import { lamportClock, vectorClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
@@ -129,14 +130,13 @@ export function drawClocks(picture: ClockPicture, context: Pick<Context, 'size' 
 
 /** Returns the operation whose delivery the card is about, if any. */
 export function operationOn(situation: Context['situation']): Entry | undefined {
-  const event = situation?.event
-  return event?.on === 'message' && event.message.body.kind === 'operation' ? event.message.body.entry : undefined
+  const body = messageOnCard(situation)?.body
+  return body?.kind === 'operation' ? body.entry : undefined
 }
 
 /** Returns the two operations that the card asks about, if any. */
 export function pairOn(self: Self, situation: Context['situation']): [Entry, Entry] | null {
-  const event = situation?.event
-  return event?.on === 'request' && event.request.operation.kind === 'compare' ? pairToCompare(self) : null
+  return requestOnCard(situation)?.operation.kind === 'compare' ? pairToCompare(self) : null
 }
 
 function recentAnswer(self: Self): { pair: [Entry, Entry]; relation: CausalRelation } | null {

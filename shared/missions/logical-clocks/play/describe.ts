@@ -10,7 +10,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { messageOf } from '../../kit/protocol.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import { earlierFirst, pairToCompare, orderStatusOf } from '../protocol.ts'
 import { lamportClock, PURCHASE_ORDERS } from '../state.ts'
 import type { Action, Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
@@ -36,7 +36,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       })),
       { label: t.statePanel.outbox, value: String(disk.outbox.length), where: 'disk' },
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
+    peers: peerViews(self, peer => peerView(self, peer, t)),
   }
 }
 

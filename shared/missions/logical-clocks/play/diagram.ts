@@ -5,7 +5,6 @@ import type { PlayText } from '#text/missions/logical-clocks'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   circle,
   mark,
@@ -17,6 +16,7 @@ import {
   tag,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { compareVectors } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { CausalRelation, Delivery, Entry } from '../state.ts'
@@ -141,11 +141,7 @@ function axisMarks({ diagram, layout, columns }: Scene, t: PlayText): BoardMark[
 }
 
 /** A peer's lane is solid up to its last known event, and dotted after it. */
-function laneMarks(
-  { diagram, layout, placed }: Scene,
-  context: Pick<BoardContext, 'size' | 'names'>,
-  t: PlayText,
-): BoardMark[] {
+function laneMarks({ diagram, layout, placed }: Scene, context: PictureContext, t: PlayText): BoardMark[] {
   const { nodeX, laneEndX, xOf, yOf, size } = layout
   const segment = (fromX: number, toX: number, paint: Paint): Shape =>
     polyline(
@@ -397,12 +393,7 @@ function partitionMarks({ diagram: { partitionAfter }, layout: { nodeX, size, yO
   return [mark('partition', [(left + size.width) / 2, yOf(partitionAfter - 0.5)], horizontal)]
 }
 
-export function diagramMarks(
-  diagram: Diagram,
-  layout: Layout,
-  context: Pick<BoardContext, 'size' | 'names'>,
-  t: PlayText,
-): BoardMark[] {
+export function diagramMarks(diagram: Diagram, layout: Layout, context: PictureContext, t: PlayText): BoardMark[] {
   const columns = columnsOf(diagram, layout.columnCount)
   const placed = placeEvents(diagram, columns)
   const pointOf: Scene['pointOf'] = ({ origin, column }) => [

@@ -8,7 +8,7 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, messageOfAction, requestOfAction, requestOnCard } from '../../kit/play.ts'
 import {
   applyEntry,
   compareEntries,
@@ -159,11 +159,7 @@ function explainOtherStep(decision: Decision, t: PlayText): Draft {
   const { self, action, situation, mistake } = decision
   const { debrief } = t
   const kind = kindOf(action)
-  const event = situation?.event
-  const requestOnDecisionCard = event?.on === 'request' ? event.request : undefined
-  const request =
-    self.requests.find(({ n }) => action !== 'nothing' && 'request' in action && n === action.request) ??
-    requestOnDecisionCard
+  const request = requestOfAction(self, action) ?? requestOnCard(situation)
   const isPlacing = request?.operation.kind === 'place'
   const timestamp = isPlacing ? nextTimestamp(self, sessionOf(request.operation)?.timestamp) : self.disk.timestamp
   const picture = ownClockPicture(self, t)
@@ -193,7 +189,7 @@ function draftOf(decision: Decision, t: PlayText): Draft {
     const entry = situation === null ? overlookedOperation(self) : operationOn(situation)
     if (entry !== undefined && !hasApplied(self, entry.id)) return explainDelivery(decision, entry, t)
   } else if (action.kind === 'apply') {
-    const body = self.inbox.find(({ n }) => n === action.message)?.body
+    const body = messageOfAction(self, action)?.body
     if (body?.kind === 'operation' && !hasApplied(self, body.entry.id)) return explainDelivery(decision, body.entry, t)
   } else if (action.kind === 'answer' || action.kind === 'answer-no-pair') {
     const pair = pairToCompare(self)

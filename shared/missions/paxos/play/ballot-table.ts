@@ -6,10 +6,11 @@ import type { PlayText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { arrow, centredRect, grip, line, mark, nodeMark, packet, rect } from '../../../sim/model/view/shapes.ts'
 import { partitionLine, strong, tag, text } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { proposerOf } from '../protocol.ts'
 import type { Gate, Proposal, ProposerRequest } from '../state.ts'
 import { gateSign } from './gate-sign.ts'
@@ -50,8 +51,6 @@ export interface BallotTable {
   handleFor?(value: Gate): Handle
 }
 
-type Context = Pick<BoardContext, 'size' | 'names'>
-
 /** Positions in px. The rows lie between `top` and `bottom`, and the columns extend further down, to `base`. */
 const WIDE = { left: 150, right: 1070, top: 66, bottom: 346, base: 378, nodeY: 410, setBottom: 466, gap: 22 }
 const COMPACT = { left: 34, right: 386, top: 56, bottom: 198, base: 210, nodeY: 229, setBottom: 266, gap: 4 }
@@ -69,12 +68,12 @@ function ballotsOf({ columns, request, earlierBallots = [] }: BallotTable): numb
 }
 
 /** Returns the distance between the centres of two columns, in px. */
-export function columnPitch({ isCompact }: Context['size'], columnCount: number): number {
+export function columnPitch({ isCompact }: PictureContext['size'], columnCount: number): number {
   const { left, right } = isCompact ? COMPACT : WIDE
   return (right - left) / columnCount
 }
 
-function layoutOf(table: BallotTable, { size }: Context) {
+function layoutOf(table: BallotTable, { size }: PictureContext) {
   const frame = size.isCompact ? COMPACT : WIDE
   const ballots = ballotsOf(table)
   const pitch = columnPitch(size, table.columns.length)
@@ -195,7 +194,7 @@ function outlineOf({ first, count, label }: AcceptorSet, top: number, bottom: nu
   return {
     at: [x, top] as const,
     shapes: [rect([0, 0], width, bottom - top, { strokeWidth: isCompact ? 2.5 : 4, ...paint }, isCompact ? 10 : 26)],
-    labelX: Math.min(right - halfLabel, Math.max(left + halfLabel, x + width / 2)),
+    labelX: clamp(x + width / 2, left + halfLabel, right - halfLabel),
   }
 }
 
@@ -300,7 +299,7 @@ function summarize(
 }
 
 /** Draws the table. It leaves room for other marks: on the right of a wide board, and top right on a compact one. */
-export function drawBallotTable(table: BallotTable, context: Context, t: PlayText): Board {
+export function drawBallotTable(table: BallotTable, context: PictureContext, t: PlayText): Board {
   const layout = layoutOf(table, context)
   const { columns, ownId, flight } = table
   const [width, height, sizePx] = layout.isCompact ? [110, 24, 17] : [190, 56, 34]

@@ -9,13 +9,13 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import { acceptorState, ballotOf, decisionOf, knownChosen } from '../protocol.ts'
 import type { AcceptorState, Action, Decision, Disk, Gate, Message, PaxosTypes, Self } from '../state.ts'
 
 const studentView = (self: Self): StudentView => ({
   statePanel: [],
-  peers: Object.fromEntries(self.peers.map(peer => [peer, lastHeardView(self.memory.lastHeard, peer)])),
+  peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer)),
 })
 
 const summaryOf = ({ flight, promisedBallot, accepted }: AcceptorState): Coded<BadgesText> =>

@@ -4,8 +4,9 @@ import type { PlayText } from '#text/missions/paxos'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { nodesInOrder } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { provablyChosen } from './bets.ts'
 import {
@@ -40,12 +41,10 @@ interface Subject {
   requestedValue: Gate | undefined
 }
 
-function subjectOf({ self, action, situation }: Decision): Subject {
-  const event = action === 'nothing' ? situation?.event : undefined
-  const fields: { kind?: string; message?: number; request?: number } = action === 'nothing' ? {} : action
-  const message = event?.on === 'message' ? event.message : self.inbox.find(({ n }) => n === fields.message)
-  const client = event?.on === 'request' ? event.request : self.requests.find(({ n }) => n === fields.request)
-  const retried = fields.kind === 'retry' || situation === null ? pendingAttempts(self)[0] : undefined
+function subjectOf(decision: Decision): Subject {
+  const { self, action, situation } = decision
+  const { message, request: client } = subjectOfDecision(decision)
+  const retried = kindOf(action) === 'retry' || situation === null ? pendingAttempts(self)[0] : undefined
   const flight = message?.body.flight ?? client?.operation.flight ?? retried?.flight ?? flightInFocus(self, situation)
   return {
     flight,
@@ -164,14 +163,10 @@ function sawPanel(self: Self, { flight, request }: Subject, t: PlayText): Panel 
 /** Shows every acceptor's disk, with the student's side of a partition first. */
 function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Panel {
   const { near, far } = sidesOf(truth, self.id)
-  const columns = [...near, ...far].flatMap(id =>
-    truth.nodes
-      .filter(node => node.self.id === id)
-      .map((node): Column => ({
-        ...columnFromDisk(node.self, flight),
-        ...(node.state !== 'ok' && { fault: node.state }),
-      })),
-  )
+  const columns = nodesInOrder(truth, [...near, ...far]).map((node): Column => ({
+    ...columnFromDisk(node.self, flight),
+    ...(node.state !== 'ok' && { fault: node.state }),
+  }))
   const chosen = provablyChosen(truth, flight)
   const highest = highestReport(columns.flatMap(({ accepted }) => accepted))
   const holderCount = columns.filter(({ accepted }) => accepted.some(({ ballot }) => ballot === highest?.ballot)).length

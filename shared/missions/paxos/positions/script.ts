@@ -1,7 +1,7 @@
 // What the start positions (scripted initial states) of Paxos share: each is about one flight and one decision of A.
 
-import type { StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
+import type { PositionSetup } from '../../kit/protocol.ts'
 import type { AcceptorState, Message, PaxosTypes } from '../state.ts'
 
 export const START_POSITION_FLIGHT = 1
@@ -9,7 +9,7 @@ export const START_POSITION_FLIGHT = 1
 export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'flight'> }
 
 /** A start position without its text, which play/positions.ts adds. */
-export interface PositionScript extends Omit<StartPosition<PaxosTypes>, 'title' | 'brief' | 'runbook' | 'closing'> {
+export interface PositionScript extends PositionSetup<PaxosTypes> {
   /** When the instructor's second cue is due. The first is due at the start. */
   secondCueAtMs: number
   closing: {

@@ -3,6 +3,7 @@
 
 import type { Board, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
+import { requestOnCard } from '../../kit/play.ts'
 import { activeRequests, localValue, replicaCount, responseCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
@@ -49,8 +50,7 @@ export function gatheredQuorum({ request, coordination }: ActiveRequest, t: Play
 /** Returns the request on the decision card, or else the oldest. */
 export function requestInFocus(self: Self, situation: Context['situation']): ActiveRequest | undefined {
   const active = activeRequests(self)
-  const event = situation?.event
-  return active.find(({ request }) => event?.on === 'request' && request.n === event.request.n) ?? active[0]
+  return active.find(({ request }) => request.n === requestOnCard(situation)?.n) ?? active[0]
 }
 
 /** Returns the handle that writes back a read's newest value by dragging it onto a stale replica. */

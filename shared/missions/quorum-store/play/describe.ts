@@ -9,7 +9,7 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, lastHeardView, peerViews } from '../../kit/view.ts'
 import {
   activeRequests,
   findActiveRequest,
@@ -39,7 +39,7 @@ function studentView(self: Self, t: ViewText): StudentView {
         where: 'disk' as const,
       })),
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, lastHeardView(self.memory.lastHeard, peer)])),
+    peers: peerViews(self, peer => lastHeardView(self.memory.lastHeard, peer)),
   }
 }
 

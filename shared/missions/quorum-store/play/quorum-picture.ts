@@ -4,7 +4,6 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Handle, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   arcPoints,
   ellipse,
@@ -19,11 +18,11 @@ import {
   tag,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
 import type { VersionedValue } from '../state.ts'
 import type { PlayText } from '#text/missions/quorum-store'
-
-type Context = Pick<BoardContext, 'size' | 'names'>
 
 /** One column of the board. `copy` is null if the replica's content is unknown. */
 export interface Replica {
@@ -144,7 +143,7 @@ function stackShapes(
 const fitVersionLabel = (label: string, { size, pitch }: Layout): string =>
   estimateTextWidth(label, size.fontPxMin) <= pitch ? label : `…${label.slice(-SHORT_VERSION_LENGTH)}`
 
-function replicaMarks(picture: QuorumPicture, layout: Layout, context: Context, t: PlayText): BoardMark[] {
+function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureContext, t: PlayText): BoardMark[] {
   const copies = picture.replicas.flatMap(({ copy }) => copy ?? [])
   // Stacks differ by one layer per distinct version, since counters that were taken from a clock are far apart.
   const ageOf = ({ version }: VersionedValue): number =>
@@ -195,7 +194,7 @@ function labelMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const halfWidth = (slider?.width ?? estimateTextWidth(label, fontPx) + 12) / 2
   // A label that is wider than its outline stands above it, so that it does not hide the corners.
   const isOverhanging = 2 * halfWidth > count * pitch - cornerOf(layout)
-  const x = Math.min(size.width - halfWidth, Math.max(halfWidth, xOf(first + (count - 1) / 2)))
+  const x = clamp(xOf(first + (count - 1) / 2), halfWidth, size.width - halfWidth)
   return mark(
     `quorum ${index} label`,
     [x, index === 0 ? top - (isOverhanging ? fontPx * 0.7 : 0) : bottom + shift],
@@ -235,7 +234,7 @@ function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
 }
 
 /** Draws replicas and quorums. */
-export function drawQuorums(picture: QuorumPicture, context: Context, t: PlayText): Board {
+export function drawQuorums(picture: QuorumPicture, context: PictureContext, t: PlayText): Board {
   const { replicas, quorums } = picture
   const layout = layoutOf(context.size, replicas.length)
   return {

@@ -6,6 +6,7 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { messageOnCard } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import { findConflict, hasEntry, lastNewIndex, termAt } from '../log.ts'
 import { heartbeatIntervalMs, isCandidate, isLeader, replicaCount } from '../protocol.ts'
@@ -214,12 +215,7 @@ function captionMarks(self: Self, note: string | null, size: BoardSize, t: PlayT
 }
 
 export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>, t: PlayText): Board {
-  const event = context.situation?.event
-  const { summary, marks } = drawGrid(
-    knownLogs(self, event?.on === 'message' ? event.message : undefined, t),
-    context,
-    t,
-  )
+  const { summary, marks } = drawGrid(knownLogs(self, messageOnCard(context.situation), t), context, t)
   const { size } = context
   const note = leadershipNote(self, t)
   return {

@@ -9,6 +9,7 @@ import type { InboxMessage } from '../../../sim/model/types.ts'
 import type { CauseCell, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
 import { findFault, otherNodeOf, selfAt } from '../../kit/cause-facts.ts'
 import type { CausePictures } from '../../kit/mistakes.ts'
+import { messageOfAction } from '../../kit/play.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { explainSecondVote } from '../../kit/raft-cause.ts'
 import { asCommand } from '../invariants.ts'
@@ -356,7 +357,7 @@ export function explainCause(cause: Cause, t: CauseText): Pictures | null {
   const { action } = decision
   const story = storyOf(cause, self, action, t)
   if (story?.effect === undefined) return null
-  const sender = self.inbox.find(({ n }) => 'message' in action && n === action.message)?.from
+  const sender = messageOfAction(self, action)?.from
   const indexes = indexesOf(story)
   const column = indexes.indexOf(story.index)
   return {

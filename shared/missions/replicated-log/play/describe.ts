@@ -11,7 +11,7 @@ import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { majority, messageOf, requestOf } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, peerViews } from '../../kit/view.ts'
 import { entryIdAt, lastEntryId, lastNewIndex, lengthAfterTruncation, termAt } from '../log.ts'
 import { appliedResult, isLeader, replicaCount, timeoutMinMs } from '../protocol.ts'
 import type {
@@ -70,7 +70,7 @@ function studentView(self: Self, t: ViewText): StudentView {
       { label: t.statePanel.entries, value: String(disk.log.length), where: 'disk' },
       { label: t.statePanel.commitIndex, value: String(memory.commitIndex), where: 'memory' },
     ],
-    peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, t)])),
+    peers: peerViews(self, peer => peerView(self, peer, t)),
     incorrectReplies: memory.recentReplies.flatMap(({ reply, isTruncated }) =>
       isTruncated ? describeReply(reply, t) : [],
     ),
@@ -159,10 +159,7 @@ function describeFact(
     const command = fact.action.commands[index - fact.action.lastApplied - 1]
     if (command !== undefined) return t.appliedEntry({ node: fact.node, index, command: quote(command, view) })
   }
-  if (fact.kind === 'timer') {
-    const sentences: { readonly [timer: string]: (values: { node: NodeId }) => string } = { ...t.timers }
-    return sentences[fact.name]?.(fact) ?? null
-  }
+  if (fact.kind === 'timer') return describeTimer(t.timerFired, fact)
   return describeFactByKind(t, fact, {
     action: actionArguments,
     message: (message: Message) => messageArguments(message, view),

@@ -8,8 +8,9 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import { nodesInOrder } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import {
@@ -184,22 +185,8 @@ function reviewOther(decision: Decision, { debrief: t }: PlayText): Review {
   }
 }
 
-/** Returns the message or the request that the action names, or else the one on the card. */
-function subjectOf({ self, action, situation }: Decision) {
-  if (action !== 'nothing')
-    return {
-      message: self.inbox.find(({ n }) => 'message' in action && n === action.message),
-      request: self.requests.find(({ n }) => 'request' in action && n === action.request),
-    }
-  const event = situation?.event
-  return {
-    message: event?.on === 'message' ? event.message : undefined,
-    request: event?.on === 'request' ? event.request : undefined,
-  }
-}
-
 function reviewOf(decision: Decision, t: PlayText): Review {
-  const { message, request } = subjectOf(decision)
+  const { message, request } = subjectOfDecision(decision)
   const event = decision.situation?.event
   const kind = kindOf(decision.action)
   if (message !== undefined && isMessage(message, 'append-entries')) return reviewAppend(decision, message, t)
@@ -213,7 +200,7 @@ function reviewOf(decision: Decision, t: PlayText): Review {
 function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayText): LogGrid {
   const { near, far } = sidesOf(truth, self.id)
   const committed = lastCommittedEntry(truth)
-  const nodes = [...near, ...far].flatMap(id => truth.nodes.filter(node => node.self.id === id))
+  const nodes = nodesInOrder(truth, [...near, ...far])
   const rows = nodes.map(({ self: node, state }): Row => {
     const healthy: NodeStyle = node.id === self.id ? { state: 'own', label: t.board.you } : { state: 'known' }
     const { log } = node.disk
@@ -253,7 +240,7 @@ function describeConsequence(
 export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
   const { self, truth } = decision
   const review = reviewOf(decision, t)
-  const { message } = subjectOf(decision)
+  const { message } = subjectOfDecision(decision)
   const known = knownLogs(self, message, t)
   const actual = trueLogs(decision, review.index ?? 0, t)
   const advised = knownLogs(review.after ?? self, message, t)

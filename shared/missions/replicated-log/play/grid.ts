@@ -6,7 +6,6 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   arrow,
   centredRect,
@@ -23,6 +22,7 @@ import {
   text,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import type { Command, Log } from '../state.ts'
 
 /** An entry, as far as it is known. An incoming one is in the AppendEntries on the card. */
@@ -175,7 +175,7 @@ function rowMarks(
   { id, style, isLeader, hasOwnVote, cellAt, note }: Row,
   row: number,
   layout: Layout,
-  context: Pick<BoardContext, 'size' | 'names'>,
+  context: PictureContext,
   t: PlayText,
 ): BoardMark[] {
   const { size, indexes, xOf, cellWidth, pad, left, right, nodeX, gapY, gap } = layout
@@ -300,7 +300,7 @@ function describeRow({ id, cellAt, note }: Row, indexes: readonly number[], t: P
 }
 
 /** Draws a grid. The top right corner stays free. */
-export function drawGrid(grid: LogGrid, context: Pick<BoardContext, 'size' | 'names'>, t: PlayText): Board {
+export function drawGrid(grid: LogGrid, context: PictureContext, t: PlayText): Board {
   const { size } = context
   const layout = layoutOf(grid, size)
   const { left, right, ownHeight, pad } = layout

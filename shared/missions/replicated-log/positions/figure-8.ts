@@ -9,10 +9,11 @@
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
+import type { PositionSetup } from '../../kit/protocol.ts'
 import { lastEntryId } from '../log.ts'
-import type { Disk, EntryId, ReplicatedLogFactTypes } from '../state.ts'
+import type { Disk, EntryId, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
-import type { LogTerms, PositionSetup } from './logs.ts'
+import type { LogTerms } from './logs.ts'
 
 export const FIGURE_8_LOGS: LogTerms = { A: [1, 2, 4], B: [1, 2], C: [1, 2], D: [1], E: [1, 3] }
 const INITIAL_TERM = 4
@@ -51,7 +52,7 @@ const faultPlanE: readonly PlanStep[] = [
 ]
 
 /** Delays the first requests until `node` can serve them, so that A loses no client by waiting to commit. */
-const firstRequestsTo = (node: NodeId): NonNullable<PositionSetup['firstRequests']> =>
+const firstRequestsTo = (node: NodeId): NonNullable<PositionSetup<ReplicatedLogTypes>['firstRequests']> =>
   [1, 2, 3].map(client => ({
     atMs: SHORT_PARTITION_MS + client * 5_000,
     node,
@@ -62,7 +63,10 @@ const firstRequestsTo = (node: NodeId): NonNullable<PositionSetup['firstRequests
  * E times out as its partition heals in (d), and then waits a minute for votes. B, C and D wait two minutes. With the
  * default timeouts, students who take 20 s to vote would keep starting elections of their own before E had won.
  */
-const initialState: PositionSetup['initialState'] = (id, { memory: defaults, clockMs, timings }) => {
+const initialState: PositionSetup<ReplicatedLogTypes>['initialState'] = (
+  id,
+  { memory: defaults, clockMs, timings },
+) => {
   const disk = createDisk(FIGURE_8_LOGS[id] ?? [], INITIAL_TERM, id === 'E' ? null : 'A')
   const memory = { ...defaults, commitIndex: 1, lastApplied: 1 }
   const diskWithTimeout = (timeoutMinMs: number): Disk => ({
@@ -139,7 +143,7 @@ export function watchFigure8() {
   }
 }
 
-export const figure8: PositionSetup = {
+export const figure8: PositionSetup<ReplicatedLogTypes> = {
   nodes: 5,
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
@@ -153,7 +157,7 @@ export const figure8: PositionSetup = {
   },
 }
 
-export const figure8e: PositionSetup = {
+export const figure8e: PositionSetup<ReplicatedLogTypes> = {
   ...figure8,
   minutes: 3,
   seats: ['A', 'B', 'C', 'D'],

@@ -1,14 +1,10 @@
 // Builds the initial state of a start position from a figure of the Raft paper, and tracks its logs through a round.
 
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { hasEntry } from '../log.ts'
 import { JITTER_COUNT } from '../state.ts'
-import type { Disk, Entry, EntryId, Log, Memory, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
-
-/** A start position without its text. */
-export type PositionSetup = Omit<StartPosition<ReplicatedLogTypes>, 'title' | 'brief' | 'runbook' | 'closing'>
+import type { Disk, Entry, EntryId, Log, Memory, ReplicatedLogFactTypes } from '../state.ts'
 
 /** Each node's log as the paper draws it: the term of each entry. */
 export type LogTerms = { readonly [node: NodeId]: readonly number[] }

@@ -19,6 +19,7 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { LOAD_WINDOW_MS } from '../protocol.ts'
 import { OVERLOAD_THRESHOLD_MAX, SHARD_IDS } from '../state.ts'
 import type { Self, ShardId, ShardingTypes } from '../state.ts'
@@ -49,7 +50,7 @@ const HIGHLIGHT: Paint = { fill: 'accent', stroke: 'accent-ink', strokeWidth: 4 
 /** What every part of the drawing depends on. */
 interface Scene {
   picture: ShardPicture
-  context: Pick<BoardContext, 'size' | 'names'>
+  context: PictureContext
   layout: typeof WIDE
   fontPx: number
   isCompact: boolean

@@ -10,7 +10,7 @@ import type { BotLogLine, NodeBadge, PeerView, StudentView } from '../../../sim/
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { messageOf } from '../../kit/protocol.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
 import { heldShard, highestEpochOwned, queueOf, shardsOnMap, shouldMoveShard, storesShard } from '../protocol.ts'
 import type { Action, Disk, Message, Self, ShardId, ShardingFactTypes, ShardingTypes } from '../state.ts'
@@ -32,7 +32,7 @@ const studentView = (self: Self, { view: t, badges }: ShardingText): StudentView
     },
     { label: t.statePanel.queue, value: String(queueOf(self).length), where: 'memory' },
   ],
-  peers: Object.fromEntries(self.peers.map(peer => [peer, peerView(self, peer, badges)])),
+  peers: peerViews(self, peer => peerView(self, peer, badges)),
 })
 
 /** Returns a message's fields as its text names them. */
@@ -63,10 +63,8 @@ function describeFact(fact: Fact<ShardingFactTypes>, { facts, evidence, badges }
   switch (fact.kind) {
     case 'stored':
       return evidence.stored({ node: fact.node, shardList: badges.shards(shardList(ownedShardIds(fact.disk))) })
-    case 'timer': {
-      const sentences: { readonly [timer: string]: (values: { node: NodeId }) => string } = { ...facts.timerFired }
-      return sentences[fact.name]?.(fact) ?? null
-    }
+    case 'timer':
+      return describeTimer(facts.timerFired, fact)
     default:
       return describeFactByKind(facts, fact, { message: argumentsOf })
   }

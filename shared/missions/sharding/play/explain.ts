@@ -8,6 +8,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { subjectOfDecision } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import {
@@ -229,12 +230,9 @@ const KIND_OF_TIMER: { readonly [name: string]: ShardingTypes['action']['kind'] 
 
 function accountOf(decision: Decision, t: DebriefText): Account {
   const { self, action, situation } = decision
-  const event = action === 'nothing' ? situation?.event : undefined
-  const message =
-    event?.on === 'message'
-      ? event.message
-      : self.inbox.find(({ n }) => action !== 'nothing' && 'message' in action && n === action.message)
-  if (message !== undefined && isMessage(message, 'move')) return explainIncoming(decision, message, t)
+  const event = situation?.event
+  const { message } = subjectOfDecision(decision)
+  if (isMessage(message, 'move')) return explainIncoming(decision, message, t)
   const kind = action === 'nothing' ? KIND_OF_TIMER[event?.on === 'timer' ? event.name : ''] : action.kind
   const { outgoingMove } = self.disk
   if (outgoingMove !== null && (kind === 'keep-serving' || kind === 'delete-copy-early'))

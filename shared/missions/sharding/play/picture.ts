@@ -4,6 +4,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { nodesInOrder } from '../../kit/debrief.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import {
@@ -135,16 +136,12 @@ export function knownPicture(self: Self): ShardPicture {
 /** Returns the node's own state with the true shards and queues of its peers. */
 export function truePicture(self: Self, truth: GlobalState<ShardingTypes>): ShardPicture {
   const { near, far } = sidesOf(truth, self.id)
-  const peers = [...near.slice(1), ...far].flatMap(id =>
-    truth.nodes
-      .filter(node => node.self.id === id)
-      .map(({ self: peer, state }): PeerPicture => ({
-        id,
-        shardIds: peer.disk.shards.map(({ shardId }) => shardId),
-        status: state === 'crashed' || state === 'paused' ? state : null,
-        queueLength: queueOf(peer).length,
-      })),
-  )
+  const peers = nodesInOrder(truth, [...near.slice(1), ...far]).map(({ self: peer, state }): PeerPicture => ({
+    id: peer.id,
+    shardIds: peer.disk.shards.map(({ shardId }) => shardId),
+    status: state === 'crashed' || state === 'paused' ? state : null,
+    queueLength: queueOf(peer).length,
+  }))
   const known = knownPicture(self)
   const hasArrived = ({ shardId, transfer }: Slot): boolean =>
     transfer?.direction === 'out' && peers.some(({ shardIds }) => shardIds.includes(shardId))

@@ -13,7 +13,7 @@ import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, lastHeardView } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, lastHeardView, peerViews } from '../../kit/view.ts'
 import { masterTimestamp, uncertaintyOf } from '../clock.ts'
 import type { Interval } from '../clock.ts'
 import { findTask, intervalNow, readableVersion, timestampFrom, uncommittedWrites } from '../queries.ts'
@@ -37,9 +37,7 @@ function studentView(self: Self, t: ViewText): StudentView {
   const masters = mastersAmong(nodesOf(self))
   return {
     statePanel: statePanelOf(self, t),
-    peers: Object.fromEntries(
-      self.peers.map(peer => [peer, lastHeardView(lastHeard, peer, masters.includes(peer) ? t.master : null)]),
-    ),
+    peers: peerViews(self, peer => lastHeardView(lastHeard, peer, masters.includes(peer) ? t.master : null)),
   }
 }
 
@@ -64,8 +62,7 @@ function badge({ memory }: { memory: Partial<Self['memory']> }, self: Self): Nod
 
 function describeFact(fact: Fact<TrueTimeFactTypes>, t: FactsText): string | null {
   if (fact.kind !== 'timer') return describeFactByKind(t, fact, { message: argumentsOf })
-  const timers: { readonly [name: string]: FactsText['timerFired']['poll'] } = { ...t.timerFired }
-  return timers[fact.name]?.(fact) ?? null
+  return describeTimer(t.timerFired, fact)
 }
 
 /** Returns the text of an invariant about real-time order. Its violations have `badClock` only if there was one. */

@@ -1,5 +1,6 @@
 import type { PlayText } from '#text/missions/truetime'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
+import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
 import type { TrueTimeTypes } from '../state.ts'
 import { explainBadClock } from './bad-clock.ts'
@@ -21,5 +22,5 @@ export const createPlay = (t: PlayText): PlayDefinition<TrueTimeTypes, Mistake> 
       : explainDecision({ ...decision, violation }, t),
   reviewsBrokenAssumptions: true,
   explainCause: cause => explainCause(cause, t.cause),
-  closing: { ...t.closing, exam: { ...t.closing.exam, rightIndex: 2 } },
+  closing: closingCard(t.closing, { rightIndex: 2 }),
 })

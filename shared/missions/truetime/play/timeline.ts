@@ -16,6 +16,7 @@ import {
   strong,
   text,
 } from '../../../sim/model/view/shapes.ts'
+import { clamp } from '../../kit/arithmetic.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { KnownVersion } from '../queries.ts'
 import type { Key } from '../state.ts'
@@ -91,8 +92,6 @@ export function windowAround(
   const from = step * Math.ceil((high + FUTURE_MARGIN - span) / step)
   return { from, to: from + span, xOf: timestamp => left + ((timestamp - from) / span) * (right - left) }
 }
-
-const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value))
 
 /** Returns the centre of something this wide that is as near to `x` as the board's edges allow. */
 export const keepInside = (x: number, width: number, size: BoardSize): number =>
