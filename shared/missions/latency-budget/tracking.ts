@@ -155,10 +155,6 @@ export const summarizeLatency = ({
   load: { ...load },
 })
 
-/** Rounds a latency to whole seconds, but never from over the budget to within it. */
-export const roundLatencyMs = (ms: number): number =>
-  Math.max(Math.round(ms / 1_000) * 1_000, ms > LATENCY_BUDGET_MS ? LATENCY_BUDGET_MS + 1_000 : 0)
-
 /** Returns whether the current policy sends too many GETs per page. */
 export const isOverloading = ({ load }: Pick<LatencySummary, 'load'>): boolean =>
   load.getCount > GETS_PER_PAGE_MAX * load.pageCount

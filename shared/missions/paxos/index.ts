@@ -15,9 +15,7 @@ import { createButtons } from './play/cards.ts'
 import { createView, describeBotAction } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
-import { createPosition } from './play/positions.ts'
-import { lateMessage } from './positions/late-message.ts'
-import { twoGates } from './positions/two-gates.ts'
+import { createPositions } from './play/positions.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { timings } from './state.ts'
@@ -49,10 +47,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
-      positions: {
-        'two-gates': createPosition(twoGates, t.positions.twoGates, t),
-        'late-letter': createPosition(lateMessage, t.positions.lateMessage, t),
-      },
+      positions: createPositions(t),
     },
     protocol,
     workload,

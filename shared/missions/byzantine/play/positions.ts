@@ -1,11 +1,29 @@
 // Joins the start positions with their text, and tells how a round from one of them ended.
+// The picture of each shows the votes of one typical battle, because the traitors differ from round to round.
 
 import type { PositionsText } from '#text/missions/byzantine'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
-import { NODE_IDS } from '../../../sim/model/types.ts'
-import { SETUPS } from '../positions.ts'
-import type { PositionId, Setup } from '../positions.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { SETUPS } from '../positions/setups.ts'
+import type { PositionId } from '../positions/setups.ts'
 import type { ByzantineTypes } from '../state.ts'
+
+interface Presentation {
+  /** When the instructor's second cue is due. The first is due at the start. */
+  secondCueAtMs: number
+  /** The votes of each loyal lieutenant: ▲ for attack, ▼ for retreat, and – for one that is missing. */
+  votes: { readonly [node: NodeId]: string }
+}
+
+const PRESENTATIONS: { readonly [Id in PositionId]: Presentation } = {
+  'three-generals': { secondCueAtMs: 80_000, votes: { A: '▲▼' } },
+  'two-traitors': {
+    secondCueAtMs: 120_000,
+    votes: { A: '▲▲▲▼▼▲', C: '▲▲▲▼▼▲', D: '▲▲▲▼▼▼', E: '▲▲▲▼▼▼', F: '▲▲▲▼▼▼' },
+  },
+  'slow-link': { secondCueAtMs: 80_000, votes: { A: '▲–▲▼', C: '▲▲▲▼', D: '▲▲▲▼' } },
+  signed: { secondCueAtMs: 80_000, votes: { A: '▲▼', C: '▲▼' } },
+}
 
 function watchOutcome(t: PositionsText['outcome']): ReturnType<ClosingQuestion['watch']> {
   const lostBattles = new Set<number>()
@@ -24,20 +42,16 @@ function watchOutcome(t: PositionsText['outcome']): ReturnType<ClosingQuestion['
 }
 
 function createPosition(id: PositionId, t: PositionsText): StartPosition<ByzantineTypes> {
-  const { nodes, minutes, secondCueAtMs, variant, faultPlan = [], votes }: Setup = SETUPS[id]
+  const { secondCueAtMs, votes } = PRESENTATIONS[id]
   const { question, answer, legend, runbook, ...intro } = t.positions[id]
   const rows = Object.fromEntries(Object.entries(votes).map(([node, row]) => [node, row.split('')]))
   return {
+    ...SETUPS[id],
     ...intro,
     runbook: [
       { ...runbook[0], atMs: 0 },
       { ...runbook[1], atMs: secondCueAtMs },
     ],
-    nodes,
-    minutes,
-    seats: NODE_IDS.slice(0, nodes),
-    initialState: (_id, { disk, memory }) => ({ disk: { ...disk, variant }, memory }),
-    faultPlan,
     closing: {
       question,
       answer,

@@ -22,15 +22,9 @@ import {
 } from '../protocol.ts'
 import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
 import type { Action, LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
-import {
-  createLatencyTracker,
-  goalStatusOf,
-  P99_SAMPLES_MIN,
-  roundLatencyMs,
-  summarizeLatency,
-  trackLatency,
-} from '../tracking.ts'
+import { createLatencyTracker, goalStatusOf, P99_SAMPLES_MIN, summarizeLatency, trackLatency } from '../tracking.ts'
 import type { LatencySummary, LatencyTracker } from '../tracking.ts'
+import { roundLatencyMs } from './histogram.ts'
 
 /** A correct bot acts within this time of an action becoming due, even on a slow node. */
 const BOT_REACTION_MS = 6_000

@@ -8,13 +8,7 @@ import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { circle, grip, mark, polyline, rect, strong, text, wedge } from '../../../sim/model/view/shapes.ts'
 import { DELAY_RANGES, DELAY_STEP_MS, LATENCY_BUDGET_MS } from '../state.ts'
 import type { ClusterPolicy } from '../state.ts'
-import {
-  goalStatusOf,
-  HISTOGRAM_COLUMN_COUNT,
-  HISTOGRAM_COLUMN_MS,
-  P99_SAMPLES_MIN,
-  roundLatencyMs,
-} from '../tracking.ts'
+import { goalStatusOf, HISTOGRAM_COLUMN_COUNT, HISTOGRAM_COLUMN_MS, P99_SAMPLES_MIN } from '../tracking.ts'
 import type { LatencyDistribution, LatencySummary } from '../tracking.ts'
 import { drawAxis, labelWithin, verticalLine, xOf } from './axis.ts'
 import type { Plot } from './axis.ts'
@@ -109,6 +103,10 @@ function drawFlag(key: (typeof FLAGS)[number], ms: number, label: string, size: 
     ],
   )
 }
+
+/** Rounds a latency to whole seconds, but never from over the budget to within it. */
+export const roundLatencyMs = (ms: number): number =>
+  Math.max(Math.round(ms / 1_000) * 1_000, ms > LATENCY_BUDGET_MS ? LATENCY_BUDGET_MS + 1_000 : 0)
 
 const formatLatency = (ms: number, t: PlayText['board']): string => t.seconds({ ms: roundLatencyMs(ms) })
 

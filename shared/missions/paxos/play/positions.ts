@@ -4,8 +4,10 @@ import type { PaxosText, PositionsText } from '#text/missions/paxos'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
+import { lateMessage } from '../positions/late-message.ts'
 import { START_POSITION_FLIGHT } from '../positions/script.ts'
 import type { PositionScript } from '../positions/script.ts'
+import { PARTITION_MS, twoGates } from '../positions/two-gates.ts'
 import { acceptorState } from '../protocol.ts'
 import type { Gate, PaxosTypes } from '../state.ts'
 
@@ -64,8 +66,9 @@ function createClosingQuestion(
   return { question, answer, picture: { legend, lost: t.lost, rows: Object.fromEntries(rows) }, watch }
 }
 
-export const createPosition = (
-  { secondCueAtMs, ...script }: PositionScript,
+const createPosition = (
+  script: PositionScript,
+  secondCueAtMs: number,
   { title, brief, runbook, closing }: PositionText,
   t: PaxosText,
 ): StartPosition<PaxosTypes> => ({
@@ -77,4 +80,9 @@ export const createPosition = (
     { ...runbook[1], atMs: secondCueAtMs },
   ],
   closing: createClosingQuestion(script.closing, closing, t),
+})
+
+export const createPositions = (t: PaxosText) => ({
+  'two-gates': createPosition(twoGates, PARTITION_MS, t.positions.twoGates, t),
+  'late-letter': createPosition(lateMessage, 20_000, t.positions.lateMessage, t),
 })

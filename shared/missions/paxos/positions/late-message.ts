@@ -91,7 +91,6 @@ export const lateMessage: PositionScript = {
     'a-has-promised': { isReached: disks => (acceptorAtSeat(disks, 0)?.promisedBallot ?? 0) > 0 },
     'e-has-proposed': { isReached: disks => (acceptorAtSeat(disks, 4)?.accepted ?? null) !== null },
   },
-  secondCueAtMs: 20_000,
   closing: {
     acceptors: ACCEPTORS_AT_RESTART,
     isDecision: message =>

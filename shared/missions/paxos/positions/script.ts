@@ -10,8 +10,6 @@ export type AcceptorStates = { readonly [node: NodeId]: Omit<AcceptorState, 'fli
 
 /** A start position without its text, which play/positions.ts adds. */
 export interface PositionScript extends PositionSetup<PaxosTypes> {
-  /** When the instructor's second cue is due. The first is due at the start. */
-  secondCueAtMs: number
   closing: {
     /** The states that the closing question's picture shows. */
     acceptors: AcceptorStates

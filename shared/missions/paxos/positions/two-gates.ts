@@ -10,7 +10,7 @@ const SOUTH = { promisedBallot: 12, accepted: { ballot: 12, value: 'south' } } a
 const WEST = { promisedBallot: 15, accepted: { ballot: 15, value: 'west' } } as const
 const ACCEPTORS: AcceptorStates = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
 /** How long D and E are partitioned from the rest. Only A's client sends requests during that time. */
-const PARTITION_MS = 45_000
+export const PARTITION_MS = 45_000
 
 export const twoGates: PositionScript = {
   nodes: 5,
@@ -36,6 +36,5 @@ export const twoGates: PositionScript = {
     })),
   ],
   faultPlan: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['D', 'E'] }, durationMs: PARTITION_MS }],
-  secondCueAtMs: PARTITION_MS,
   closing: { acceptors: ACCEPTORS, isDecision: ({ kind }) => kind === 'accept' },
 }

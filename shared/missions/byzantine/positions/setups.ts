@@ -1,0 +1,64 @@
+// Three start positions that each break one assumption of OM(1), and one in which signatures let three generals agree.
+
+import type { PlanStep } from '../../../sim/model/plan.ts'
+import type { SecretRoleDraw } from '../../../sim/model/secret-roles.ts'
+import { NODE_IDS } from '../../../sim/model/types.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import type { PositionSetup } from '../../kit/protocol.ts'
+import type { ByzantineTypes, Variant } from '../state.ts'
+
+const SLOW_LINK = { from: 'C', to: 'A' }
+
+/** The delay makes every message on the link miss its deadline. Most still arrive within their battle. */
+const slowLinkFault: PlanStep = {
+  do: 'fault',
+  atMs: 0,
+  type: 'latency',
+  params: {
+    from: [SLOW_LINK.from],
+    to: [SLOW_LINK.to],
+    extraMs: 25_000,
+    spreadMs: 0,
+    share: 100,
+    shape: 'constant',
+    correlation: 0,
+  },
+  durationMs: null,
+}
+
+const setupOf = (
+  variant: Variant,
+  { nodes, minutes }: { nodes: number; minutes: number },
+): PositionSetup<ByzantineTypes> => ({
+  nodes,
+  minutes,
+  seats: NODE_IDS.slice(0, nodes),
+  initialState: (_id, { disk, memory }) => ({ disk: { ...disk, variant }, memory }),
+  faultPlan: [],
+})
+
+export const SETUPS = {
+  'three-generals': setupOf('attack-only', { nodes: 3, minutes: 2 }),
+  'two-traitors': setupOf('oral', { nodes: 7, minutes: 5 }),
+  'slow-link': { ...setupOf('attack-only', { nodes: 5, minutes: 3 }), faultPlan: [slowLinkFault] },
+  signed: setupOf('signed', { nodes: 3, minutes: 3 }),
+}
+
+export type PositionId = keyof typeof SETUPS
+
+/** Returns the traitors of a battle, or null if the round draws them as usual. */
+export function drawTraitorsInPosition({ position, nodes, pick }: SecretRoleDraw, commander: NodeId): NodeId[] | null {
+  const lieutenants = nodes.filter(node => node !== commander)
+  switch (position) {
+    case 'three-generals':
+      return [pick(lieutenants)]
+    // Two lieutenants cannot outvote the four others, so one of the traitors must command.
+    case 'two-traitors':
+      return [commander, pick(lieutenants)]
+    // A traitor at either end of the link would be the only faulty general, which OM(1) tolerates.
+    case 'slow-link':
+      return [pick(lieutenants.filter(node => !Object.values(SLOW_LINK).includes(node)))]
+    default:
+      return null
+  }
+}
