@@ -1,9 +1,9 @@
 // The mission `crdt`: a shopping list as an add-wins OR-Set. Start reading at or-set.ts, and then protocol.ts.
 
-import { texts as kitTexts } from '#text/missions/kit'
-import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/crdt'
 import type { CrdtText } from '#text/missions/crdt'
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'

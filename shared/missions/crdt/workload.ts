@@ -10,9 +10,9 @@
 // A replica has nothing to decide about its own updates, so the shoppers' reads go where the merges leave a gap.
 
 import { fail } from '../../sim/model/assert.ts'
+import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import type { ScriptContext, ScriptedRequest, Workload } from '../../sim/model/mission.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { GROCERIES } from './state.ts'

@@ -5,10 +5,10 @@
 // students, and leave no room in a cluster of six or seven. So the crashes are short and hit the nodes in turn, and a
 // partition prolongs each silence while the restarted node's student is already playing again.
 
-import { texts as kitTexts } from '#text/missions/kit'
-import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/heartbeat'
 import type { HeartbeatText } from '#text/missions/heartbeat'
+import { texts as kitTexts } from '#text/missions/kit'
+import type { KitText } from '#text/missions/kit'
 import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
 import { TURN_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'

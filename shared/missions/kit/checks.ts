@@ -2,11 +2,11 @@
 // fact of the run. They contain no text. This module also has the metrics that several missions share.
 
 import type { Fact } from '../../sim/model/facts.ts'
+import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
+import type { Histogram } from '../../sim/model/histogram.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
 import type { Metric, MetricTotals } from '../../sim/model/metric.ts'
 import type { Json, MissionTypes, NodeId, SimMs } from '../../sim/model/types.ts'
-import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
-import type { Histogram } from '../../sim/model/histogram.ts'
 
 /**
  * Declares an invariant. `T` is the type of its state, and `S` holds the types of the mission whose facts it reads. The

@@ -3,8 +3,8 @@
 // counts with the client's whole deadline. Otherwise giving up early would be the best way to a low p99.
 
 import type { Fact } from '../../sim/model/facts.ts'
-import type { NodeId, RequestId } from '../../sim/model/types.ts'
 import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
+import type { NodeId, RequestId } from '../../sim/model/types.ts'
 import { LATENCY_BUDGET_MS, CLIENT_DEADLINE_MS, GETS_PER_PAGE_MAX, UNTUNED_POLICY } from './state.ts'
 import type { LatencyBudgetTypes, ClusterPolicy } from './state.ts'
 

@@ -5,8 +5,8 @@ import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { pairToCompare } from '../protocol.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes } from '../state.ts'
 import { comparisonPicture, deliveryPicture, drawClocks, ownClockPicture } from './board.ts'
-import { afterDelivering } from './explain.ts'
 import { inSeatOrder } from './cards.ts'
+import { afterDelivering } from './explain.ts'
 
 type Step = ScriptStep<LogicalClocksTypes>
 type Lesson = CoachLesson<LogicalClocksTypes>

@@ -10,8 +10,8 @@ import { acceptorState, clusterSize, instanceOf, isProposerRequest, pendingAttem
 import type { BallotAttempt, Gate, PaxosTypes, Self } from '../state.ts'
 import { columnPitch, drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
-import { gateSign } from './gate-sign.ts'
 import { backoffSecondsLeft } from './cards.ts'
+import { gateSign } from './gate-sign.ts'
 
 type Context = BoardContext<PaxosTypes>
 

@@ -8,7 +8,6 @@ import { nodesInOrder } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
-import { provablyChosen } from './bets.ts'
 import {
   acceptorState,
   highestReport,
@@ -28,6 +27,7 @@ import type { Mistake } from '../protocol.ts'
 import type { Gate, PaxosTypes, Proposal, ProposerRequest, Self } from '../state.ts'
 import { drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
+import { provablyChosen } from './bets.ts'
 import { acceptorTable, columnFromDisk, flightInFocus, flightTable, unknownColumn } from './board.ts'
 import { backoffSecondsLeft } from './cards.ts'
 

@@ -1,9 +1,9 @@
 // The questions about the true state of the cluster on which an idle student can bet.
 
+import type { DebriefText } from '#text/missions/quorum-store'
 import type { Bet } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, reachableNodes, settleYesNoBet } from '../../kit/debrief.ts'
 import { majority } from '../../kit/protocol.ts'
-import type { DebriefText } from '#text/missions/quorum-store'
 import { activeRequests, localValue } from '../protocol.ts'
 import { currentEpoch, keysInEpoch } from '../state.ts'
 import type { Key, QuorumStoreTypes, Self } from '../state.ts'

@@ -1,13 +1,13 @@
 // The board of `quorum-store`: what the coordinator knows about each replica, its own quorum, and one that the student
 // can move. The replicas that have responded move to the left.
 
+import type { PlayText } from '#text/missions/quorum-store'
 import type { Board, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import { activeRequests, localValue, replicaCount, responseCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
-import type { PlayText } from '#text/missions/quorum-store'
 import { drawQuorums, pitchOf, stackSizeOf } from './quorum-picture.ts'
 import type { Quorum, Replica } from './quorum-picture.ts'
 

@@ -1,6 +1,7 @@
 // The decision cards of `quorum-store`: one for each request that the node coordinates. The buttons at the end
 // label the routine steps and the sliders.
 
+import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
 import { waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -16,7 +17,6 @@ import {
 } from '../protocol.ts'
 import { quorumSizes } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
-import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
 
 type Card = Pick<Situation<QuorumStoreTypes>, 'facts' | 'rule' | 'options'>
 

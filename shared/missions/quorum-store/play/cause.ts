@@ -1,6 +1,7 @@
 // The class's debrief of a violation in `quorum-store`: each replica's value of the affected key, and the replicas on
 // which each coordinator relied.
 
+import type { PlayText } from '#text/missions/quorum-store'
 import { linesOf } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { CauseRow, CauseScene, TracedCause } from '../../../sim/model/view/cause.ts'
@@ -20,7 +21,6 @@ import {
 import type { Mistake } from '../protocol.ts'
 import { isNewerVersion } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Key, QuorumStoreTypes, Version } from '../state.ts'
-import type { PlayText } from '#text/missions/quorum-store'
 import { tieLetter } from './quorum-picture.ts'
 
 type Cause = TracedCause<QuorumStoreTypes, Mistake>

@@ -1,11 +1,11 @@
 // The coach of `quorum-store`: wait for a read quorum, write back, and wait for a write quorum.
 
+import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import type { QuorumStoreTypes, VersionedValue } from '../state.ts'
 import { drawQuorums } from './quorum-picture.ts'
 import type { Quorum } from './quorum-picture.ts'
-import type { PlayText } from '#text/missions/quorum-store'
 
 type Step = ScriptStep<QuorumStoreTypes>
 type Lesson = CoachLesson<QuorumStoreTypes>

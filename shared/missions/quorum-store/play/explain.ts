@@ -1,6 +1,8 @@
 // The debrief of one decision in `quorum-store`: what the coordinator knew, what the replicas held, and what to do.
 
+import type { PlayText } from '#text/missions/quorum-store'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
+import { compareVersions } from '../../../invariants/replication/session-step.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
@@ -18,9 +20,7 @@ import {
 import type { Mistake } from '../protocol.ts'
 import { isNewerVersion, UNWRITTEN } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, VersionedValue } from '../state.ts'
-import { compareVersions } from '../../../invariants/replication/session-step.ts'
 import { gatheredQuorum, keyInFocus, knownReplicas, requestInFocus, sizesInFocus } from './board.ts'
-import type { PlayText } from '#text/missions/quorum-store'
 import { drawQuorums } from './quorum-picture.ts'
 import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
 

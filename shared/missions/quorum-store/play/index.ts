@@ -1,3 +1,4 @@
+import type { PlayText } from '#text/missions/quorum-store'
 import type { PlayDefinition } from '../../kit/mistakes.ts'
 import { closingCard } from '../../kit/play.ts'
 import type { Mistake } from '../protocol.ts'
@@ -6,7 +7,6 @@ import { drawBoard } from './board.ts'
 import { listSituations } from './cards.ts'
 import { explainCause } from './cause.ts'
 import { createLessons } from './coach.ts'
-import type { PlayText } from '#text/missions/quorum-store'
 import { explainDecision } from './explain.ts'
 
 export const createPlay = (t: PlayText): PlayDefinition<QuorumStoreTypes, Mistake> => ({

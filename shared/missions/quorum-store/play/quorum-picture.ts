@@ -1,6 +1,7 @@
 // Draws one stack per replica, whose height shows its version, and outlines around two quorums. Each quorum is a run of
 // neighbours, so that their overlap is visible. The board, the coach and the debrief all use this picture.
 
+import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Handle, Shape } from '../../../sim/model/view/board.ts'
@@ -22,7 +23,6 @@ import { clamp } from '../../kit/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isNewerVersion } from '../state.ts'
 import type { Version, VersionedValue } from '../state.ts'
-import type { PlayText } from '#text/missions/quorum-store'
 
 /** One column of the board. `copy` is null if the replica's content is unknown. */
 export interface Replica {
