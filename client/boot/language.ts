@@ -57,5 +57,3 @@ export function chooseLanguage(next: string): void {
   // Replacing a URL that has a fragment with itself does not reload the page.
   if (url.href === location.href) location.reload()
 }
-
-export type { Translation } from '#shared/i18n/catalogue.ts'

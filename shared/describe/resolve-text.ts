@@ -1,21 +1,12 @@
-import { formatSecondsWithUnit } from '../i18n/format.ts'
-import { fail } from '../sim/model/assert.ts'
+import { formatText } from '../i18n/message.ts'
 import type { TimedText } from '../sim/model/view/screen.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Level } from '../sim/model/types.ts'
 
-/**
- * Returns a mission's text with its durations filled in for a help level. Throws if the text names a duration that the
- * mission's timings lack.
- */
-export function resolveText(
-  text: TimedText,
-  { setup: { timings }, id }: Pick<Mission, 'id' | 'setup'>,
-  level: Level,
-): string {
-  if (typeof text === 'string') return text
-  const durations = timings(level)
-  return text(Object.assign((name: string) => formatSecondsWithUnit(durations[name] ?? fail(id)), durations) as never)
+/** Returns a mission's text with its durations filled in for a help level. */
+export function resolveText(text: TimedText, { setup }: Pick<Mission, 'setup'>, level: Level): string {
+  // `defineMission` has checked the text's arguments against the mission's own type of timings.
+  return formatText(text, setup.timings(level) as never)
 }
 
 /** Returns the rules of a mission's rule card, with their durations filled in for a help level. */

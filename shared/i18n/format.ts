@@ -1,8 +1,8 @@
 // Formatting of lists, times and percentages, shared by the pages, the server and the simulation. Each format is
 // defined once, and intentional variants are named styles.
 
-/** Joins names as in a sentence: `A`, `A and B`, `A, B and C`. */
-export const formatList = (names: readonly string[], conjunction: 'and' | 'or' | 'y' = 'and'): string =>
+/** Joins names in English, alike in every engine: `A`, `A and B`, `A, B and C`. A page uses a message instead. */
+export const formatList = (names: readonly string[], conjunction: 'and' | 'or' = 'and'): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${conjunction} ${names[names.length - 1]}`
 
 /** Capitalises the first letter. */
@@ -40,16 +40,11 @@ export const formatDuration = (ms: number): string => formatClock(Math.ceil(ms /
 export const SECONDS_STYLES = ['short', 'tenths', 'whole', 'left', 'running', 'hundredths', 'exact'] as const
 export type SecondsStyle = (typeof SECONDS_STYLES)[number]
 
-/** Formats milliseconds as a number of seconds, without the unit. `decimalMark` is a comma in Spanish. */
-export function formatSeconds(ms: number, style: SecondsStyle = 'short', decimalMark: '.' | ',' = '.'): string {
-  return roundSeconds(ms, style).replace('.', decimalMark)
-}
-
 /** Formats milliseconds as seconds with the unit: `2.5 s`. */
-export const formatSecondsWithUnit = (ms: number, style?: SecondsStyle, decimalMark?: '.' | ','): string =>
-  `${formatSeconds(ms, style, decimalMark)} s`
+export const formatSecondsWithUnit = (ms: number, style?: SecondsStyle): string => `${formatSeconds(ms, style)} s`
 
-function roundSeconds(ms: number, style: SecondsStyle): string {
+/** Formats milliseconds as a number of seconds, with a decimal point and without the unit. */
+export function formatSeconds(ms: number, style: SecondsStyle = 'short'): string {
   switch (style) {
     case 'short':
       return String(Math.round(ms / 100) / 10)
@@ -60,7 +55,7 @@ function roundSeconds(ms: number, style: SecondsStyle): string {
     case 'left':
       return String(Math.max(0, Math.ceil(ms / 1_000)))
     case 'running':
-      return roundSeconds(Math.max(0, ms), ms < 10_000 ? 'tenths' : 'whole')
+      return formatSeconds(Math.max(0, ms), ms < 10_000 ? 'tenths' : 'whole')
     case 'hundredths':
       return String(Math.round(ms / 10) / 100)
     case 'exact':
@@ -76,7 +71,3 @@ export function formatPercent(share: number, decimals = 1, round: 'nearest' | 'd
   const unit = 10 ** decimals
   return (round === 'down' ? Math.floor(share * 100 * unit) / unit : share * 100).toFixed(decimals)
 }
-
-/** Formats progress towards a threshold: `2 of 3`. Above it, returns only the count, since `4 of 3` looks wrong. */
-export const formatProgress = (count: number, needed: number, of: 'of' | 'de' = 'of'): string =>
-  count > needed ? String(count) : `${count} ${of} ${needed}`

@@ -1,12 +1,9 @@
-import { existsSync } from 'node:fs'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { textsIn as kitTextsIn } from '#text/missions/kit'
 
 async function loadInSpanish(id: string): Promise<Mission> {
   const { createMission } = await import(`#shared/missions/${id}/index.ts`)
-  if (existsSync(`shared/missions/${id}/es.ts`))
-    return createMission((await import(`#shared/missions/${id}/es.ts`)).spanish)
   const { textsIn } = await import(`#text/missions/${id}`)
   return createMission(textsIn('es'), kitTextsIn('es'))
 }

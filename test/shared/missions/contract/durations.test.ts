@@ -26,7 +26,8 @@ describe.each(missionsByLanguage)('%s in %s', (_id, _language, mission, l0Suffix
         .map(text => (typeof text === 'string' ? text : text({} as never)))
         .filter(text => text.match(DURATION_PATTERN) !== null),
     ).toEqual([])
-    for (const level of LEVELS) for (const text of texts) expect(resolveText(text, mission, level)).not.toBe('')
+    for (const level of LEVELS)
+      for (const text of texts) expect(resolveText(text, mission, level)).not.toMatch(/^$|NaN/)
   })
 
   test('invariant texts give both the default and the L0 duration where they differ', () => {
