@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/common'
-import { Notice } from '../inbox-cards.tsx'
+import { Notice } from '../notice.tsx'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 
 /**

@@ -9,7 +9,7 @@ import { Dialog } from '../dialog.tsx'
 import { mount } from '../mount.ts'
 import { reloadOnNewCredential, setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
 import { texts as common } from '#text/common'
-import { Notice } from '../inbox-cards.tsx'
+import { Notice } from '../notice.tsx'
 import './identity.css'
 
 const t = texts.link

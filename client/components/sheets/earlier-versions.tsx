@@ -9,7 +9,7 @@ import { texts } from '#text/sheet'
 import { Dialog } from '../dialog.tsx'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
-import { Notice } from '../inbox-cards.tsx'
+import { Notice } from '../notice.tsx'
 import { FilledSheet } from './filled-sheet.tsx'
 
 interface EarlierVersionsProps {

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ProgressNotice } from '../../components/inbox-cards.tsx'
+import { ProgressNotice } from '../../components/notice.tsx'
 import { Button, FilePicker, FogPanel, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '#text/replay'

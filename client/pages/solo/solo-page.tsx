@@ -8,7 +8,7 @@ import { texts } from '#text/solo'
 import { NextSteps } from './next-steps.tsx'
 import { SoloSetup } from './setup.tsx'
 import { roundModule } from './load.ts'
-import { Notice } from '../../components/inbox-cards.tsx'
+import { Notice } from '../../components/notice.tsx'
 import { addPractisedMission } from '../../link/storage/course.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 

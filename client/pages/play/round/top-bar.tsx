@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { Icon } from '../../../components/icon.tsx'
 import { ConnectionBadge, TopBar } from '../../../components/panels.tsx'
-import { Notice } from '../../../components/inbox-cards.tsx'
+import { Notice } from '../../../components/notice.tsx'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
