@@ -64,8 +64,10 @@ async function* weight({ browser, url, selected }: Setup): AsyncGenerator<Result
     yield { metric: `${id}: coach, round and debrief, KB`, value: roundKb, max: LIMITS.roundKb }
   }
   for (const mission of selected)
-    for (const [page, value] of Object.entries(await measureScriptWeights(browser, url, mission)))
-      yield { metric: `${mission.id}: /${page}, KB of script`, value, max: LIMITS.scriptKb }
+    for (const [page, { ownKb, phaserKb }] of Object.entries(await measureScriptWeights(browser, url, mission))) {
+      yield { metric: `${mission.id}: /${page}, KB of script without Phaser`, value: ownKb, max: LIMITS.scriptKb }
+      if (phaserKb > 0) yield { metric: `${mission.id}: /${page}, KB with Phaser`, value: ownKb + phaserKb }
+    }
 }
 
 async function* response({ referenceMs, browser, url, selected }: Setup): AsyncGenerator<Result> {

@@ -37,7 +37,8 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: 'second', roots: [PLAY_PAGE], only: /^shared\/|@preact\// },
   { name: 'common', roots: [PLAY_PAGE], only: /^client\/(link|localized|components\/hooks)\//, minShareCount: 2 },
   { name: 'student', roots: [PLAY_PAGE], only: /\.tsx?$/, minShareCount: 2 },
-  { name: 'mission-kit', roots: MISSIONS, only: /^shared\/(missions\/kit|invariants\/common)\// },
+  // The linearizability checker is large, and only some missions use it.
+  { name: 'mission-kit', roots: MISSIONS, only: /^shared\/(.*missions\/kit(?!\/linearizability)|invariants\/common)/ },
   { name: 'simulation', roots: [DEBRIEF], only: /^shared\// },
   { name: 'debrief', roots: [DEBRIEF], only: /\.tsx?$/, minShareCount: 2 },
 ]

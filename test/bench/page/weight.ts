@@ -47,8 +47,21 @@ export async function measureWeight(browser: Browser, url: string, missionId: st
   return { mission: missionId, joinKb: joinBytes / BYTES_PER_KB, roundKb: (bytes() - joinBytes) / BYTES_PER_KB }
 }
 
-/** Returns the KB of gzipped script that a page and its workers load until `show` is done and no more is requested. */
-async function measureScripts(browser: Browser, url: string, show: (page: Page) => Promise<void>): Promise<number> {
+/** The chunk that holds Phaser. A page loads it once it shows a board or the stage, whatever the mission. */
+const PHASER_CHUNK = /\/surface-[\w-]+\.js$/
+
+/** KB of gzipped script, without Phaser and of Phaser. */
+interface ScriptWeight {
+  ownKb: number
+  phaserKb: number
+}
+
+/** Measures the script that a page and its workers load until `show` is done and no more is requested. */
+async function measureScripts(
+  browser: Browser,
+  url: string,
+  show: (page: Page) => Promise<void>,
+): Promise<ScriptWeight> {
   const { context, page } = await openPage(browser, null)
   const scripts = new Set<string>()
   context.on('request', request => {
@@ -62,12 +75,15 @@ async function measureScripts(browser: Browser, url: string, show: (page: Page) 
     await page.waitForTimeout(QUIET_MS)
   }
   await context.close()
-  let bytes = 0
-  for (const script of scripts) bytes += gzipSync(await (await fetch(script)).arrayBuffer(), { level: 9 }).length
-  return bytes / BYTES_PER_KB
+  const weight = { ownKb: 0, phaserKb: 0 }
+  for (const script of scripts) {
+    const { length } = gzipSync(await (await fetch(script)).arrayBuffer(), { level: 9 })
+    weight[PHASER_CHUNK.test(script) ? 'phaserKb' : 'ownKb'] += length / BYTES_PER_KB
+  }
+  return weight
 }
 
-async function measureHomework(browser: Browser, url: string, mission: Mission): Promise<number> {
+async function measureHomework(browser: Browser, url: string, mission: Mission): Promise<ScriptWeight> {
   const [role] = Object.keys(mission.lesson.roles ?? {})
   const { path } = await createClassWithHomework(url, {
     mission: mission.id,
@@ -99,7 +115,7 @@ export async function measureScriptWeights(browser: Browser, url: string, missio
   })
   const response = await fetch(`${url}/api/projector/${code}`, { headers: { [KEYS_HEADER]: `Bearer ${secret}` } })
   const { clusters } = (await response.json()) as ProjectorView
-  const measureRecording = (name: string, selector: string): Promise<number> =>
+  const measureRecording = (name: string, selector: string): Promise<ScriptWeight> =>
     measureScripts(browser, `${url}/${name}/${clusters[0]?.recording}`, page =>
       page.locator(selector).first().waitFor(),
     )

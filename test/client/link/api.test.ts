@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { inPageLanguage } from '#client/link/loader/page-files.ts'
 import { fetchClassSummary, createClass } from '#client/link/api/classes.ts'
 import {
   seatUrl,
@@ -180,8 +181,8 @@ describe('built join page', () => {
         : name.endsWith('.css')
           ? text.matchAll(/url\(\.\/([^)]+?)\)/g)
           : text.matchAll(/(?:from|import)\s*["']\.\/([^"']+)["']/g)
-      for (const [, classSummary = ''] of names)
-        pending.push(name.endsWith('.html') ? classSummary : `assets/${classSummary}`)
+      for (const [, reference = ''] of names)
+        pending.push(name.endsWith('.html') ? inPageLanguage(reference) : `assets/${reference}`)
     }
     return sizes
   }

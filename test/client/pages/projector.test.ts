@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
 import { initialView } from '#client/pages/report/document.tsx'
 import {
   describeBrokenAssumption,
@@ -36,9 +37,23 @@ test('says when no invariant was exercised, on the projector and on student page
     moves: INITIAL_RESULT.moves,
     metrics: { values: {} },
   } as Debrief
-  expect(JSON.stringify(ResultBand({ mission: missions['election']!, debrief, previousStars: undefined }))).toContain(
-    'not exercised',
-  )
+  const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
+  expect(JSON.stringify(band)).toContain('not exercised')
+})
+
+test.each([
+  [unsafe('secondVote', {}), true],
+  [NEEDLESS, false],
+  [null, false],
+])('a student’s result speaks of luck only above an unsafe move: %j', (reviewed, isLucky) => {
+  const debrief = {
+    result: { ...INITIAL_RESULT, shortfall: 'wrong-move' },
+    level: 'L2',
+    moves: INITIAL_RESULT.moves,
+    metrics: { values: {} },
+  } as Debrief
+  const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
+  expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)
 })
 
 test('shows availability but no safety while the result is hidden', () => {

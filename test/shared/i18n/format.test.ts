@@ -55,7 +55,7 @@ test.each<[number, SecondsStyle, string]>([
   [12_345, 'exact', '12.345'],
 ])('formats %d ms in style %s as %s', (ms, style, text) => expect(formatSeconds(ms, style)).toBe(text))
 
-test('formats seconds with their unit and an optional decimal comma', () => {
+test('formats seconds with their unit', () => {
   expect(formatSecondsWithUnit(2_500, 'short')).toBe('2.5 s')
   expect(formatSecondsWithUnit(12_000)).toBe('12 s')
 })

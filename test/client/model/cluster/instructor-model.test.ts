@@ -30,7 +30,7 @@ import { causeAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badge: NodeBadge = { fill: 'empty', isLeader: false, label: 'T0', summary: 'follows' }
+const badge: NodeBadge = { fill: 'empty', isLeader: false, label: 'T0', summary: { code: 'follower' } }
 const leaderBadge: NodeBadge = { fill: 'full', isLeader: true, label: 'T2', summary: { code: 'leader' } }
 
 function simulate(seed: number, rules = 'good'): Fact[] {

@@ -10,7 +10,12 @@ import { missions } from '#shared/missions/index.ts'
 
 const election = missions['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badges: NodeBadge[] = ids.map(() => ({ fill: 'empty', isLeader: false, label: 'T1', summary: 'follows' }))
+const badges: NodeBadge[] = ids.map(() => ({
+  fill: 'empty',
+  isLeader: false,
+  label: 'T1',
+  summary: { code: 'follower' },
+}))
 const options: SceneOptions = {}
 
 function simulate(seed: number, chaos: 'default' | 'random', rules = 'good'): Fact[] {
