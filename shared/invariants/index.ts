@@ -1,5 +1,6 @@
 // Invariants that several missions share. Each is built from extractors that map a mission's facts to generic events
-// (see `common/extractors.ts`). To add an invariant, write one file and export it here.
+// (see `common/extractors.ts`). They have no text: a mission's catalogue names them and words their violations. To add
+// an invariant, write one file and export it here.
 
 export { appliedEverywhere } from './replication/applied-everywhere.ts'
 export { causalDelivery } from './causality/causal-delivery.ts'

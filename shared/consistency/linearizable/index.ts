@@ -7,7 +7,7 @@ import { StepMeter } from '../verdict.ts'
 import { decidePartition } from './decide/index.ts'
 import { realTimeOrder } from './order.ts'
 import { checkLinearizability } from './search.ts'
-import { linearizabilityText, findWitness } from './explain/witness.ts'
+import { findWitness } from './explain/witness.ts'
 
 /**
  * Step budget of each partition in the first pass, and its growth factor per pass. This keeps one hard partition from
@@ -88,6 +88,10 @@ function run({ model: { type, init }, operations }: History, budget: SearchBudge
  */
 export const linearizable: ConsistencyCheck = {
   title: 'Linearizability',
-  ...linearizabilityText,
+  statement:
+    'Every operation takes effect atomically between its invocation and its response, and its result reflects all earlier effects.',
+  concept: 'linearizability',
+  prevention:
+    'Answer a read only after asking a majority, or as a leader that a majority has just confirmed, and answer a write only when a majority has stored it.',
   run,
 }

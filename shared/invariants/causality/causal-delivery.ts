@@ -1,11 +1,10 @@
-import type { Invariant, FactHandlers, InvariantCoverage } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, FactHandlers, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
 
 /**
  * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.
@@ -160,15 +159,10 @@ const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCove
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */
-export const causalDelivery = (deliveries: Extractor<DeliveryEvent>): Invariant<State> => ({
-  name: 'Causal delivery',
-  statement: 'No operation is applied at a node before one in its causal past.',
+export const causalDelivery = (deliveries: Extractor<DeliveryEvent>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'causal order',
-  prevention: 'Buffer an operation until all its causal dependencies have been applied locally.',
   init: newState,
   folds: createFactHandlers(deliveries),
   coverage: reorderingCoverage(deliveries),
-  sentence: v =>
-    `"${v['lacks']}" (${formatSeconds(v['knownMs'])}) came before ${v['maker']} made "${v['operation']}" (${formatSeconds(v['madeMs'])}), and ${v['node']} applied "${v['operation']}" at ${formatSeconds(v['atMs'])} without having applied "${v['lacks']}".`,
 })

@@ -1,11 +1,10 @@
-import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
 
 /**
  * An event with the Lamport timestamp that its node assigned.
@@ -53,12 +52,9 @@ function checkEdge(first: EventRecord, second: EventRecord, checker: InvariantCo
  * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
  * pair would be. O(1) per edge; stores one record per event.
  */
-export const clockCondition = (events: Extractor<LamportEvent>): Invariant<State> => ({
-  name: 'Clock condition',
-  statement: 'If one event happened before another, it has the lower Lamport timestamp.',
+export const clockCondition = (events: Extractor<LamportEvent>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'logical clocks',
-  prevention: 'Increment the clock at every event. On receiving a message, first take the maximum of both clocks.',
   init: () => ({ latest: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, clock }, fact, checker) => {
     const record: EventRecord = { name, node, clock, fact: fact.n, atMs: fact.atMs }
@@ -81,6 +77,4 @@ export const clockCondition = (events: Extractor<LamportEvent>): Invariant<State
       setEntry(state.named, name, true)
     }),
   }),
-  sentence: v =>
-    `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])}) happened before "${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])}), yet their timestamps are ${v['firstClock']} and ${v['secondClock']}.`,
 })

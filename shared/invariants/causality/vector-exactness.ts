@@ -1,11 +1,10 @@
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
 
 /** Like `LamportEvent`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
 export interface VectorEvent {
@@ -65,12 +64,9 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (events: Extractor<VectorEvent>): Invariant<State> => ({
-  name: 'Strong clock condition',
-  statement: 'One vector is less than another exactly when its event happened before the other.',
+export const vectorExactness = (events: Extractor<VectorEvent>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'vector clocks',
-  prevention: 'Increment your own entry at every event. On receiving a message, take the maximum of each entry.',
   init: () => ({ logs: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
     const nodeIndex = cluster.nodes.indexOf(node)
@@ -136,12 +132,4 @@ export const vectorExactness = (events: Extractor<VectorEvent>): Invariant<State
       state.first = false
     }),
   }),
-  sentence(v) {
-    const first = `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])})`
-    const second = `"${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])})`
-    if (v['happened'] === 'before')
-      return `${first} happened before ${second}, yet its vector ${v['firstVector']} is not less than ${v['secondVector']}.`
-    const [low, high] = v['below'] === 'first' ? ['first', 'second'] : ['second', 'first']
-    return `Neither of ${first} and ${second} happened before the other, yet the vector of the ${low}, ${v[`${low}Vector`]}, is less than that of the ${high}, ${v[`${high}Vector`]}.`
-  },
 })

@@ -1,4 +1,4 @@
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
@@ -14,12 +14,9 @@ interface State {
  * actions as leader, and `votes` the votes cast. Every candidate of a term after the first exercises the invariant.
  * O(1) per fact.
  */
-export const electionSafety = (leads: Extractor<LeaderEvent>, votes: Extractor<VoteCast>): Invariant<State> => ({
-  name: 'Election safety',
-  statement: 'Each term has at most one leader.',
+export const electionSafety = (leads: Extractor<LeaderEvent>, votes: Extractor<VoteCast>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'leader election',
-  prevention: 'Lead only with a majority of votes; two majorities always share a node, and that node votes once.',
   init: () => ({ leaders: {} }),
   folds: createEventHandlers(leads, (state, { node, term }, fact, checker) => {
     const first = (state.leaders[term] ??= { node, fact: fact.n })
@@ -27,5 +24,4 @@ export const electionSafety = (leads: Extractor<LeaderEvent>, votes: Extractor<V
       checker.reportViolation(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })
   }),
   coverage: candidateCoverage(votes, leads, 1),
-  sentence: v => `${v['first']} and ${v['second']} both led term ${v['term']}.`,
 })

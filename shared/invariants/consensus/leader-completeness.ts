@@ -1,4 +1,4 @@
-import type { Invariant, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
@@ -107,13 +107,9 @@ export const leaderCompleteness = (
   disks: Extractor<DiskLog>,
   leads: Extractor<LeaderEvent>,
   commits: Extractor<CommitEvent>,
-): Invariant<State> => ({
-  name: 'Leader completeness',
-  statement: 'An entry committed in a term is in the log of every leader of a later term.',
+): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'replicated log',
-  prevention:
-    'Vote only for logs that are at least as up to date as your own, and commit by counting replicas only for entries of your own term.',
   init: () => ({ disks: createDiskLogs(), leading: {}, leaders: [], commits: [] }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskLog>(disks, (state, disk, fact) => recordDisk(state.disks, disk, fact.n)),
@@ -141,9 +137,4 @@ export const leaderCompleteness = (
     }),
   ),
   coverage: laterLeaderCoverage(leads, commits),
-  sentence: v =>
-    `${v['node']} led term ${v['term']} without entry ${v['index']} of term ${v['entryTerm']}, which ${v['committedBy']} committed as leader of term ${v['committedInTerm']}: ` +
-    (v['conflictingTerm'] === null
-      ? `the log of ${v['node']} ended before it.`
-      : `${v['node']} had one of term ${v['conflictingTerm']} in its place.`),
 })

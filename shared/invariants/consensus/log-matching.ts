@@ -1,12 +1,11 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatWithNoun } from '../common/format.ts'
 
 /** An entry as first observed. `previousTerm` is the term of the previous entry, or 0 if there is none. */
 interface FirstEntry {
@@ -26,13 +25,9 @@ interface State {
  * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
-export const logMatching = (disks: Extractor<DiskLog>): Invariant<State> => ({
-  name: 'Log matching',
-  statement: 'Two logs that have an entry of the same index and term are identical up to that entry.',
+export const logMatching = (disks: Extractor<DiskLog>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'replicated log',
-  prevention:
-    'Accept entries only if your log has the preceding entry with the same term. A leader writes at most one entry per index.',
   init: () => ({ lastWriteNumbers: {}, entries: {} }),
   folds: createEventHandlers<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
     const seen = state.lastWriteNumbers[node] ?? 0
@@ -71,13 +66,4 @@ export const logMatching = (disks: Extractor<DiskLog>): Invariant<State> => ({
       state.lastWriteNumbers[node] = entries.at(-1)?.writeNumber ?? 0
     }),
   }),
-  sentence(v) {
-    const both =
-      v['first'] === v['second']
-        ? `${v['first']} had entry ${v['index']} of term ${v['term']} twice`
-        : `${v['first']} and ${v['second']} both had entry ${v['index']} of term ${v['term']}`
-    return v['firstPrevTerm'] === v['secondPrevTerm']
-      ? `${both}, but in one it is ${formatWithNoun('command', v['firstCommand'])} and in the other ${formatWithNoun('command', v['secondCommand'])}.`
-      : `${both}, but the entry before it was of term ${v['firstPrevTerm']} in one log and of term ${v['secondPrevTerm']} in the other.`
-  },
 })

@@ -1,12 +1,10 @@
-import { formatList } from '../../i18n/format.ts'
-import type { Invariant, ClusterInfo, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, ClusterInfo, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
-import { parseNames } from '../common/format.ts'
 import { exercisedByEach } from '../common/coverage.ts'
 import { sortWitness } from '../common/witness.ts'
 
@@ -62,13 +60,9 @@ function checkMajority(
  * and can only be lost with it. `disks` extracts the persisted logs, and `commits` the leaders' commit decisions.
  * Logarithmic time per node and fact.
  */
-export const noLostCommit = (disks: Extractor<DiskLog>, commits: Extractor<CommitEvent>): Invariant<State> => ({
-  name: 'Durability',
-  statement: 'A committed entry stays on the disks of a majority and is never replaced.',
+export const noLostCommit = (disks: Extractor<DiskLog>, commits: Extractor<CommitEvent>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'commit',
-  prevention:
-    'Commit an entry of your own term when a majority has it on disk; acknowledge an entry only when your disk has it.',
   init: () => ({ disks: createDiskLogs(), commits: {}, highest: null }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskLog>(disks, (state, disk, fact, checker, cluster) => {
@@ -91,8 +85,4 @@ export const noLostCommit = (disks: Extractor<DiskLog>, commits: Extractor<Commi
     }),
   ),
   coverage: exercisedByEach(commits),
-  sentence: v =>
-    v['conflictingTerm'] === null
-      ? `${v['committedBy']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${formatList(parseNames(v['missingAt']))} did not have it: at most ${v['replicasMax']} of ${v['nodes']} had. A majority is ${v['majority']}.`
-      : `${v['committedBy']} committed entry ${v['index']} of term ${v['term']}, and ${v['otherCommitter']} committed one of term ${v['conflictingTerm']} in its place.`,
 })

@@ -1,4 +1,4 @@
-import type { Invariant, InvariantCoverage } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
@@ -50,12 +50,12 @@ function rivalCoverage(votes: Extractor<VoteCast>, requests: Extractor<VoteReque
  * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
-export const oneVote = (votes: Extractor<VoteCast>, requests: Extractor<VoteRequestDelivered>): Invariant<State> => ({
-  name: 'One vote per term',
-  statement: 'Every node votes for at most one candidate per term, even across crashes.',
+export const oneVote = (
+  votes: Extractor<VoteCast>,
+  requests: Extractor<VoteRequestDelivered>,
+): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'quorum',
-  prevention: 'Persist your vote before you send it, and check it before you vote again.',
   init: () => ({ votesCast: {} }),
   folds: createEventHandlers(votes, (state, { node, term, to }, fact, checker) => {
     const first = ((state.votesCast[node] ??= {})[term] ??= { to, fact: fact.n })
@@ -68,6 +68,4 @@ export const oneVote = (votes: Extractor<VoteCast>, requests: Extractor<VoteRequ
       })
   }),
   coverage: rivalCoverage(votes, requests),
-  sentence: v =>
-    `${v['node']} voted for ${v['first']} in term ${v['term']}, and then for ${v['second']} in the same term.`,
 })

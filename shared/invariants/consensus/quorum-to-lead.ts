@@ -1,9 +1,7 @@
-import { formatList } from '../../i18n/format.ts'
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
-import { parseNames } from '../common/format.ts'
 import { candidateCoverage } from './candidates.ts'
 import type { LeaderEvent, VoteDelivered, VoteCast } from './terms.ts'
 import { sortWitness } from '../common/witness.ts'
@@ -23,12 +21,9 @@ export const quorumToLead = (
   deliveredVotes: Extractor<VoteDelivered>,
   leads: Extractor<LeaderEvent>,
   votes: Extractor<VoteCast>,
-): Invariant<State> => ({
-  name: 'Majority to lead',
-  statement: 'To lead a term, you need votes from more than half of all nodes.',
+): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'quorum',
-  prevention: 'Count the votes of this term, your own included, and lead only with more than half of all nodes.',
   init: () => ({ votes: {}, led: {} }),
   folds: combineFactHandlers(
     createEventHandlers<State, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {
@@ -57,6 +52,4 @@ export const quorumToLead = (
     }),
   ),
   coverage: candidateCoverage(votes, leads, 0),
-  sentence: v =>
-    `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['count'] === 1 ? 'only its own' : formatList(parseNames(v['voters']))}. A majority is ${v['majority']}.`,
 })

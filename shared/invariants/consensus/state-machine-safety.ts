@@ -1,12 +1,11 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant, FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { ApplyEvent } from './logs.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatWithNoun } from '../common/format.ts'
 
 interface State {
   first: { [index: string]: { command: Json; node: NodeId; fact: FactNo } }
@@ -27,12 +26,9 @@ const foldApplied = <T>(
  * Checks Raft's State Machine Safety: no two nodes apply different commands at the same index (Ongaro and Ousterhout,
  * 2014, Figure 3), and neither does one node before and after a crash. O(1) per applied command.
  */
-export const stateMachineSafety = (applies: ApplyExtractor): Invariant<State> => ({
-  name: 'State machine safety',
-  statement: 'All nodes apply the same command at the same index.',
+export const stateMachineSafety = (applies: ApplyExtractor): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'replicated state machine',
-  prevention: 'Apply only committed entries, in log order.',
   init: () => ({ first: {} }),
   folds: foldApplied<State>(applies, (state, { node, index, command }, fact, checker) => {
     const first = (state.first[index] ??= { command, node, fact: fact.n })
@@ -53,11 +49,4 @@ export const stateMachineSafety = (applies: ApplyExtractor): Invariant<State> =>
       state.applied[index] = true
     }),
   }),
-  sentence(v) {
-    const first = `At index ${v['index']}, ${v['first']} applied ${formatWithNoun('command', v['firstCommand'])}`
-    const second = formatWithNoun('command', v['secondCommand'])
-    return v['first'] === v['second']
-      ? `${first}, and later ${second}.`
-      : `${first}, and ${v['second']} applied ${second}.`
-  },
 })

@@ -1,11 +1,10 @@
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
 
 /**
  * A write with a fencing token that a storage service accepted or rejected. `store` is the scope within which tokens
@@ -29,12 +28,9 @@ interface State {
  * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const fencingMonotonic = (writes: Extractor<FencedWrite>): Invariant<State> => ({
-  name: 'Monotonic fencing tokens',
-  statement: 'Storage never accepts a fencing token below the highest that it has seen.',
+export const fencingMonotonic = (writes: Extractor<FencedWrite>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'fencing token',
-  prevention: 'Persist the highest token, compare before every write, and reject lower tokens.',
   init: () => ({ highest: {} }),
   folds: createEventHandlers(writes, (state, { store, token, accepted }, fact, checker) => {
     const highest = getEntry(state.highest, store)
@@ -59,6 +55,4 @@ export const fencingMonotonic = (writes: Extractor<FencedWrite>): Invariant<Stat
       else setEntry(state.highest, store, token)
     }),
   }),
-  sentence: v =>
-    `${v['store']} accepted a write with token ${v['token']} at ${formatSeconds(v['atMs'])}, though it had seen token ${v['highest']} at ${formatSeconds(v['seenMs'])}.`,
 })

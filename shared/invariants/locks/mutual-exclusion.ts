@@ -1,11 +1,10 @@
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
 
 /**
  * The acquisition or release of a lock. A holder that acquires the lock again holds it until the new expiry time.
@@ -32,13 +31,9 @@ interface Holders {
  * Reports one violation per lock and pair of holders. Time per fact is linear in the number of concurrent holders,
  * which is one until the invariant is violated.
  */
-export const oneHolder = (lockEvents: Extractor<LockEvent>): Invariant<Holders> => ({
-  name: 'Mutual exclusion',
-  statement: 'A lock has at most one holder at a time.',
+export const oneHolder = (lockEvents: Extractor<LockEvent>): InvariantCheck<Holders> => ({
   severity: 'severe',
   concept: 'mutual exclusion',
-  prevention:
-    'Grant a lock only when its holder has released it, or when its lease has expired on every relevant clock.',
   init: () => ({ locks: {} }),
   folds: createEventHandlers(lockEvents, (state, event, fact, checker) => {
     const { lock, holder } = event
@@ -69,10 +64,6 @@ export const oneHolder = (lockEvents: Extractor<LockEvent>): Invariant<Holders> 
       setEntry(state.last, lock, holder)
     }),
   }),
-  sentence: v =>
-    v['untilMs'] === null
-      ? `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and had not released it when ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`
-      : `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and held it until ${formatSeconds(v['untilMs'])}; ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`,
 })
 
 /**
@@ -101,13 +92,9 @@ interface WritesState {
  * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
  * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
-export const writesApart = (writes: Extractor<AppliedWrite>): Invariant<WritesState> => ({
-  name: 'No interleaved writes',
-  statement: 'Writes by different lock holders are never interleaved.',
+export const writesApart = (writes: Extractor<AppliedWrite>): InvariantCheck<WritesState> => ({
   severity: 'severe',
   concept: 'mutual exclusion',
-  prevention:
-    'Send your grant number as a fencing token with every write, and have the storage reject a token lower than one it has seen.',
   init: () => ({ resources: {} }),
   folds: createEventHandlers(writes, (state, { resource, holder, grant }, fact, checker) => {
     const record = getOrCreate(state.resources, resource, () => ({ latest: null, lastByGrant: {} }))
@@ -135,7 +122,4 @@ export const writesApart = (writes: Extractor<AppliedWrite>): Invariant<WritesSt
       setEntry(state.last, resource, grant)
     }),
   }),
-  sentence: v =>
-    `${v['inner']}'s write under grant ${v['innerGrant']} landed in ${v['resource']} at ${formatSeconds(v['betweenMs'])}, ` +
-    `between those of ${v['outer']} under grant ${v['outerGrant']} at ${formatSeconds(v['firstMs'])} and ${formatSeconds(v['againMs'])}.`,
 })

@@ -1,5 +1,5 @@
 import type {
-  Invariant,
+  InvariantCheck,
   ClusterInfo,
   FactHandlers,
   InvariantContext,
@@ -12,7 +12,6 @@ import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { formatSeconds } from '../common/format.ts'
 
 interface PendingUpdate {
   operation: string
@@ -126,12 +125,9 @@ const updateCoverage = (updates: Extractor<DeliveryEvent>, withinMs: number): In
  * update that it lacks. O(1) per fact for a fixed cluster size; a deadline check is linear in the number of pending
  * updates.
  */
-export const appliedEverywhere = (updates: Extractor<DeliveryEvent>, withinMs: number): Invariant<State> => ({
-  name: 'Eventual delivery',
-  statement: `Every node applies every update within ${formatSeconds(withinMs)}, or within that time of the last heal.`,
+export const appliedEverywhere = (updates: Extractor<DeliveryEvent>, withinMs: number): InvariantCheck<State> => ({
   severity: 'liveness',
   concept: 'convergence',
-  prevention: 'Retransmit an update until every node has acknowledged it, or run anti-entropy periodically.',
   init: newState,
   folds: createFactHandlers(updates, withinMs),
   coverage: updateCoverage(updates, withinMs),
@@ -153,6 +149,4 @@ export const appliedEverywhere = (updates: Extractor<DeliveryEvent>, withinMs: n
     if (update !== undefined && (healed === null || update.fact > healed))
       reportMissing(state, [update], withinMs, checker, cluster)
   },
-  sentence: v =>
-    `${v['maker']} made "${v['operation']}" at ${formatSeconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, and all faults were healed at ${formatSeconds(v['healedMs'])}`}; ${formatSeconds(v['withinMs'])} later ${v['node']} had not applied it.`,
 })

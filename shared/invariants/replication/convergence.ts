@@ -1,5 +1,5 @@
 import { hashOf } from '../../consistency/json.ts'
-import type { Invariant } from '../../sim/model/invariant.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
 import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
@@ -8,7 +8,6 @@ import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { shortJson, formatNames, formatSeconds, parseNames } from '../common/format.ts'
 
 /**
  * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on
@@ -67,6 +66,15 @@ function keyOf(updates: readonly string[]): string {
 
 const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} ${hashOf(state)}`
 
+/** Maximum length of a state that a violation quotes, in characters. */
+const STATE_CHARS_MAX = 60
+
+/** Returns a state as JSON, or null if that is too long to quote. */
+function shortJson(state: Json): string | null {
+  const text = JSON.stringify(state)
+  return text.length <= STATE_CHARS_MAX ? text : null
+}
+
 /**
  * Checks strong convergence: replicas that have applied the same updates, in any order, have the same state (Shapiro,
  * Preguiça, Baquero and Zawirski, "Conflict-free replicated data types", 2011). This includes one replica at two
@@ -77,12 +85,9 @@ const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} $
  * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
  * per set.
  */
-export const strongConvergence = (replicas: Extractor<ReplicaSnapshot>): Invariant<State> => ({
-  name: 'Convergence',
-  statement: 'Nodes that have applied the same updates have the same state.',
+export const strongConvergence = (replicas: Extractor<ReplicaSnapshot>): InvariantCheck<State> => ({
   severity: 'severe',
   concept: 'convergence',
-  prevention: 'Merge so that neither the order of the updates, nor how often each arrives, makes a difference.',
   init: () => ({ firstBySet: {} }),
   folds: createEventHandlers(replicas, (state, { node, updates, state: replicaState }, fact, checker) => {
     const digest = digestOf(replicaState)
@@ -116,15 +121,4 @@ export const strongConvergence = (replicas: Extractor<ReplicaSnapshot>): Invaria
       state.exercisedCount++
     }),
   }),
-  sentence(v) {
-    const states =
-      v['firstState'] === null || v['secondState'] === null
-        ? 'but not the same state'
-        : `but the states ${v['firstState']} and ${v['secondState']}`
-    const who =
-      v['first'] === v['second']
-        ? `${v['first']} at ${formatSeconds(v['firstMs'])} and again at ${formatSeconds(v['secondMs'])}`
-        : `${v['first']} at ${formatSeconds(v['firstMs'])} and ${v['second']} at ${formatSeconds(v['secondMs'])}`
-    return `${who} had the same updates (${formatNames(parseNames(v['updates'])) || 'none'}), ${states}.`
-  },
 })

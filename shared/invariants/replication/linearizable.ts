@@ -5,7 +5,7 @@
 
 import { capitalize } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import { cloneJson } from '../../sim/model/json.ts'
 import type { HistorySpec } from '../../sim/model/mission.ts'
 import type { Json, MissionTypes } from '../../sim/model/types.ts'
@@ -17,7 +17,7 @@ import { checkLinearizability } from '../../consistency/linearizable/search.ts'
 import { explainViolation } from '../../consistency/linearizable/explain/anomalies.ts'
 import type { RelaxationRules } from '../../consistency/linearizable/relax.ts'
 import { relaxationRulesFor } from '../../consistency/linearizable/relaxation-rules.ts'
-import { linearizabilityText, findWitness } from '../../consistency/linearizable/explain/witness.ts'
+import { findWitness } from '../../consistency/linearizable/explain/witness.ts'
 import { describeOperation } from '../../consistency/linearizable/explain/format.ts'
 import type { ClientNaming } from '../../consistency/linearizable/explain/format.ts'
 import type { Model } from '../../consistency/model.ts'
@@ -30,7 +30,6 @@ import { createSharedBudget } from '../../consistency/verdict.ts'
 import { completionOf, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
 import { linearizabilityCoverage } from './linearizable-coverage.ts'
-import { clientName } from '../common/format.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
 export interface LinearizableState {
@@ -66,7 +65,8 @@ const FROM_START_MAX = 6
  */
 const TOO_FAR = 'too-far'
 
-const naming: ClientNaming = { client: clientName }
+/** Clients are numbered from 0 in facts and from 1 in text, as in the descriptions of facts beside a violation. */
+const naming: ClientNaming = { client: client => `client ${client + 1}` }
 
 /**
  * Checks that every client operation takes effect atomically between its invocation and its response (Herlihy and Wing,
@@ -88,7 +88,7 @@ const naming: ClientNaming = { client: clientName }
 export function linearizable<S extends MissionTypes>(
   spec: HistorySpec<S>,
   limits: OnlineLimits = ONLINE_LIMITS,
-): Invariant<LinearizableState> {
+): InvariantCheck<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
   if (kind === undefined) fail(`there is no model ${spec.model}`)
   const model = kind.create(spec.init)
@@ -116,11 +116,8 @@ export function linearizable<S extends MissionTypes>(
   }
 
   return {
-    name: 'Linearizability',
-    statement: linearizabilityText.statement,
     severity: 'severe',
     concept: 'consistency',
-    prevention: linearizabilityText.prevention,
     init: () => ({ online: createOnlineChecker(limits), pending: {} }),
     folds: {
       asked: onCallFact,
@@ -130,7 +127,6 @@ export function linearizable<S extends MissionTypes>(
       unreachable: onCallFact,
     },
     coverage: linearizabilityCoverage(spec, model),
-    sentence: values => explainNonLinearizable(values as unknown as NonLinearizable),
   }
 }
 

@@ -1,11 +1,9 @@
-import { formatList } from '../../i18n/format.ts'
-import type { Invariant, CoverageState } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, CoverageState } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from '../consensus/disks.ts'
 import type { DiskContents, PersistedEntry } from '../consensus/disks.ts'
 import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
-import { parseNames } from '../common/format.ts'
 import { getOrCreate, getEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
@@ -40,12 +38,9 @@ interface State {
 export const quorumBeforeAck = <E extends PersistedEntry>(
   { disks, nameOf }: StorageSpec<E>,
   replies: Extractor<ReplyEvent>,
-): Invariant<State> => ({
-  name: 'Quorum before acknowledging',
-  statement: 'A client gets a response only after a majority of nodes has persisted the data it depends on.',
+): InvariantCheck<State> => ({
   severity: 'minor',
   concept: 'quorum',
-  prevention: 'Persist before you acknowledge, and wait for a majority of acknowledgements before you respond.',
   init: () => ({ lastWriteNumbers: {}, stored: {} }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskContents<E>>(disks, (state, { node, entries }, fact) => {
@@ -76,6 +71,4 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
       if (dependsOn !== null) state.exercisedCount++
     }),
   }),
-  sentence: v =>
-    `${v['node']} answered a client when ${v['count']} of ${v['nodes']} disks had stored ${v['dependsOn']}${v['count'] === 0 ? '' : `: ${formatList(parseNames(v['holders']))}`}. A majority is ${v['majority']}.`,
 })

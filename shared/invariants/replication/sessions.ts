@@ -2,15 +2,13 @@
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
 // Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
 
-import type { Invariant, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 import { defineCoverage } from '../common/coverage.ts'
-import { clientName } from '../common/format.ts'
-import { capitalize, formatClock } from '../../i18n/format.ts'
 import { compareVersions } from './session-step.ts'
 import type { SessionStep, ObjectVersion } from './session-step.ts'
 import { chainsEndingWith } from './session-chains.ts'
@@ -18,10 +16,6 @@ import type { CrossObjectChain, RecordedStep } from './session-chains.ts'
 
 const formatVersion = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
-
-/** Returns the part of a version that sentences show: its counter, without anything that only breaks ties. */
-export const versionCounter = (version: Json | undefined): string =>
-  String(Array.isArray(version) ? (version[0] ?? 0) : version)
 
 /** Per session and object: the newest version in one kind of operation, and the first fact that reported it. */
 interface State {
@@ -52,9 +46,6 @@ function checkChains(chains: readonly CrossObjectChain[], checker: InvariantCont
 }
 
 interface GuaranteeSpec {
-  name: string
-  statement: string
-  prevention: string
   /** The kind of operation whose newest version is remembered. */
   first: SessionStep['kind']
   /** The kind of later operation that is compared with that version. */
@@ -67,13 +58,10 @@ interface GuaranteeSpec {
  * `session-chains.ts`). Bounded time per fact; stores one entry per session and object.
  */
 const guarantee =
-  ({ name, statement, prevention, first, then }: GuaranteeSpec) =>
-  (steps: Extractor<SessionStep>): Invariant<State> => ({
-    name,
-    statement,
+  ({ first, then }: GuaranteeSpec) =>
+  (steps: Extractor<SessionStep>): InvariantCheck<State> => ({
     severity: 'severe',
     concept: 'session guarantees',
-    prevention,
     init: () => ({ newest: {}, recent: [] }),
     folds: createEventHandlers(steps, (state, { session, key, kind, version }, fact, checker) => {
       const sessionKey = JSON.stringify([session, key])
@@ -122,52 +110,16 @@ const guarantee =
         if (kind === first) state.sessions[sessionKey] = true
       }),
     }),
-    sentence(v) {
-      const version = versionCounter(v['version'])
-      const newest = versionCounter(v['newest'])
-      const timeOf = (name: string): string => formatClock(Number(v[name]), 'm:ss')
-      const earlier = capitalize(`${clientName(Number(v['session']))} ${first} version ${newest} of ${v['key']}`)
-      const older = version === newest ? 'an older write with the same number' : `the older version ${version}`
-      if ('reader' in v)
-        return `${earlier} and then wrote ${v['written']}. ${capitalize(clientName(Number(v['reader'])))} saw that write, but at ${timeOf('atMs')} it read ${v['key']} and got ${older}.`
-      return then === 'read'
-        ? `${earlier} at ${timeOf('newestMs')}, but at ${timeOf('atMs')} it read ${older}.`
-        : `${earlier} at ${timeOf('newestMs')}. Its later write at ${timeOf('atMs')} ${version === newest ? 'got the same number' : `got only version ${version}`} and did not replace that value.`
-    },
   })
 
 /** Checks read-your-writes: a session never reads an older version than it has written. */
-export const readYourWrites = guarantee({
-  name: 'Read your writes',
-  statement: 'A client never reads an older version than it has written.',
-  first: 'wrote',
-  then: 'read',
-  prevention: 'Remember the version of your last write, and read only from a replica that has it.',
-})
+export const readYourWrites = guarantee({ first: 'wrote', then: 'read' })
 
 /** Checks monotonic reads: a session never reads an older version than it has already read. */
-export const monotonicReads = guarantee({
-  name: 'Monotonic reads',
-  statement: 'A client never reads an older version than it has read.',
-  first: 'read',
-  then: 'read',
-  prevention: 'Remember the newest version that you read, and read only from a replica that has it.',
-})
+export const monotonicReads = guarantee({ first: 'read', then: 'read' })
 
 /** Checks monotonic writes: every reader sees a session's writes in the order in which they were made. */
-export const monotonicWrites = guarantee({
-  name: 'Monotonic writes',
-  statement: 'Every reader sees the writes of a client in their order.',
-  first: 'wrote',
-  then: 'wrote',
-  prevention: 'Let a replica apply a write only when it has the earlier writes of that session.',
-})
+export const monotonicWrites = guarantee({ first: 'wrote', then: 'wrote' })
 
 /** Checks writes-follow-reads: every reader sees a session's write ordered after what the session had read. */
-export const writesFollowReads = guarantee({
-  name: 'Writes follow reads',
-  statement: 'A write is ordered after everything that its client had read.',
-  first: 'read',
-  then: 'wrote',
-  prevention: 'Let a replica apply a write only when it has what its session had read before.',
-})
+export const writesFollowReads = guarantee({ first: 'read', then: 'wrote' })

@@ -64,5 +64,9 @@ export function checkOwnership(loggers: readonly string[]): Ownership {
   const { violations: allViolations } = runScript({ 'one-holder': invariant }, steps, {
     nodes: 1,
   })
-  return { transfers, violations: [...violations, ...allViolations.map(({ values }) => invariant.sentence(values))] }
+  for (const { values } of allViolations) {
+    const { lock, first, firstMs, untilMs, second, secondMs } = values
+    violations.push(`${first} held ${lock} from ${firstMs} to ${untilMs} ms, and ${second} took it at ${secondMs} ms.`)
+  }
+  return { transfers, violations }
 }

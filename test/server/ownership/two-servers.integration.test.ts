@@ -88,7 +88,7 @@ test('checkOwnership detects two simultaneous owners and an epoch that does not 
   const first = [line(1, 'first', 1, 6), line(2, 'first', 1, 7)].join('\n')
   expect(checkOwnership([first, line(8, 'second', 2, 13)])).toEqual({ transfers: 1, violations: [] })
   expect(checkOwnership([first, line(5, 'second', 2, 10)]).violations).toEqual([
-    'first took K7QX2M at 1 s and held it until 6 s; second took it at 4 s.',
+    'first held K7QX2M from 1000 to 6000 ms, and second took it at 4000 ms.',
   ])
   expect(checkOwnership([first, line(8, 'second', 1, 13)]).violations).toEqual([
     expect.stringMatching(/with the token 1/),

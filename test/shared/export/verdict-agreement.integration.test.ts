@@ -20,6 +20,7 @@ import type { Shop, ShopOperation } from './shop.ts'
 import { sampleSize } from '../../sample-sizes.ts'
 import { randomWorkloadOf } from '../sim/probe.ts'
 import { checkHistory } from '../consistency/check-history.ts'
+import { withPlaceholderText } from '../invariants/scripted-run.ts'
 
 /**
  * A round must get the same verdict from the online invariant, from the checker of its whole history, and from
@@ -104,7 +105,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
       rules: rules as never,
       actions: { ...actions, serve: { ...serve, perform: careful }, skip: { ...serve, perform: skip } } as never,
     },
-    scoring: { ...shop.scoring, invariants: { linearizable: linearizable(spec) as never } },
+    scoring: { ...shop.scoring, invariants: { linearizable: withPlaceholderText(linearizable(spec)) } },
     faults: {
       ...shop.faults,
       randomLimits: {

@@ -10,7 +10,7 @@ import {
 import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { createRandomInt } from '../sim/fuzz.ts'
@@ -57,7 +57,7 @@ function search<E>(
   seeds: number,
 ): { error: string | null; violatingRuns: number } {
   const { id } = spec
-  const invariant = spec.create(extractor) as Invariant
+  const invariant = spec.create(extractor) as InvariantCheck
   let violatingRuns = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const events = spec.events(createRandomInt(seed, id))

@@ -1,17 +1,19 @@
 import { describe, expect, test } from 'vitest'
+import { sameJson } from '#shared/consistency/json.ts'
 import { faults } from '#shared/faults/index.ts'
 import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
 import * as shared from '#shared/invariants/index.ts'
 import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { missionOf } from '#shared/missions/index.ts'
-import { contractErrors, countDifferingSteps } from './contract.ts'
+import { missions } from '#shared/missions/index.ts'
+import { contractErrors, countDifferingSteps, runInvariant } from './contract.ts'
 import type { Example } from './example.ts'
 import type { RunFacts, RecordedRun, Step } from './scripted-run.ts'
 import { examples } from './examples/index.ts'
 import { runScript } from './scripted-run.ts'
+import { missionTextErrors, TEXT_SOURCES } from './mission-text.ts'
 
 const countViolations = (id: string, { facts }: RunFacts): number =>
   facts.filter(fact => fact.kind === 'violated' && fact.invariant === id).length
@@ -26,25 +28,40 @@ describe.each(examples)('$name', ({ id, invariant, violating, nearMiss }) => {
     expect(contractErrors(id, invariant, violating)).toEqual([])
     expect(contractErrors(id, invariant, nearMiss)).toEqual([])
   })
+  test('reports the values that its sentence needs, in every language', () =>
+    expect(missionTextErrors(violating.facts)).toEqual([]))
   test('its recordings replay to the same digest', () => {
     const digests = [violating, nearMiss].map(digestsOf)
     expect(digests.map(item => item.again)).toEqual(digests.map(item => item.recorded))
   })
 })
 
-/**
- * Lists invariants without an example, examples of unknown invariants, and examples that use another id's invariant.
- */
+test.each(Object.values(TEXT_SOURCES).filter(source => source !== null))('%s has text for %s', (mission, invariant) =>
+  expect(missions[mission]?.scoring.invariants).toHaveProperty([invariant]),
+)
+
+/** Lists the examples whose violations the invariant of another id reports identically. */
+const findMislabelled = (candidates: readonly Example[]): string[] =>
+  candidates
+    .filter(({ id, invariant, violating: { mission, cluster, facts } }) => {
+      const reportsOf = (check: InvariantCheck) =>
+        runInvariant(check, cluster, facts, facts.at(-1)?.atMs ?? 0).map(({ key, values }) => [key, values])
+      const expected = reportsOf(invariant)
+      return candidates.some(
+        other =>
+          other.id !== id &&
+          other.violating.mission.id === mission.id &&
+          sameJson(reportsOf(other.invariant), expected),
+      )
+    })
+    .map(({ name }) => name)
+
+/** Lists invariants without an example, and examples of unknown invariants. */
 function findMismatches(names: readonly string[], candidates: readonly Example[]): string[] {
   const ids = names.map(name => name.replace(/[A-Z]/g, char => `-${char.toLowerCase()}`))
   return [
     ...ids.filter(id => candidates.every(item => item.id !== id)),
     ...candidates.filter(item => !ids.includes(item.id)).map(item => item.name),
-    ...candidates
-      .filter(item =>
-        candidates.some(other => other.id !== item.id && other.invariant.statement === item.invariant.statement),
-      )
-      .map(item => item.name),
   ]
 }
 
@@ -66,20 +83,17 @@ describe('every shared invariant has a violating example and a near miss', () =>
       ),
     ).toEqual(examples.flatMap(item => (item.id === id ? [item.name] : [])))
   })
+  test('no two ids share an invariant', () => expect(findMislabelled(examples)).toEqual([]))
   test('detects an example that uses another invariant than its id names', () => {
     const [first] = examples
     if (first === undefined) throw new Error('there is no example')
-    expect(findMismatches(names, [...examples, { ...first, id: 'one-vote' }])).toContain(first.name)
+    expect(findMislabelled([...examples, { ...first, id: 'one-vote' }])).toContain(first.name)
   })
 })
 
 /** Returns the digest at the end of a recording, and the digest from replaying its encoded inputs. */
 function digestsOf({ mission, recording }: RecordedRun): { recorded: string | undefined; again: string } {
-  const read = decodeRecording(
-    encodeRecording(recording),
-    () => null,
-    createEntryValidator(missionOf(recording.header), recording.header),
-  )
+  const read = decodeRecording(encodeRecording(recording), () => null, createEntryValidator(mission, recording.header))
   if (!read.ok || read.damage !== null) throw new Error(read.ok ? (read.damage ?? '') : read.error)
   const { header, entries } = read.recording
   const sim = startSimulation({ mission, faults }, header.seed, header.settings)
@@ -95,14 +109,11 @@ interface Notes {
   first: { [note: string]: number }
 }
 const noDuplicateNotes = (
-  change: Partial<Invariant<Notes>> = {},
+  change: Partial<InvariantCheck<Notes>> = {},
   witness = (first: number, second: number): number[] => [first, second],
-): Invariant<Notes> => ({
-  name: 'No repetition',
-  statement: 'No node says a thing twice.',
+): InvariantCheck<Notes> => ({
   severity: 'minor',
   concept: 'notes',
-  prevention: 'Say it once.',
   init: () => ({ first: {} }),
   folds: {
     acted(state, fact, checker) {
@@ -113,7 +124,6 @@ const noDuplicateNotes = (
     },
   },
   coverage: exercisedByEach<string>({ acted: ({ node }) => node }),
-  sentence: v => `${v['node']} said ${v['text']} twice.`,
   ...change,
 })
 const steps: Step[] = [
@@ -124,7 +134,7 @@ const steps: Step[] = [
 ]
 
 describe('the contract detects faulty invariants', () => {
-  const errorsOf = (invariant: Invariant<Notes>): string[] => {
+  const errorsOf = (invariant: InvariantCheck<Notes>): string[] => {
     return contractErrors('twice', invariant, runScript({ twice: invariant }, steps))
   }
   test('accepts the correct invariant, which reports a violation', () => {
@@ -143,14 +153,6 @@ describe('the contract detects faulty invariants', () => {
     expect(errorsOf(noDuplicateNotes({}, (first, second) => [second, first]))).toEqual([
       expect.stringContaining('not in order'),
     ]))
-  test('a sentence that uses a missing value', () =>
-    expect(errorsOf(noDuplicateNotes({ sentence: v => `${v['node']} said it at ${v['atMs']}.` })).join()).toContain(
-      'uses the value atMs',
-    ))
-  test('a malformed sentence', () =>
-    expect(errorsOf(noDuplicateNotes({ sentence: v => `${String(v['node'])} twice` })).join()).toContain(
-      'sentence is none',
-    ))
   test('a state that is not plain JSON', () => {
     // Named properties of an array are lost when it is cloned as JSON.
     expect(errorsOf(noDuplicateNotes({ init: () => ({ first: [] as unknown as Notes['first'] }) })).join()).toContain(

@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from 'node:util'
 import { sameJson } from '#shared/consistency/json.ts'
-import type { Invariant, ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck, ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
@@ -11,7 +12,6 @@ export interface ReportedViolation {
   atMs: SimMs
   witness: readonly FactNo[]
   values: { readonly [name: string]: Json }
-  sentence: string
 }
 
 /**
@@ -20,13 +20,13 @@ export interface ReportedViolation {
  * JSON.
  */
 export function runInvariant(
-  invariant: Invariant,
+  invariant: InvariantCheck,
   cluster: ClusterInfo,
   facts: readonly Fact[],
   untilMs: SimMs,
   transformState: (state: unknown) => unknown = state => state,
 ): ReportedViolation[] {
-  const { init, folds, onCheckDue, sentence } = invariant as unknown as Invariant<unknown>
+  const { init, folds, onCheckDue } = invariant
   const reported: ReportedViolation[] = []
   const deadlines: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
@@ -35,8 +35,7 @@ export function runInvariant(
       return nowMs
     },
     reportViolation: (key, witness, values) => {
-      if (!reported.some(item => item.key === key))
-        reported.push({ key, atMs: nowMs, witness, values, sentence: sentence(values) })
+      if (!reported.some(item => item.key === key)) reported.push({ key, atMs: nowMs, witness, values })
     },
     checkAt: (atMs, key) => {
       deadlines.push({ atMs: Math.max(atMs, nowMs), key })
@@ -71,44 +70,26 @@ export function runInvariant(
   return reported
 }
 
-const same = (
-  a: Pick<ReportedViolation, 'key' | 'sentence' | 'values'>,
-  b: Pick<ReportedViolation, 'key' | 'sentence' | 'values'>,
-): boolean => a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
-
-/** Lists the errors in a violation's sentence. */
-function sentenceErrors(invariant: Invariant, violation: FactOf<'violated'>): string[] {
-  const missing: string[] = []
-  const watched = new Proxy(violation.values, {
-    get: (values, name) => {
-      if (typeof name === 'string' && values[name] === undefined) missing.push(name)
-      return values[name as string]
-    },
-  })
-  const text = invariant.sentence(watched)
-  return [
-    ...missing.map(name => `its sentence uses the value ${name}, which is not there`),
-    ...(/undefined|NaN|\[object/.test(text) ? [`its sentence says: ${text}`] : []),
-    ...(/^\S.*\S\.$/.test(text) ? [] : [`its sentence is none: ${text}`]),
-    ...(text === invariant.sentence(cloneJson(violation.values)) ? [] : ['its values are no plain JSON']),
-  ]
-}
-
 /**
  * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
  * without any one of its facts.
  */
-function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, violation: FactOf<'violated'>): string[] {
+function witnessErrors(
+  invariant: InvariantCheck,
+  { cluster, facts }: RunFacts,
+  violation: FactOf<'violated'>,
+): string[] {
   const numbers = violation.because
   const witness = numbers.flatMap(n => facts[n] ?? [])
-  const sentence = invariant.sentence(violation.values)
   const reproduces = (subset: readonly Fact[]): boolean =>
-    runInvariant(invariant, cluster, subset, violation.atMs).some(item => same(item, { ...violation, sentence }))
+    runInvariant(invariant, cluster, subset, violation.atMs).some(
+      ({ key, values }) => key === violation.key && sameJson(values, violation.values),
+    )
   if (numbers.some((n, index) => n >= violation.n || (index > 0 && n <= (numbers[index - 1] as number))))
     return [`its witness ${numbers.join(', ')} is not in order`]
   if (witness.some(fact => fact.before.some(n => n >= fact.n))) return ['a fact of its witness comes before its causes']
   if (!reproduces(witness)) {
-    const alone = runInvariant(invariant, cluster, witness, violation.atMs).map(item => item.sentence)
+    const alone = runInvariant(invariant, cluster, witness, violation.atMs).map(item => JSON.stringify(item.values))
     return [`its witness ${numbers.join(', ')} alone does not break it so, but gives: ${alone.join(' ') || 'nothing'}`]
   }
   return witness.flatMap((fact, index) =>
@@ -116,15 +97,16 @@ function witnessErrors(invariant: Invariant, { cluster, facts }: RunFacts, viola
   )
 }
 
-/** Lists the errors in a violation's sentence and witness. */
-export const violationErrors = (invariant: Invariant, run: RunFacts, violation: FactOf<'violated'>): string[] =>
-  [...sentenceErrors(invariant, violation), ...witnessErrors(invariant, run, violation)].map(
-    text => `violation ${violation.key}: ${text}`,
-  )
+/** Lists the errors in a violation's values and witness. */
+export const violationErrors = (invariant: InvariantCheck, run: RunFacts, violation: FactOf<'violated'>): string[] =>
+  [
+    ...(isDeepStrictEqual(violation.values, cloneJson(violation.values)) ? [] : ['its values are no plain JSON']),
+    ...witnessErrors(invariant, run, violation),
+  ].map(text => `violation ${violation.key}: ${text}`)
 
 /** Returns whether the invariant was exercised before the violation. */
 function wasExercised(
-  { coverage: { init, folds, pendingUntilMs } }: Invariant,
+  { coverage: { init, folds, pendingUntilMs } }: InvariantCheck,
   { cluster, facts }: RunFacts,
   violation: Fact,
 ): boolean {
@@ -144,10 +126,10 @@ function wasExercised(
 
 /**
  * Checks the contract of all invariants against one run, and returns the errors. `id` is the invariant's name in the
- * mission. Every witness must be minimal, in causal order and sufficient on its own. The state must be plain JSON, the
- * sentence must use only the reported values, and a violated invariant must have been exercised.
+ * mission. Every witness must be minimal, in causal order and sufficient on its own. The state and the reported values
+ * must be plain JSON, and a violated invariant must have been exercised.
  */
-export function contractErrors(id: string, invariant: Invariant, run: RunFacts): string[] {
+export function contractErrors(id: string, invariant: InvariantCheck, run: RunFacts): string[] {
   const { cluster, facts } = run
   const violations = facts.filter(
     (fact): fact is FactOf<'violated'> => fact.kind === 'violated' && fact.invariant === id,
@@ -164,9 +146,6 @@ export function contractErrors(id: string, invariant: Invariant, run: RunFacts):
       violations.map(({ key, because, values }) => [key, because, values]),
     )
   return [
-    ...[invariant.statement, invariant.prevention]
-      .filter(text => !/^[A-Z].*\.$/.test(text))
-      .map(text => `this is no sentence: ${text}`),
     ...(matchesRun() ? [] : ['a fresh invariant says something else of these facts']),
     ...(matchesRun(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
     ...violations.flatMap(violation => violationErrors(invariant, run, violation)),

@@ -1,4 +1,4 @@
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { runScript } from './scripted-run.ts'
 import type { ScriptOptions, Step, RecordedRun } from './scripted-run.ts'
 
@@ -11,7 +11,7 @@ export interface Example {
   /** A description of the run, such as `fencing-monotonic: a paused holder writes late`. */
   name: string
   id: string
-  invariant: Invariant
+  invariant: InvariantCheck
   violating: RecordedRun
   nearMiss: RecordedRun
 }
@@ -20,7 +20,7 @@ export interface Example {
 export function example<T>(
   id: string,
   story: string,
-  invariant: Invariant<T>,
+  invariant: InvariantCheck<T>,
   violating: readonly Step[],
   nearMiss: readonly Step[],
   options: ScriptOptions = {},

@@ -2,7 +2,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { faults } from '#shared/faults/index.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
-import type { Invariant, ClusterInfo } from '#shared/sim/model/invariant.ts'
+import type { Invariant, InvariantCheck, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { choiceField, durableField, peerField, requestField } from '#shared/sim/model/fields.ts'
@@ -87,9 +87,18 @@ const textsOf = (steps: readonly Step[]): string[] => [
 
 const read = (text: string): Json => JSON.parse(text) as Json
 
+/** Lets a test's mission use an invariant that no catalogue describes. Its sentence is the reported values as JSON. */
+export const withPlaceholderText = <T>(check: InvariantCheck<T>): Invariant<T> => ({
+  ...check,
+  name: '',
+  statement: '',
+  prevention: '',
+  sentence: values => JSON.stringify(values),
+})
+
 /** Builds the mission for one script, with these invariants. */
 function scriptedMission(
-  invariants: { readonly [id: string]: Invariant },
+  invariants: { readonly [id: string]: InvariantCheck },
   steps: readonly Step[],
   options: ScriptOptions = {},
 ): Mission {
@@ -165,7 +174,7 @@ function scriptedMission(
       judge: () => null,
     },
     scoring: {
-      invariants,
+      invariants: Object.fromEntries(Object.entries(invariants).map(([id, check]) => [id, withPlaceholderText(check)])),
       metrics: {},
     },
     view: {
@@ -195,7 +204,7 @@ function scriptedMission(
  * simulation refuses a step.
  */
 export function runScript(
-  invariants: { readonly [id: string]: Invariant },
+  invariants: { readonly [id: string]: InvariantCheck },
   steps: readonly Step[],
   options: ScriptOptions = {},
 ): ScriptedRun {

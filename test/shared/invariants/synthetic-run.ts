@@ -1,10 +1,11 @@
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { runInvariant } from './contract.ts'
 import type { RunFacts } from './scripted-run.ts'
+import { missionTextErrors } from './mission-text.ts'
 
 /** An event for an extractor, or the start or end of a fault. */
 export type SyntheticEvent<E> = { atMs: SimMs } & ({ node: NodeId; event: E } | { fault: 'started' | 'ended' })
@@ -16,11 +17,11 @@ export const syntheticExtractor = <E>(): Extractor<E> => ({
 
 /**
  * Builds one fact per event, feeds them to an invariant until `untilMs`, and returns them followed by the violations.
- * Use it for cases that the simulation would rarely produce.
+ * Use it for cases that the simulation would rarely produce. Throws if a violation does not fit its sentence.
  */
 export function syntheticRun<E>(
   id: string,
-  invariant: Invariant,
+  invariant: InvariantCheck,
   events: readonly SyntheticEvent<E>[],
   nodes = 3,
   untilMs: SimMs = 1_000_000,
@@ -66,6 +67,8 @@ export function syntheticRun<E>(
       because: witness,
     }),
   )
+  const [textError] = missionTextErrors(violations)
+  if (textError !== undefined) throw new Error(textError)
   return {
     cluster,
     facts: [

@@ -4,6 +4,7 @@ import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, Json, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import { violationErrors } from '../invariants/contract.ts'
+import { violationTextErrors } from './violation-text.ts'
 
 /** A fact without its number and time. */
 export type FactDraft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never
@@ -13,12 +14,15 @@ interface ReportedViolation {
   key: string
   atMs: SimMs
   witness: readonly FactNo[]
+  values: FactOf<'violated'>['values']
+  /** The mission's text, for tests of wording. Other tests assert `values`. */
   sentence: string
 }
 
 /**
  * Feeds hand-written facts to one invariant, to test histories that a run would rarely or never produce. Scheduled
- * checks run as time advances. Every violation is checked against the invariant contract.
+ * checks run as time advances. Every violation is checked against the invariant contract, and formatted in every
+ * language.
  */
 export interface InvariantHarness {
   verdicts: ReportedViolation[]
@@ -60,24 +64,24 @@ export function createInvariantHarness(mission: Mission, id: string, nodes = 5):
     },
     reportViolation(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }) {
       if (violations.some(item => item.key === key)) return
-      violations.push({ invariant: id, key, atMs: nowMs, witness, sentence: invariant.sentence(values) })
-      const [error] = violationErrors(
-        invariant,
-        { cluster, facts },
-        {
-          ...noCauses,
-          kind: 'violated',
-          n: nextFactNo,
-          atMs: nowMs,
-          node: null,
-          invariant: id,
-          key,
-          severity: invariant.severity,
-          values,
-          because: witness,
-        },
-      )
-      if (error !== undefined) throw new Error(error)
+      violations.push({ invariant: id, key, atMs: nowMs, witness, values, sentence: invariant.sentence(values) })
+      const violation: FactOf<'violated'> = {
+        ...noCauses,
+        kind: 'violated',
+        n: nextFactNo,
+        atMs: nowMs,
+        node: null,
+        invariant: id,
+        key,
+        severity: invariant.severity,
+        values,
+        because: witness,
+      }
+      const errors = [
+        ...violationErrors(invariant, { cluster, facts }, violation),
+        ...violationTextErrors(mission.id, violation),
+      ]
+      if (errors.length > 0) throw new Error(errors.join('\n'))
     },
     checkAt(atMs: SimMs, key: string) {
       checks.push({ atMs, key })

@@ -204,12 +204,3 @@ export function buildExplainedWitness(
 
 const sortByCall = (operations: readonly Operation[]): readonly Operation[] =>
   [...operations].sort((a, b) => a.call - b.call)
-
-/** The description of linearizability that the check and the invariant share. */
-export const linearizabilityText = {
-  statement:
-    'Every operation takes effect atomically between its invocation and its response, and its result reflects all earlier effects.',
-  concept: 'linearizability',
-  prevention:
-    'Answer a read only after asking a majority, or as a leader that a majority has just confirmed, and answer a write only when a majority has stored it.',
-} as const

@@ -4,7 +4,6 @@ import type { KitText } from '#text/missions/kit'
 import type { BadgesText, DebriefText, InvariantsText, QuorumStoreText, ViewText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
-import { versionCounter } from '../../../invariants/replication/sessions.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { BotLogLine, NodeBadge, StudentView } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
@@ -96,6 +95,9 @@ function describeFact(
       return describeFactByKind(facts, fact, { message: argumentsOf })
   }
 }
+
+/** Returns the part of a version that sentences show: its counter, without anything that only breaks ties. */
+const versionCounter = (version: unknown): string => String(Array.isArray(version) ? (version[0] ?? 0) : version)
 
 /** Returns the text of a session guarantee. A violation across two keys also names the client that saw it. */
 const sessionText = (t: InvariantsText['monotonic-reads'] | InvariantsText['monotonic-writes']): InvariantEntry => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentences, violations, witnessErrors } from './raft-mission.ts'
+import { reported, violations, witnessErrors } from './raft-mission.ts'
 import { figure7AfterCommit } from './raft-script.ts'
 
 const OTHERS_THAN_A = ['B', 'C', 'D', 'E', 'F', 'G']
@@ -39,8 +39,20 @@ describe('Figure 7 of the Raft paper', () => {
     script.elect('A', OTHERS_THAN_A)
     expect(violations(script)).toEqual([])
     script.act('G', { kind: 'truncate-and-accept', message: script.messageId('G', 'A', 'append-entries') })
-    expect(sentences(script)).toEqual([
-      'log-matching: A and G both had entry 11 of term 8, but the entry before it was of term 6 in one log and of term 3 in the other.',
+    expect(reported(script)).toEqual([
+      {
+        invariant: 'log-matching',
+        values: {
+          index: 11,
+          term: 8,
+          first: 'A',
+          second: 'G',
+          firstPrevTerm: 6,
+          secondPrevTerm: 3,
+          firstCommand: null,
+          secondCommand: null,
+        },
+      },
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -57,8 +69,19 @@ describe('Figure 7 of the Raft paper', () => {
   test('leader-completeness is violated when voters do not compare logs and elect G', () => {
     const script = figure7AfterCommit('any-log')
     expect(script.elect('G', OTHERS_THAN_G)).toBe(true)
-    expect(sentences(script)).toEqual([
-      'leader-completeness: G led term 8 without entry 9 of term 6, which D committed as leader of term 6: G had one of term 3 in its place.',
+    expect(reported(script)).toEqual([
+      {
+        invariant: 'leader-completeness',
+        values: {
+          node: 'G',
+          term: 8,
+          index: 9,
+          entryTerm: 6,
+          committedBy: 'D',
+          committedInTerm: 6,
+          conflictingTerm: 3,
+        },
+      },
     ])
     expect(witnessErrors(script)).toEqual([])
   })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sentences, violations, witnessErrors } from './raft-mission.ts'
+import { reported, violations, witnessErrors } from './raft-mission.ts'
 import { figure8c, figure8d, RaftScript } from './raft-script.ts'
 
 const LOGS_AT_C = ['1 2 4', '1 2', '1 2', '1', '1 3']
@@ -74,10 +74,33 @@ describe('Figure 8 of the Raft paper', () => {
       script.commit('A')
       figure8d(script)
       expect(new Set(script.logs())).toEqual(new Set(['1 3 5']))
-      expect(sentences(script)).toEqual([
-        'leader-completeness: E led term 5 without entry 2 of term 2, which A committed as leader of term 4: E had one of term 3 in its place.',
-        'no-lost-commit: A committed entry 2 of term 2, but the disks of B, D and E did not have it: at most 2 of 5 had. A majority is 3.',
-        expect.stringMatching(/^state-machine-safety: At index 2, A applied .+, and E applied .+\.$/),
+      expect(reported(script)).toEqual([
+        {
+          invariant: 'leader-completeness',
+          values: {
+            node: 'E',
+            term: 5,
+            index: 2,
+            entryTerm: 2,
+            committedBy: 'A',
+            committedInTerm: 4,
+            conflictingTerm: 3,
+          },
+        },
+        {
+          invariant: 'no-lost-commit',
+          values: {
+            index: 2,
+            term: 2,
+            committedBy: 'A',
+            missingAt: ['B', 'D', 'E'],
+            replicasMax: 2,
+            nodes: 5,
+            majority: 3,
+            conflictingTerm: null,
+          },
+        },
+        { invariant: 'state-machine-safety', values: expect.objectContaining({ index: 2, first: 'A', second: 'E' }) },
       ])
       const [incompleteLeader, , differentCommands] = violations(script)
       expect(incompleteLeader?.because.map(n => script.facts[n])).toMatchObject([

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createInvariantHarness } from '../../missions/invariant-harness.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { mission, sentences, violations, witnessErrors } from './raft-mission.ts'
+import { mission, reported, violations, witnessErrors } from './raft-mission.ts'
 import { RaftScript } from './raft-script.ts'
 
 const FOLLOWERS = ['B', 'C', 'D', 'E']
@@ -21,8 +21,20 @@ describe('no-lost-commit', () => {
     const script = secondTerm()
     script.replicate('A', ['B'])
     script.act('A', { kind: 'commit', index: 2 })
-    expect(sentences(script)).toEqual([
-      'no-lost-commit: A committed entry 2 of term 2, but the disks of C, D and E did not have it: at most 2 of 5 had. A majority is 3.',
+    expect(reported(script)).toEqual([
+      {
+        invariant: 'no-lost-commit',
+        values: {
+          index: 2,
+          term: 2,
+          committedBy: 'A',
+          missingAt: ['C', 'D', 'E'],
+          replicasMax: 2,
+          nodes: 5,
+          majority: 3,
+          conflictingTerm: null,
+        },
+      },
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -30,8 +42,20 @@ describe('no-lost-commit', () => {
   test('names no more disks than the violation needs', () => {
     const script = secondTerm()
     script.act('A', { kind: 'commit', index: 2 })
-    expect(sentences(script)).toEqual([
-      'no-lost-commit: A committed entry 2 of term 2, but the disks of B, C and D did not have it: at most 2 of 5 had. A majority is 3.',
+    expect(reported(script)).toEqual([
+      {
+        invariant: 'no-lost-commit',
+        values: {
+          index: 2,
+          term: 2,
+          committedBy: 'A',
+          missingAt: ['B', 'C', 'D'],
+          replicasMax: 2,
+          nodes: 5,
+          majority: 3,
+          conflictingTerm: null,
+        },
+      },
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -73,8 +97,20 @@ describe('no-lost-commit', () => {
 
   test('is violated when followers acknowledge an entry before they persist it, and lose power', () => {
     const script = commitAfterPowerFailures({ durable: false })
-    expect(sentences(script)).toEqual([
-      'no-lost-commit: A committed entry 1 of term 1, but the disks of B and C did not have it: at most 1 of 3 had. A majority is 2.',
+    expect(reported(script)).toEqual([
+      {
+        invariant: 'no-lost-commit',
+        values: {
+          index: 1,
+          term: 1,
+          committedBy: 'A',
+          missingAt: ['B', 'C'],
+          replicasMax: 1,
+          nodes: 3,
+          majority: 2,
+          conflictingTerm: null,
+        },
+      },
     ])
     expect(witnessErrors(script)).toEqual([])
   })
@@ -114,7 +150,7 @@ describe('no-lost-commit', () => {
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
-        sentence: 'A committed entry 2 of term 2, and E committed one of term 3 in its place.',
+        values: { index: 2, term: 2, committedBy: 'A', conflictingTerm: 3, otherCommitter: 'E' },
       },
     ])
   })
@@ -136,8 +172,16 @@ describe('no-lost-commit', () => {
     expect(harness.verdicts).toMatchObject([
       {
         witness: [a, b, commit],
-        sentence:
-          'C committed entry 1 of term 2, but the disks of A and B did not have it: at most 1 of 3 had. A majority is 2.',
+        values: {
+          index: 1,
+          term: 2,
+          committedBy: 'C',
+          missingAt: ['A', 'B'],
+          replicasMax: 1,
+          nodes: 3,
+          majority: 2,
+          conflictingTerm: null,
+        },
       },
     ])
   })

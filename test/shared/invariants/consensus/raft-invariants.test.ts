@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { LogEntry } from '#shared/invariants/consensus/logs.ts'
 import type { ActionInFact, Command } from '#shared/missions/replicated-log/state.ts'
-import type { FactNo, Json } from '#shared/sim/model/types.ts'
+import type { FactNo } from '#shared/sim/model/types.ts'
 import { createInvariantHarness as courtOf } from '../../missions/invariant-harness.ts'
 import type { InvariantHarness } from '../../missions/invariant-harness.ts'
 import { mission } from './raft-mission.ts'
@@ -10,29 +10,40 @@ import { mission } from './raft-mission.ts'
 const createHarness = (id: string): InvariantHarness => courtOf(mission, id)
 type Entry = Pick<LogEntry, 'term' | 'command' | 'writeNumber'>
 
+const write = (value: number): Command => ({ kind: 'write', client: 0, seq: 1, key: 'x', value })
+
 /**
- * Builds entries of these terms, with write numbers starting at `from`. Each command is 10 times its term plus its
+ * Builds entries of these terms, with write numbers starting at `from`. Each command writes 10 times its term plus its
  * index.
  */
 const entries = (terms: readonly number[], from = 1): Entry[] =>
-  terms.map((term, index) => ({ term, command: term * 10 + index + 1, writeNumber: from + index }))
+  terms.map((term, index) => ({ term, command: write(term * 10 + index + 1), writeNumber: from + index }))
 const stores = (harness: InvariantHarness, node: string, log: readonly Entry[]): FactNo =>
   harness.emit(0, { kind: 'stored', node, disk: { log }, before: [], because: [] })
 const leads = (harness: InvariantHarness, node: string, term: number): FactNo =>
   harness.send(0, node, 'Z', { kind: 'append-entries', term } as { kind: string })
 const does = (harness: InvariantHarness, node: string, action: ActionInFact): FactNo => harness.act(0, node, action)
-const applies = (harness: InvariantHarness, node: string, index: number, command: Json): FactNo =>
-  does(harness, node, { kind: 'apply', lastApplied: index - 1, commands: [command as Command] })
+const applies = (harness: InvariantHarness, node: string, index: number, value: number): FactNo =>
+  does(harness, node, { kind: 'apply', lastApplied: index - 1, commands: [write(value)] })
 
 describe('log-matching', () => {
   test('is violated by different commands at the same index and term, and names both nodes', () => {
     const harness = createHarness('log-matching')
     const first = stores(harness, 'A', entries([1, 2]))
-    const second = stores(harness, 'B', [...entries([1]), { term: 2, command: 7, writeNumber: 2 }])
+    const second = stores(harness, 'B', [...entries([1]), { term: 2, command: write(7), writeNumber: 2 }])
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
-        sentence: 'A and B both had entry 2 of term 2, but in one it is command 22 and in the other command 7.',
+        values: {
+          index: 2,
+          term: 2,
+          first: 'A',
+          second: 'B',
+          firstPrevTerm: 1,
+          secondPrevTerm: 1,
+          firstCommand: write(22),
+          secondCommand: write(7),
+        },
       },
     ])
   })
@@ -40,11 +51,20 @@ describe('log-matching', () => {
   test('is violated when a node changes an entry but keeps its term', () => {
     const harness = createHarness('log-matching')
     const first = stores(harness, 'A', entries([1, 2]))
-    const second = stores(harness, 'A', [...entries([1]), { term: 2, command: 7, writeNumber: 3 }])
+    const second = stores(harness, 'A', [...entries([1]), { term: 2, command: write(7), writeNumber: 3 }])
     expect(harness.verdicts).toMatchObject([
       {
         witness: [first, second],
-        sentence: 'A had entry 2 of term 2 twice, but in one it is command 22 and in the other command 7.',
+        values: {
+          index: 2,
+          term: 2,
+          first: 'A',
+          second: 'A',
+          firstPrevTerm: 1,
+          secondPrevTerm: 1,
+          firstCommand: write(22),
+          secondCommand: write(7),
+        },
       },
     ])
   })
@@ -53,8 +73,17 @@ describe('log-matching', () => {
     const harness = createHarness('log-matching')
     stores(harness, 'A', entries([1, 2, 4, 4, 4]))
     stores(harness, 'B', entries([1, 3, 4, 4, 4]))
-    expect(harness.verdicts.map(verdict => verdict.sentence)).toEqual([
-      'A and B both had entry 3 of term 4, but the entry before it was of term 2 in one log and of term 3 in the other.',
+    expect(harness.verdicts.map(verdict => verdict.values)).toEqual([
+      {
+        index: 3,
+        term: 4,
+        first: 'A',
+        second: 'B',
+        firstPrevTerm: 2,
+        secondPrevTerm: 3,
+        firstCommand: write(43),
+        secondCommand: write(43),
+      },
     ])
   })
 
@@ -86,7 +115,7 @@ test.each(['log-matching', 'leader-completeness', 'no-lost-commit', 'quorum-befo
     expect(accesses).toBeGreaterThanOrEqual(20_000)
     does(harness, 'A', { kind: 'commit', index: 20_000, entryTerm: 1 })
     accesses = 0
-    stores(harness, 'A', counted([...log, { term: 1, command: 0, writeNumber: 20_001 }]))
+    stores(harness, 'A', counted([...log, { term: 1, command: write(0), writeNumber: 20_001 }]))
     stores(harness, 'A', counted(log.slice(0, 10_000)))
     expect(accesses).toBeLessThanOrEqual(12)
   },
@@ -108,8 +137,15 @@ describe('leader-completeness', () => {
     expect(harness.verdicts).toMatchObject([
       {
         witness: [lead, commit, logFact, led].toSorted((a, b) => a - b),
-        sentence:
-          'B led term 3 without entry 2 of term 2, which A committed as leader of term 2: the log of B ended before it.',
+        values: {
+          node: 'B',
+          term: 3,
+          index: 2,
+          entryTerm: 2,
+          committedBy: 'A',
+          committedInTerm: 2,
+          conflictingTerm: null,
+        },
       },
     ])
   })
@@ -214,15 +250,11 @@ describe('state-machine-safety', () => {
     applies(harness, 'A', 2, 6)
     const second = applies(harness, 'A', 1, 6)
     expect(harness.verdicts).toMatchObject([
-      { witness: [first, second], sentence: 'At index 1, A applied command 5, and later command 6.' },
+      {
+        witness: [first, second],
+        values: { index: 1, first: 'A', firstCommand: write(5), second: 'A', secondCommand: write(6) },
+      },
     ])
-  })
-
-  test('abbreviates a long command', () => {
-    const harness = createHarness('state-machine-safety')
-    applies(harness, 'A', 1, 5)
-    applies(harness, 'B', 1, 'x'.repeat(100))
-    expect(harness.verdicts[0]?.sentence).toBe('At index 1, A applied command 5, and B applied a long command.')
   })
 
   test('holds when nodes reapply the same commands and one lags behind', () => {

@@ -1,6 +1,6 @@
 import { quorumBeforeAck, quorumToLead } from '#shared/invariants/index.ts'
 import { votesDelivered } from '#shared/missions/election/invariants.ts'
-import { invariants, leaderEvents, persistedLogs } from '#shared/missions/replicated-log/invariants.ts'
+import { leaderEvents, persistedLogs } from '#shared/missions/replicated-log/invariants.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Operation, Reply } from '#shared/missions/replicated-log/state.ts'
 import { votesCast } from '#shared/missions/kit/raft.ts'
@@ -8,14 +8,16 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { violationErrors } from '../contract.ts'
 import type { RunFacts } from '../scripted-run.ts'
+import { withPlaceholderText } from '../scripted-run.ts'
+import { missionTextErrors } from '../mission-text.ts'
 
-const { linearizable: _linearizable, ...raftInvariants } = invariants
+const { linearizable: _linearizable, ...raftInvariants } = replicatedLog.scoring.invariants
 
 const requestName = ({ client, seq }: Operation): string => `request ${seq} of client ${client}`
 
 /**
- * The mission `replicated-log`, set up to test the shared Raft invariants. It reports violations in the invariants' own
- * sentences, also checks the two quorum invariants, and leaves out linearizability, which has its own tests.
+ * The mission `replicated-log`, set up to test the shared Raft invariants. It also checks the two quorum invariants,
+ * and leaves out linearizability, which has its own tests.
  */
 export const mission: Mission = {
   ...(replicatedLog as unknown as Mission),
@@ -23,13 +25,15 @@ export const mission: Mission = {
     ...(replicatedLog as unknown as Mission).scoring,
     invariants: {
       ...raftInvariants,
-      'quorum-to-lead': quorumToLead(votesDelivered, leaderEvents, votesCast),
-      'quorum-before-ack': quorumBeforeAck(
-        {
-          disks: persistedLogs,
-          nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)),
-        },
-        { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
+      'quorum-to-lead': withPlaceholderText(quorumToLead(votesDelivered, leaderEvents, votesCast)),
+      'quorum-before-ack': withPlaceholderText(
+        quorumBeforeAck(
+          {
+            disks: persistedLogs,
+            nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)),
+          },
+          { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
+        ),
       ),
     },
   },
@@ -38,16 +42,15 @@ export const mission: Mission = {
 export const violations = ({ facts }: { facts: readonly Fact[] }): FactOf<'violated'>[] =>
   facts.filter(fact => fact.kind === 'violated')
 
-/** Describes each violation of a run as `INVARIANT: SENTENCE`. */
-export const sentences = (run: RunFacts): string[] =>
-  violations(run).map(
-    ({ invariant, values }) => `${invariant}: ${mission.scoring.invariants[invariant]!.sentence(values)}`,
-  )
+/** Returns the invariant and the values of each violation of a run. */
+export const reported = (run: RunFacts) => violations(run).map(({ invariant, values }) => ({ invariant, values }))
 
 /** Lists what is wrong with the sentences and witnesses of a run's violations. */
-export const witnessErrors = (run: RunFacts): string[] =>
-  violations(run).flatMap(violation =>
+export const witnessErrors = (run: RunFacts): string[] => [
+  ...missionTextErrors(run.facts),
+  ...violations(run).flatMap(violation =>
     violationErrors(mission.scoring.invariants[violation.invariant]!, run, violation).map(
       error => `${violation.invariant}: ${error}`,
     ),
-  )
+  ),
+]

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { ActionInFact } from '#shared/missions/replicated-log/state.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { createRandomInt } from '../../sim/fuzz.ts'
@@ -102,7 +102,7 @@ function arbitraryFacts(seed: number): Fact[] {
  */
 function compareWithOracle(
   id: 'leader-completeness' | 'no-lost-commit',
-  invariant: Invariant,
+  invariant: InvariantCheck,
   seeds: number,
 ): { seed: number | null; violatingRuns: number } {
   let violatingRuns = 0
@@ -121,7 +121,7 @@ function compareWithOracle(
 const SEEDS = 6_000
 
 /** Plants a bug in a checker: it ignores commits of index 2. */
-const ignoringIndex2 = (checker: Invariant): Invariant => ({
+const ignoringIndex2 = (checker: InvariantCheck): InvariantCheck => ({
   ...checker,
   folds: {
     ...checker.folds,

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { sentences, violations, witnessErrors } from './raft-mission.ts'
+import { reported, violations, witnessErrors } from './raft-mission.ts'
 import { leadWithVotes, RaftScript, twoWinners, voteAcrossPowerFailure } from './raft-script.ts'
 
 describe('one-vote', () => {
   test('is violated when a node loses an unpersisted vote in a power failure and votes again', () => {
     const script = voteAcrossPowerFailure({ persisted: false })
-    expect(sentences(script)).toEqual(['one-vote: C voted for A in term 1, and then for B in the same term.'])
+    expect(reported(script)).toEqual([
+      { invariant: 'one-vote', values: { node: 'C', term: 1, first: 'A', second: 'B' } },
+    ])
     expect(witnessErrors(script)).toEqual([])
   })
 
@@ -19,7 +21,9 @@ describe('one-vote', () => {
 describe('election-safety', () => {
   test('is violated when a double vote elects two leaders in one term', () => {
     const script = twoWinners(['A', 'B'])
-    expect(sentences(script).slice(1)).toEqual(['election-safety: A and B both led term 1.'])
+    expect(reported(script).slice(1)).toEqual([
+      { invariant: 'election-safety', values: { term: 1, first: 'A', second: 'B' } },
+    ])
     expect(witnessErrors(script)).toEqual([])
   })
 
@@ -36,7 +40,12 @@ describe('election-safety', () => {
 describe('quorum-to-lead', () => {
   test('is violated when a node leads with two of five votes', () => {
     const script = leadWithVotes(['B'])
-    expect(sentences(script)).toEqual(['quorum-to-lead: A led term 1 with 2 of 5 votes: A and B. A majority is 3.'])
+    expect(reported(script)).toEqual([
+      {
+        invariant: 'quorum-to-lead',
+        values: { node: 'A', term: 1, count: 2, nodes: 5, majority: 3, voters: ['A', 'B'] },
+      },
+    ])
     expect(witnessErrors(script)).toEqual([])
   })
 

@@ -107,7 +107,7 @@ describe('applied-everywhere', () => {
     }
     const nodesAt = (faultMs: SimMs): SimMs[] =>
       violationsOf(
-        syntheticRun('late', invariant, [
+        syntheticRun('applied-everywhere', invariant, [
           createdCount,
           { atMs: faultMs, fault: 'started' },
           { atMs: 20_000, fault: 'ended' },

@@ -1,6 +1,7 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
-import { linearizable } from '#shared/invariants/replication/linearizable.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
+import { explainNonLinearizable, linearizable } from '#shared/invariants/replication/linearizable.ts'
+import type { NonLinearizable } from '#shared/invariants/replication/linearizable.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import type { OnlineLimits } from '#shared/consistency/online/state.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -10,6 +11,7 @@ import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { HistoryEvent } from '../../consistency/online/events.ts'
 import { runInvariant, violationErrors } from '../contract.ts'
 import type { RunFacts } from '../scripted-run.ts'
+import { missionTextErrors } from '../mission-text.ts'
 
 interface GenericShape extends MissionTypes {
   operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
@@ -17,7 +19,7 @@ interface GenericShape extends MissionTypes {
 }
 
 /** Creates the linearizability invariant for clients that send a model's operations directly. */
-export function genericInvariant(type: string, init: Json, limits: OnlineLimits = ONLINE_LIMITS): Invariant {
+export function genericInvariant(type: string, init: Json, limits: OnlineLimits = ONLINE_LIMITS): InvariantCheck {
   const spec: HistorySpec<GenericShape> = {
     model: type,
     init,
@@ -26,6 +28,10 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
   }
   return linearizable(spec, limits)
 }
+
+/** Returns the checker's reason for a violation with these values. */
+export const explain = (values: FactOf<'violated'>['values']): string =>
+  explainNonLinearizable(values as unknown as NonLinearizable)
 
 /** Converts the events of a history to facts. */
 function factsOf(events: readonly HistoryEvent[]): Fact[] {
@@ -58,24 +64,28 @@ function factsOf(events: readonly HistoryEvent[]): Fact[] {
 
 /** Runs the invariant on the events. Returns the size of each witness, the contract errors, and the sentences. */
 export function checkWitnesses(
-  invariant: Invariant,
+  invariant: InvariantCheck,
   events: readonly HistoryEvent[],
 ): { sizes: number[]; errors: string[]; sentences: string[] } {
   const run: RunFacts = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
   const reported = runInvariant(invariant, run.cluster, run.facts, 0)
-  const errors = reported.flatMap(({ key, atMs, witness, values }) =>
-    violationErrors(invariant, run, {
-      kind: 'violated',
-      n: run.facts.length,
-      atMs,
-      key,
-      because: witness,
-      values,
-    } as unknown as FactOf<'violated'>),
-  )
+  const violations = reported.map(({ witness, ...violation }): FactOf<'violated'> => ({
+    ...violation,
+    kind: 'violated',
+    n: run.facts.length,
+    node: null,
+    invariant: 'linearizable',
+    severity: invariant.severity,
+    before: [],
+    because: witness,
+  }))
+  const errors = [
+    ...violations.flatMap(violation => violationErrors(invariant, run, violation)),
+    ...missionTextErrors(violations),
+  ]
   return {
     sizes: reported.map(({ values }) => (values['operations'] as Json[]).length),
     errors,
-    sentences: reported.map(({ sentence }) => sentence),
+    sentences: reported.map(({ values }) => explain(values)),
   }
 }

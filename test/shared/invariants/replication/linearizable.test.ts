@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/mission.ts'
@@ -18,6 +18,8 @@ import { createInvariantHarness as courtOf } from '../../missions/invariant-harn
 import type { InvariantHarness } from '../../missions/invariant-harness.ts'
 import { createHarness, probe, withOverrides } from '../../sim/probe.ts'
 import { fastSample, sampleSize } from '../../../sample-sizes.ts'
+import { withPlaceholderText } from '../scripted-run.ts'
+import { explain } from './linearizable-witness.ts'
 
 interface Store extends MissionTypes {
   operation: { kind: 'put'; key: string; value: number } | { kind: 'get'; key: string }
@@ -39,7 +41,7 @@ const spec: HistorySpec<Store> = {
 const invariant = linearizable(spec)
 const mission = {
   ...probe,
-  scoring: { ...probe.scoring, invariants: { linearizable: invariant } },
+  scoring: { ...probe.scoring, invariants: { linearizable: withPlaceholderText(invariant) } },
 } as unknown as Mission
 
 /** Returns helpers that feed requests and their outcomes to the invariant. */
@@ -88,7 +90,7 @@ describe('linearizable', () => {
     ]
     expect(subject.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
     // Clients are numbered from 1, as in the descriptions of facts.
-    expect(subject.verdicts[0]?.sentence).toMatch(/client 2 .*client 1/i)
+    expect(explain(subject.verdicts[0]!.values)).toMatch(/client 2 .*client 1/i)
   })
 
   test('holds when the read is concurrent with the write', () => {
@@ -313,7 +315,7 @@ describe('random client histories with minimal retention', () => {
             from,
             shape,
           } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
-          if (!/client [1-9]/i.test(subject.sentence(values))) wrong.push(`seed ${seed}: nobody is named`)
+          if (!/client [1-9]/i.test(explain(values))) wrong.push(`seed ${seed}: nobody is named`)
           if (shape === 'too-far') tooFar++
           else explained++
           if (
@@ -362,7 +364,7 @@ function replicatedRegister(primary: boolean): Mission {
         },
     },
     scoring: {
-      invariants: { linearizable: linearizable(history) },
+      invariants: { linearizable: withPlaceholderText(linearizable(history)) },
     },
     protocol: {
       onDelivery(self, _from, message) {
@@ -395,7 +397,7 @@ function replicatedRegister(primary: boolean): Mission {
 describe('a round of a register with three replicas', () => {
   const play = (
     primary: boolean,
-  ): { facts: Fact[]; violations: FactOf<'violated'>[]; invariant: Invariant<LinearizableState> } => {
+  ): { facts: Fact[]; violations: FactOf<'violated'>[]; invariant: InvariantCheck<LinearizableState> } => {
     const mission = replicatedRegister(primary)
     const subject = createHarness({
       player: 'bot',
@@ -409,7 +411,7 @@ describe('a round of a register with three replicas', () => {
     return {
       facts: subject.facts,
       violations: subject.factsOfKind('violated'),
-      invariant: mission.scoring.invariants['linearizable'] as unknown as Invariant<LinearizableState>,
+      invariant: mission.scoring.invariants['linearizable'] as unknown as InvariantCheck<LinearizableState>,
     }
   }
   const stale = play(false)
@@ -467,10 +469,10 @@ describe('a round of a register with three replicas', () => {
   })
 })
 
-type Checker = Parameters<Invariant['init']>[1]
+type Checker = Parameters<InvariantCheck['init']>[1]
 
 function foldInto(
-  invariant: Invariant<LinearizableState>,
+  invariant: InvariantCheck<LinearizableState>,
   state: LinearizableState,
   fact: Fact,
   checker: Checker,

@@ -1,18 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import { quorumBeforeAck } from '#shared/invariants/index.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { createInvariantHarness } from '../../missions/invariant-harness.ts'
-import { mission, sentences, violations, witnessErrors } from '../consensus/raft-mission.ts'
+import { mission, reported, violations, witnessErrors } from '../consensus/raft-mission.ts'
 import { pendingRequest } from '../consensus/raft-script.ts'
+import { withPlaceholderText } from '../scripted-run.ts'
 
-const ONLY_ON_LEADER =
-  'quorum-before-ack: A answered a client when 1 of 3 disks had stored request 1 of client 1: A. A majority is 2.'
+const ONLY_ON_LEADER = {
+  invariant: 'quorum-before-ack',
+  values: { node: 'A', dependsOn: 'request 1 of client 1', count: 1, nodes: 3, majority: 2, holders: ['A'] },
+}
 
 describe('quorum-before-ack', () => {
   test('is violated when a leader answers while only its own disk has the command', () => {
     const { script, request } = pendingRequest()
     script.act('A', { kind: 'reply', request })
-    expect(sentences(script)).toEqual([ONLY_ON_LEADER])
+    expect(reported(script)).toEqual([ONLY_ON_LEADER])
     expect(witnessErrors(script)).toEqual([])
   })
 
@@ -42,7 +44,7 @@ describe('quorum-before-ack', () => {
     script.commit('A')
     expect(script.self('A').memory.commitIndex).toBe(2)
     script.act('A', { kind: 'reply', request })
-    expect(sentences(script)).toContain(ONLY_ON_LEADER)
+    expect(reported(script)).toContainEqual(ONLY_ON_LEADER)
     expect(witnessErrors(script)).toEqual([])
   })
 
@@ -56,7 +58,7 @@ describe('quorum-before-ack', () => {
       { replied: fact => ({ node: fact.node, dependsOn: (fact.reply as unknown as { rests: string }).rests }) },
     )
     const harness = createInvariantHarness(
-      { ...mission, scoring: { ...mission.scoring, invariants: { ack: invariant } } } as unknown as Mission,
+      { ...mission, scoring: { ...mission.scoring, invariants: { ack: withPlaceholderText(invariant) } } },
       'ack',
       3,
     )
@@ -74,8 +76,8 @@ describe('quorum-before-ack', () => {
     stores('B', 'constructor')
     stores('B')
     harness.reply(0, 'C', { rests: 'constructor' } as unknown as { kind: string })
-    expect(harness.verdicts.map(verdict => verdict.sentence)).toEqual([
-      'A answered a client when 0 of 3 disks had stored constructor. A majority is 2.',
+    expect(harness.verdicts.map(verdict => verdict.values)).toEqual([
+      { node: 'A', dependsOn: 'constructor', count: 0, nodes: 3, majority: 2, holders: [] },
     ])
   })
 })

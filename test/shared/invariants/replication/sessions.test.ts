@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
 import { compareVersions } from '#shared/invariants/replication/session-step.ts'
 import type { SessionStep, ObjectVersion } from '#shared/invariants/replication/session-step.ts'
-import type { Invariant } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { createRng } from '../../consistency/oracles/small.ts'
 import { contractErrors, runInvariant } from '../contract.ts'
 import { syntheticRun, syntheticExtractor } from '../synthetic-run.ts'
@@ -20,7 +20,7 @@ const kinds: { readonly [I in Id]: readonly [first: SessionStep['kind'], then: S
   'monotonic-writes': ['wrote', 'wrote'],
   'writes-follow-reads': ['read', 'wrote'],
 }
-const invariantOf = (id: Id): Invariant => invariants[id](syntheticExtractor())
+const invariantOf = (id: Id): InvariantCheck => invariants[id](syntheticExtractor())
 const step = (session: number, kind: SessionStep['kind'], version: ObjectVersion, key = 'x'): SessionStep => ({
   session,
   kind,
@@ -105,13 +105,14 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
     const violated = round.facts.filter(fact => fact.kind === 'violated')
     expect(violated.map(({ key, because }) => [key, because])).toEqual([['0 x 2-c9/1 after 3-c1/1', [0, 3]]])
     expect(contractErrors(id, invariantOf(id), round)).toEqual([])
-    expect(
-      runInvariant(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence,
-    ).toMatch(
-      then === 'read'
-        ? `Client 1 ${first} version 3 of x at 0:01, but at 0:04 it read the older version 2.`
-        : `Client 1 ${first} version 3 of x at 0:01. Its later write at 0:04 got only version 2 and did not replace that value.`,
-    )
+    expect(runInvariant(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.values).toEqual({
+      session: 0,
+      key: 'x',
+      newest: [3, 'c1/1'],
+      newestMs: 1_000,
+      version: [2, 'c9/1'],
+      atMs: 4_000,
+    })
   })
 
   test('holds when another session, or another object of the same session, is ahead', () => {

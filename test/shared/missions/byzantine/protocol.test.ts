@@ -19,6 +19,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { violationErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
+import { violationTextErrors } from '../violation-text.ts'
 
 const mission = missions['byzantine']!
 
@@ -191,7 +192,10 @@ describe('a round of correct bots', () => {
     const broken = runs.flatMap(({ facts }) => violationsIn(facts)).map(({ values }) => values['assumption'])
     expect([...new Set(broken)]).toEqual(assumptions)
     const errors = runs.flatMap(run =>
-      violationsIn(run.facts).flatMap(fact => violationErrors(mission.scoring.invariants[fact.invariant]!, run, fact)),
+      violationsIn(run.facts).flatMap(fact => [
+        ...violationErrors(mission.scoring.invariants[fact.invariant]!, run, fact),
+        ...violationTextErrors(mission.id, fact),
+      ]),
     )
     expect(errors).toEqual([])
   })

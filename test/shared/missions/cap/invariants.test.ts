@@ -14,7 +14,7 @@ const post: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0
 
 const historyFor = (invariant: string): InvariantHarness =>
   createInvariantHarness(cap as unknown as Mission, invariant, 3)
-const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
+const reportedValues = ({ verdicts: violations }: InvariantHarness) => violations.map(({ values }) => values)
 const answers = (history: InvariantHarness, atMs: number, node: NodeId, reply: Reply): number =>
   history.reply(atMs, node, reply)
 const requests = (history: InvariantHarness, atMs: number, node: NodeId, operation: Operation): number =>
@@ -36,7 +36,7 @@ describe('no-overdraft', () => {
     persists(history, 1_000, 'A', { A: { paid: 60 } })
     persists(history, 2_000, 'B', { B: { deposited: 10 } })
     persists(history, 3_000, 'A', { A: { paid: 70 } })
-    expect(sentences(history)).toEqual([])
+    expect(reportedValues(history)).toEqual([])
     persists(history, 4_000, 'A', { A: { paid: 71 } })
     expect(history.verdicts).toHaveLength(1)
   })
@@ -46,8 +46,8 @@ describe('no-overdraft', () => {
     persists(history, 1_000, 'A', { A: { paid: 50 } })
     persists(history, 2_000, 'B', { B: { paid: 15 } })
     persists(history, 3_000, 'B', { B: { paid: 15, deposited: 1 } })
-    expect(sentences(history)).toEqual([
-      'B paid a client at 0:02 and overdrew the account: 65 had been paid out, and only 60 paid in. A was 30 beyond its share.',
+    expect(reportedValues(history)).toEqual([
+      { node: 'B', atMs: 2_000, paidOut: 65, paidIn: 60, debtor: 'A', debt: 30, overspentAtMs: null },
     ])
   })
 })
@@ -76,12 +76,7 @@ describe('fresh-or-marked', () => {
     [30, []],
     [65, []],
     [55, []],
-    [
-      20,
-      [
-        'A told a client at 0:05 that the balance was "20, confirmed". While the client waited, the account held 30, then 65, then 55, but never 20.',
-      ],
-    ],
+    [20, [{ node: 'A', atMs: 5_000, amount: 20, balances: [30, 65, 55] }]],
   ])('a confirmed balance of %i during a deposit and a later payment', (amount, expected) => {
     const history = historyFor('fresh-or-marked')
     persists(history, 1_000, 'B', { B: { paid: 30 } })
@@ -89,7 +84,7 @@ describe('fresh-or-marked', () => {
     persists(history, 3_000, 'B', { B: { paid: 30, deposited: 35 } })
     persists(history, 4_000, 'C', { C: { paid: 10 } })
     answers(history, 5_000, 'A', balance(amount))
-    expect(sentences(history)).toEqual(expected)
+    expect(reportedValues(history)).toEqual(expected)
   })
 
   test('allows a confirmed balance to miss a payment made after the read reached a paused node', () => {
@@ -98,7 +93,7 @@ describe('fresh-or-marked', () => {
     persists(history, 2_000, 'B', { B: { paid: 10 } })
     requests(history, 3_000, 'A', { kind: 'balance' })
     answers(history, 4_000, 'A', balance(60))
-    expect(sentences(history)).toEqual([])
+    expect(reportedValues(history)).toEqual([])
   })
 })
 
@@ -107,9 +102,9 @@ test('reply-after-parent: allows a truncated thread, but not one with a gap', ()
   const second = { ...post, id: '2-2', parent: '1-1', depth: 1 }
   const third = { ...post, id: '1-3', parent: '2-2', depth: 2 }
   answers(history, 1_000, 'A', { kind: 'thread', posts: [post, second], heldCount: 1 })
-  expect(sentences(history)).toEqual([])
+  expect(reportedValues(history)).toEqual([])
   answers(history, 2_000, 'A', { kind: 'thread', posts: [post, third], heldCount: 0 })
-  expect(sentences(history)).toEqual(['A showed a client a reply at 0:02, without the post that it answers.'])
+  expect(reportedValues(history)).toEqual([{ node: 'A', atMs: 2_000 }])
 })
 
 test.each<[string, (history: InvariantHarness) => unknown, number]>([

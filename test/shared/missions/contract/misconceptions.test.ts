@@ -20,6 +20,7 @@ import { sampledMissions, thresholds } from '../../../missions.ts'
 import { planKept } from '../transcripts/plan.ts'
 import { misconceptionPlan } from './misconceptions.ts'
 import { reproCommand } from './rounds.ts'
+import { violationTextErrors } from '../violation-text.ts'
 
 /** Rounds of each misconception. Each is played once, and every check in this file reads its facts. */
 const SEEDS = sampleSize({ test: 1, soak: 20 })
@@ -70,6 +71,7 @@ function findTranslationError(fact: Fact, english: Mission, spanish: Mission): s
 
 interface Findings {
   contractErrors: string[]
+  sentenceErrors: string[]
   translationErrors: Set<string>
   violated: Set<string>
   /** Violations with a value that holds a list joined in English. */
@@ -82,6 +84,7 @@ interface Findings {
 function collectFindings(mission: Mission, spanish: Mission): Findings {
   const findings: Findings = {
     contractErrors: [],
+    sentenceErrors: [],
     translationErrors: new Set(),
     violated: new Set(),
     joinedLists: new Set(),
@@ -98,7 +101,10 @@ function collectFindings(mission: Mission, spanish: Mission): Findings {
         findings.unexercised.push(`${fact.invariant}: ${reproCommand(mission.id, plan)}`)
       coverage.onFact(fact)
       findings.kinds.add(fact.kind)
-      if (fact.kind === 'violated') findings.violated.add(fact.invariant)
+      if (fact.kind === 'violated') {
+        findings.violated.add(fact.invariant)
+        findings.sentenceErrors.push(...violationTextErrors(mission.id, fact))
+      }
       if (fact.kind === 'violated' && JSON.stringify(fact.values).includes(' and '))
         findings.joinedLists.add(`${fact.invariant}: ${JSON.stringify(fact.values)}`)
       const translationError = findTranslationError(fact, mission, spanish)
@@ -118,6 +124,9 @@ describe.each(Object.values(sampledMissions))('rounds of the misconceptions of $
       expect.arrayContaining(Object.values(mission.protocol.misconceptions).flatMap(({ violates }) => violates)),
     )
   })
+
+  test('every violation has the values that its sentence needs, in every language', () =>
+    expect(findings().sentenceErrors).toEqual([]))
 
   test('an invariant is exercised before it is violated', () => expect(findings().unexercised).toEqual([]))
 

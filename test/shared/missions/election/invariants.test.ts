@@ -17,7 +17,7 @@ describe('one-vote', () => {
     history.send(1_500, 'C', 'B', vote(2))
     const second = history.send(2_000, 'C', 'B', vote(3))
     expect(history.verdicts).toMatchObject([
-      { witness: [first, second], sentence: 'C voted for A in term 3, and then for B in the same term.' },
+      { witness: [first, second], values: { node: 'C', term: 3, first: 'A', second: 'B' } },
     ])
   })
 
@@ -35,7 +35,7 @@ describe('one-vote', () => {
     const first = history.send(1_000, 'C', 'A', requestVote(3))
     const second = history.send(2_000, 'C', 'B', vote(3))
     expect(history.verdicts).toMatchObject([
-      { witness: [first, second], sentence: 'C voted for C in term 3, and then for B in the same term.' },
+      { witness: [first, second], values: { node: 'C', term: 3, first: 'C', second: 'B' } },
     ])
   })
 
@@ -62,9 +62,9 @@ describe('one-vote', () => {
     history.send(1_000, 'C', 'A', vote(3))
     for (const atMs of [2_000, 3_000, 4_000]) history.send(atMs, 'C', 'B', vote(3))
     history.send(5_000, 'C', 'D', vote(3))
-    expect(history.verdicts.map(violation => violation.sentence)).toEqual([
-      'C voted for A in term 3, and then for B in the same term.',
-      'C voted for A in term 3, and then for D in the same term.',
+    expect(history.verdicts.map(violation => violation.values)).toEqual([
+      { node: 'C', term: 3, first: 'A', second: 'B' },
+      { node: 'C', term: 3, first: 'A', second: 'D' },
     ])
   })
 })
@@ -75,7 +75,10 @@ describe('quorum-to-lead', () => {
     const voteArrived = history.deliver(1_000, 'A', 'C', vote(3))
     const firstHeartbeat = history.send(2_000, 'A', 'B', heartbeat(3))
     expect(history.verdicts).toMatchObject([
-      { witness: [voteArrived, firstHeartbeat], sentence: 'A led term 3 with 2 of 5 votes: A and C. A majority is 3.' },
+      {
+        witness: [voteArrived, firstHeartbeat],
+        values: { node: 'A', term: 3, count: 2, nodes: 5, majority: 3, voters: ['A', 'C'] },
+      },
     ])
   })
 
@@ -83,7 +86,7 @@ describe('quorum-to-lead', () => {
     const history = historyFor('quorum-to-lead')
     const served = history.reply(2_000, 'A', reply(3))
     expect(history.verdicts).toMatchObject([
-      { witness: [served], sentence: 'A led term 3 with 1 of 5 votes: only its own. A majority is 3.' },
+      { witness: [served], values: { node: 'A', term: 3, count: 1, nodes: 5, majority: 3, voters: ['A'] } },
     ])
   })
 
@@ -95,7 +98,9 @@ describe('quorum-to-lead', () => {
     history.deliver(1_300, 'A', 'D', vote(2))
     history.deliver(1_400, 'B', 'D', vote(3))
     history.send(2_000, 'A', 'B', heartbeat(3))
-    expect(history.verdicts).toMatchObject([{ sentence: 'A led term 3 with 2 of 5 votes: A and C. A majority is 3.' }])
+    expect(history.verdicts).toMatchObject([
+      { values: { node: 'A', term: 3, count: 2, nodes: 5, majority: 3, voters: ['A', 'C'] } },
+    ])
   })
 
   test('accepts two of three votes as a majority, but not two of four', () => {
@@ -140,7 +145,7 @@ describe('election-safety', () => {
       const first = history.send(1_000, 'A', 'C', heartbeat(3))
       expect(history.verdicts).toEqual([])
       const last = second(history)
-      expect(history.verdicts).toMatchObject([{ witness: [first, last], sentence: 'A and B both led term 3.' }])
+      expect(history.verdicts).toMatchObject([{ witness: [first, last], values: { term: 3, first: 'A', second: 'B' } }])
     }
   })
 
@@ -164,18 +169,14 @@ describe('term-monotonic', () => {
     history.crash(2_000, 'A')
     history.restart(3_000, 'A')
     const low = history.send(4_000, 'A', 'C', ack(4))
-    expect(history.verdicts).toMatchObject([
-      { witness: [high, low], sentence: 'A sent term 5, and later went back to term 4.' },
-    ])
+    expect(history.verdicts).toMatchObject([{ witness: [high, low], values: { node: 'A', term: 4, highestTerm: 5 } }])
   })
 
   test('is violated by a node that serves a request in a lower term than it has sent', () => {
     const history = historyFor('term-monotonic')
     const high = history.send(1_000, 'A', 'C', vote(5))
     const low = history.reply(2_000, 'A', reply(4))
-    expect(history.verdicts).toMatchObject([
-      { witness: [high, low], sentence: 'A sent term 5, and later went back to term 4.' },
-    ])
+    expect(history.verdicts).toMatchObject([{ witness: [high, low], values: { node: 'A', term: 4, highestTerm: 5 } }])
   })
 
   test('holds as long as no single node lowers its term', () => {
@@ -199,7 +200,7 @@ describe('no-stale-serve', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [later, stale],
-        sentence: 'A client was served by A, the stale leader of term 3, after B had served a request in term 4.',
+        values: { node: 'A', term: 3, laterTerm: 4, leader: 'B' },
       },
     ])
   })
@@ -231,7 +232,7 @@ describe('leader-returns', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [sent, healed],
-        sentence: 'The cluster was healthy from 0:45, but no leader held a lease in the next 240 s.',
+        values: { sinceMs: 45_000 },
       },
     ])
   })
@@ -257,7 +258,7 @@ describe('leader-returns', () => {
       {
         atMs: 290_000,
         witness: [released],
-        sentence: 'The cluster was healthy from 0:50, but no leader held a lease in the next 240 s.',
+        values: { sinceMs: 50_000 },
       },
     ])
   })
@@ -279,7 +280,7 @@ describe('leader-returns', () => {
       {
         atMs: 240_000,
         witness: [],
-        sentence: 'The cluster was healthy from 0:00, but no leader held a lease in the next 240 s.',
+        values: { sinceMs: 0 },
       },
     ])
   })

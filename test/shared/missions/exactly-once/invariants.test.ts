@@ -24,7 +24,7 @@ const reply = (kind: Reply['kind'], confirmedKey: string | null = null): Reply =
   confirmedKey,
 })
 const violations = ({ verdicts: violations }: InvariantHarness) =>
-  violations.map(({ witness, sentence }) => ({ witness, sentence }))
+  violations.map(({ witness, values }) => ({ witness, values }))
 
 describe('no-double-charge', () => {
   test('holds for two similar purchases, a ledger that is persisted again, and a till’s disk', () => {
@@ -45,11 +45,27 @@ describe('no-double-charge', () => {
     expect(violations(check)).toEqual([
       {
         witness: [first, second],
-        sentence: 'A client paid twice: A charged purchase c1-1 at 0:01 and again at 0:02. The key was the same.',
+        values: {
+          purchase: 'c1-1',
+          bank: 'A',
+          firstBookedAtMs: 1_000,
+          atMs: 2_000,
+          newKey: null,
+          hadCrashed: false,
+          atFault: 'A',
+        },
       },
       {
         witness: [first, third],
-        sentence: 'A client paid twice: A charged purchase c1-1 at 0:01 and again at 0:03. The key was the same.',
+        values: {
+          purchase: 'c1-1',
+          bank: 'A',
+          firstBookedAtMs: 1_000,
+          atMs: 3_000,
+          newKey: null,
+          hadCrashed: false,
+          atFault: 'A',
+        },
       },
     ])
   })
@@ -69,8 +85,15 @@ describe('no-double-charge', () => {
     expect(violations(check)).toEqual([
       {
         witness,
-        sentence:
-          'A client paid twice: A charged purchase c1-1 at 0:01 and again at 0:02. C had sent it with a new key, k1C2.',
+        values: {
+          purchase: 'c1-1',
+          bank: 'A',
+          firstBookedAtMs: 1_000,
+          atMs: 2_000,
+          newKey: 'k1C2',
+          hadCrashed: false,
+          atFault: 'C',
+        },
       },
     ])
   })
@@ -80,7 +103,20 @@ describe('no-double-charge', () => {
     const freshKeyCharge = charge('c1-1', 'k1C1', 'C')
     sendCharge(check, 500, freshKeyCharge)
     const both = persist(check, 1_000, [freshKeyCharge, freshKeyCharge])
-    expect(violations(check)).toEqual([{ witness: [both], sentence: expect.stringContaining('The key was the same.') }])
+    expect(violations(check)).toEqual([
+      {
+        witness: [both],
+        values: {
+          purchase: 'c1-1',
+          bank: 'A',
+          firstBookedAtMs: 1_000,
+          atMs: 1_000,
+          newKey: null,
+          hadCrashed: false,
+          atFault: 'A',
+        },
+      },
+    ])
   })
 })
 
@@ -98,7 +134,7 @@ describe('no-lost-payment', () => {
     const answer = check.reply(1_000, 'B', reply('paid'))
     persist(check, 1_001, [charge('c1-2'), charge('c1-1')])
     expect(violations(check)).toEqual([
-      { witness: [answer], sentence: 'B told a client "paid" at 0:01, but purchase c1-1 was not charged.' },
+      { witness: [answer], values: { purchase: 'c1-1', till: 'B', atMs: 1_000, atFault: 'B' } },
     ])
   })
 
@@ -106,7 +142,8 @@ describe('no-lost-payment', () => {
     const check = checkerFor('no-lost-payment')
     const confirmation: Message = { kind: 'booked', key: 'c1-1' }
     const witness = [check.send(1_000, 'A', 'B', confirmation), check.reply(4_000, 'B', reply('paid', 'c1-1'))]
-    expect(violations(check)).toEqual([{ witness, sentence: expect.stringMatching(/A had confirmed it\.$/) }])
+    expect(violations(check)).toEqual([{ witness, values: { purchase: 'c1-1', till: 'B', atMs: 4_000, atFault: 'A' } }])
+    expect(check.verdicts[0]?.sentence).toMatch(/A had confirmed it\.$/)
   })
 })
 
@@ -124,9 +161,9 @@ describe('no-hidden-charge', () => {
     persist(early, 5_000, [charge('c1-1')])
     for (const check of [early, late]) check.reply(12_000, 'B', reply('not-charged'))
     persist(late, 90_000, [charge('c1-1')])
-    expect([...violations(early), ...violations(late)].map(({ sentence }) => sentence)).toEqual([
-      'B told a client "not charged" at 0:12, but A charged purchase c1-1 at 0:05.',
-      'B told a client "not charged" at 0:12, but A charged purchase c1-1 at 1:30.',
+    expect([...violations(early), ...violations(late)].map(({ values }) => values)).toEqual([
+      { purchase: 'c1-1', bank: 'A', bookedAtMs: 5_000, repliedAtMs: 12_000, atFault: 'B' },
+      { purchase: 'c1-1', bank: 'A', bookedAtMs: 90_000, repliedAtMs: 12_000, atFault: 'B' },
     ])
   })
 })

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { texts } from '#text/missions/heartbeat'
 import { createInvariantHarness as courtOf } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 
@@ -22,13 +21,7 @@ describe('strong-completeness', () => {
       {
         atMs: 50_000,
         witness: [crash],
-        sentence: texts.invariants['strong-completeness'].sentence({
-          node: 'A',
-          peer: 'B',
-          crashedAtMs: 10_000,
-          heartbeatAtMs: null,
-          withinMs: 40_000,
-        }),
+        values: { node: 'A', peer: 'B', crashedAtMs: 10_000, heartbeatAtMs: null, withinMs: 40_000 },
       },
     ])
   })
@@ -43,13 +36,7 @@ describe('strong-completeness', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [crash, heard],
-        sentence: texts.invariants['strong-completeness'].sentence({
-          node: 'A',
-          peer: 'B',
-          crashedAtMs: 10_000,
-          heartbeatAtMs: 14_000,
-          withinMs: 40_000,
-        }),
+        values: { node: 'A', peer: 'B', crashedAtMs: 10_000, heartbeatAtMs: 14_000, withinMs: 40_000 },
       },
     ])
   })
@@ -102,14 +89,8 @@ describe('strong-completeness', () => {
     history.crash(10_000, 'C')
     history.act(25_000, 'A', suspect('C'))
     history.advanceTo(60_000)
-    expect(history.verdicts.map(({ sentence }) => sentence)).toEqual([
-      texts.invariants['strong-completeness'].sentence({
-        node: 'B',
-        peer: 'C',
-        crashedAtMs: 10_000,
-        heartbeatAtMs: null,
-        withinMs: 40_000,
-      }),
+    expect(history.verdicts.map(({ values }) => values)).toEqual([
+      { node: 'B', peer: 'C', crashedAtMs: 10_000, heartbeatAtMs: null, withinMs: 40_000 },
     ])
   })
 })
@@ -125,12 +106,7 @@ describe('accuracy-returns', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [suspicion, heard],
-        sentence: texts.invariants['accuracy-returns'].sentence({
-          node: 'A',
-          peer: 'B',
-          suspectedAtMs: 20_000,
-          withinMs: 20_000,
-        }),
+        values: { node: 'A', peer: 'B', suspectedAtMs: 20_000, withinMs: 20_000 },
       },
     ])
   })
@@ -206,12 +182,7 @@ describe('suspicion-earned', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [heard, suspicion],
-        sentence: texts.invariants['suspicion-earned'].sentence({
-          node: 'A',
-          peer: 'B',
-          silenceMs: 11_900,
-          silenceMinMs: 12_000,
-        }),
+        values: { node: 'A', peer: 'B', silenceMs: 11_900, silenceMinMs: 12_000 },
       },
     ])
   })

@@ -8,7 +8,7 @@ import type { InvariantHarness } from '../invariant-harness.ts'
 const mission = missions['latency-budget']!
 const noCauses = { before: [], because: [] }
 const request = { request: 'c0/1', client: 0, local: 1 }
-const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
+const reportedValues = ({ verdicts: violations }: InvariantHarness) => violations.map(({ values }) => values)
 
 /** Records a client request to A for page 41. */
 function requestPage(run: InvariantHarness, atMs = 0): number {
@@ -44,8 +44,8 @@ describe('whole-means-whole', () => {
   }
 
   test('holds for a complete page with all three parts, and for a partial page', () => {
-    expect(sentences(after('complete', ['A', message('prices')]))).toEqual([])
-    expect(sentences(after('partial'))).toEqual([])
+    expect(reportedValues(after('complete', ['A', message('prices')]))).toEqual([])
+    expect(reportedValues(after('partial'))).toEqual([])
   })
 
   test.each<[string, NodeId, Message]>([
@@ -55,7 +55,7 @@ describe('whole-means-whole', () => {
     ['a part that reached another node', 'D', message('prices')],
   ])('does not count %s as the missing part', (_what, node, body) => {
     expect(after('complete', [node, body]).verdicts).toMatchObject([
-      { witness: [0, 1, 2, 4], sentence: 'A client of A got page 41 marked as complete, with only 2 of its 3 parts.' },
+      { witness: [0, 1, 2, 4], values: { node: 'A', page: 41, receivedCount: 2 } },
     ])
   })
 })
@@ -124,15 +124,16 @@ describe('short-line', () => {
     expect(after(...full, 'shed-load', 'serve', 'enqueue', 'enqueue').verdicts).toMatchObject([
       {
         witness: [1, 2, 5, 6],
-        sentence: 'A GET for a client’s page waited at position 4 in A’s queue, beyond the limit of 3.',
+        values: { node: 'A', queueLength: 4, queueLimit: 3 },
       },
     ])
   })
 
-  test('treats the queue as empty after a crash', () => expect(sentences(after(...full, 'crash', ...full))).toEqual([]))
+  test('treats the queue as empty after a crash', () =>
+    expect(reportedValues(after(...full, 'crash', ...full))).toEqual([]))
 
   test('applies the current limit, and only when a GET is enqueued', () => {
-    expect(sentences(after(4, ...full, 'enqueue', 1))).toEqual([])
+    expect(reportedValues(after(4, ...full, 'enqueue', 1))).toEqual([])
     expect(after(...full, 2, 'enqueue').verdicts).toMatchObject([{ witness: [0, 1, 2, 3, 4] }])
     expect(after(5, 3, ...full, 'enqueue').verdicts).toMatchObject([{ witness: [2, 3, 4, 5] }])
   })

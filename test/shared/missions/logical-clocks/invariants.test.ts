@@ -12,6 +12,7 @@ import { runMission } from '../../invariants/missions.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 import { entry } from './fixtures.ts'
+import { violationTextErrors } from '../violation-text.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const startRun = (id: string): InvariantHarness => createInvariantHarness(mission, id, 3)
@@ -38,6 +39,17 @@ describe('clock-condition', () => {
     expect(run.verdicts).toMatchObject([
       {
         witness: [created, late],
+        values: {
+          first: 'A1',
+          firstNode: 'A',
+          firstClock: 5,
+          firstMs: 1_000,
+          second: 'A1@B',
+          secondNode: 'B',
+          secondClock: 5,
+          secondMs: 4_000,
+        },
+        // The mission words the events' names.
         sentence: "A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
       },
     ])
@@ -69,6 +81,19 @@ describe('vector-exactness', () => {
     expect(run.verdicts).toMatchObject([
       {
         witness: [created, late],
+        values: {
+          first: 'A1',
+          firstNode: 'A',
+          firstMs: 1_000,
+          firstVector: '[1, 0, 0]',
+          second: 'A1@B',
+          secondNode: 'B',
+          secondMs: 4_000,
+          secondVector: '[0, 1, 0]',
+          happened: 'before',
+          below: 'neither',
+        },
+        // The mission words the events' names.
         sentence:
           "A's creation of A1 happened before B's application of A1, but the vector [1, 0, 0] is not below [0, 1, 0].",
       },
@@ -104,7 +129,7 @@ describe('causal-delivery', () => {
     expect(run.verdicts).toMatchObject([
       {
         witness: [known, created, early],
-        sentence: "C's log had B1 but not A1, on which B1 depends.",
+        values: { node: 'C', operation: 'B1', atMs: 6_000, lacks: 'A1', knownMs: 3_000, maker: 'B', madeMs: 4_000 },
       },
     ])
   })
@@ -137,7 +162,15 @@ describe('same-outcome', () => {
     const first = stores(run, 1_000, 'A', [create, cancel])
     const second = stores(run, 2_000, 'B', [cancel, create])
     expect(run.verdicts).toMatchObject([{ witness: [first, second] }])
-    expect(run.verdicts[0]?.sentence).toBe('A and B had applied the same operations, but their order books differed.')
+    expect(run.verdicts[0]?.values).toEqual({
+      first: 'A',
+      firstMs: 1_000,
+      firstState: '["cancelled","none","none"]',
+      second: 'B',
+      secondMs: 2_000,
+      secondState: '["open","none","none"]',
+      updates: ['A1', 'B1'],
+    })
   })
 
   test('holds for different sets of operations, and for operations that commute', () => {
@@ -202,12 +235,20 @@ describe('right-answer', () => {
   })
 
   test('describes the answer and the true relation', () => {
-    expect(answerWith('C1', 'B1', 'before').run.verdicts[0]?.sentence).toBe(
-      'C told a client that C1 happened before B1. In fact neither happened before the other.',
-    )
-    expect(answerWith('A1', 'B1', 'concurrent').run.verdicts[0]?.sentence).toBe(
-      'C told a client that A1 and B1 were concurrent. In fact A1 happened before B1.',
-    )
+    expect(answerWith('C1', 'B1', 'before').run.verdicts[0]?.values).toEqual({
+      node: 'C',
+      first: 'C1',
+      second: 'B1',
+      answer: 'before',
+      truth: 'concurrent',
+    })
+    expect(answerWith('A1', 'B1', 'concurrent').run.verdicts[0]?.values).toEqual({
+      node: 'C',
+      first: 'A1',
+      second: 'B1',
+      answer: 'concurrent',
+      truth: 'before',
+    })
   })
 
   test('accepts both the true relation and the one that wrong vectors give', () => {
@@ -243,6 +284,9 @@ describe('right-answer', () => {
         expect(contractErrors('right-answer', always.scoring.invariants['right-answer'] as Invariant, result)).toEqual(
           [],
         )
+        expect(
+          result.facts.flatMap(fact => (fact.kind === 'violated' ? violationTextErrors(always.id, fact) : [])),
+        ).toEqual([])
       }
       expect(violations).toBeGreaterThan(5)
     },

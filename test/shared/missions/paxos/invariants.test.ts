@@ -32,7 +32,7 @@ function setup(invariant: string, atMs = 1) {
       const request = { request: 'c0/1', client: 0, local: 1, hop: 0, deadlineAtMs: 60_000 }
       harness.emit(atMs, { ...cause, ...request, kind: 'requested', node: 'B', operation })
     },
-    violations: () => harness.verdicts.map(({ sentence }) => sentence),
+    violations: () => harness.verdicts.map(({ values }) => values),
   }
 }
 
@@ -44,7 +44,16 @@ describe('agreement', () => {
     expect(violations()).toEqual([])
     accept('E', 25, 'south')
     expect(violations()).toEqual([
-      'Flight 7 has two gates. A, B and C accepted north #11. Then C, D and E accepted south #25.',
+      {
+        between: 'majorities',
+        flight: 7,
+        firstValue: 'north',
+        firstBallot: 11,
+        secondValue: 'south',
+        secondBallot: 25,
+        firstNodes: ['A', 'B', 'C'],
+        secondNodes: ['C', 'D', 'E'],
+      },
     ])
   })
 
@@ -55,7 +64,9 @@ describe('agreement', () => {
     replies('south', 8)
     expect(violations()).toEqual([])
     replies('south')
-    expect(violations()).toEqual(['Clients were told two gates for flight 7: north by A, and then south by A.'])
+    expect(violations()).toEqual([
+      { between: 'replies', flight: 7, firstNode: 'A', firstValue: 'north', secondNode: 'A', secondValue: 'south' },
+    ])
   })
 
   test('ignores a majority with mixed ballots, and allows the same value to be chosen twice', () => {
@@ -75,9 +86,7 @@ describe('chosen-before-said', () => {
     accept('BC', 22, 'north')
     accept('B', 11, 'north')
     replies('north')
-    expect(violations()).toEqual([
-      'A told a client north for flight 7, but no majority had persisted that gate with the same ballot.',
-    ])
+    expect(violations()).toEqual([{ node: 'A', flight: 7, value: 'north' }])
   })
 
   test.each([
@@ -108,13 +117,13 @@ describe('promise-kept', () => {
     sends('B', accepted(14))
     expect(violations()).toEqual([])
     for (const ballot of [14, 32]) sends('A', accepted(ballot))
-    expect(violations()).toEqual(['A promised ballot 23 for flight 7, and then accepted ballot 14.'])
+    expect(violations()).toEqual([{ node: 'A', flight: 7, ballot: 14, promisedBallot: 23 }])
   })
 
   test('treats an acceptance as a promise, even without a Prepare', () => {
     const { sends, violations } = setup('promise-kept')
     for (const ballot of [23, 23, 14]) sends('A', accepted(ballot))
-    expect(violations()).toEqual(['A promised ballot 23 for flight 7, and then accepted ballot 14.'])
+    expect(violations()).toEqual([{ node: 'A', flight: 7, ballot: 14, promisedBallot: 23 }])
   })
 
   test('counts the promise and the acceptance that a proposer gives itself', () => {
@@ -124,19 +133,15 @@ describe('promise-kept', () => {
     sends('A', promise(23))
     accept('A', 11, 'west')
     expect(violations()).toEqual([
-      'B promised ballot 22 for flight 7, and then accepted ballot 14.',
-      'A promised ballot 23 for flight 7, and then accepted ballot 11.',
+      { node: 'B', flight: 7, ballot: 14, promisedBallot: 22 },
+      { node: 'A', flight: 7, ballot: 11, promisedBallot: 23 },
     ])
   })
 })
 
 describe('adopt-highest', () => {
   /** Returns the violations when A, which has accepted `local`, proposes with these promises for ballot 31. */
-  function proposes(
-    value: Gate,
-    local: PromiseReport,
-    ...promises: [from: string, PromiseReport, ballot?: number][]
-  ): string[] {
+  function proposes(value: Gate, local: PromiseReport, ...promises: [from: string, PromiseReport, ballot?: number][]) {
     const { writes, deliver, sends, violations } = setup('adopt-highest')
     writes('A', 31, local)
     for (const [from, accepted, ballot = 31] of promises)
@@ -149,7 +154,16 @@ describe('adopt-highest', () => {
   test('requires the highest report, which may be the proposer’s, rather than the most common one', () => {
     expect(proposes('west', south, ['B', south], ['C', west])).toEqual([])
     expect(proposes('south', west, ['B', south], ['C', south])).toEqual([
-      'A proposed south #31 for flight 7. No majority of its 3 promises allowed that: the highest report was west #22.',
+      {
+        node: 'A',
+        flight: 7,
+        ballot: 31,
+        value: 'south',
+        promiseCount: 3,
+        majority: 3,
+        reportedValue: 'west',
+        reportedBallot: 22,
+      },
     ])
   })
 
@@ -160,7 +174,16 @@ describe('adopt-highest', () => {
 
   test('counts neither a duplicate promise nor a promise for an older ballot', () => {
     expect(proposes('north', null, ['B', null], ['B', null], ['C', null, 21])).toEqual([
-      'A proposed north #31 for flight 7. It had 2 of the 3 promises that it needed.',
+      {
+        node: 'A',
+        flight: 7,
+        ballot: 31,
+        value: 'north',
+        promiseCount: 2,
+        majority: 3,
+        reportedValue: null,
+        reportedBallot: null,
+      },
     ])
   })
 
@@ -192,9 +215,7 @@ test('validity allows a value requested at any node, but only for the same fligh
   accept('CD', 24, 'west')
   expect(violations()).toEqual([])
   accept('E', 24, 'west')
-  expect(violations()).toEqual([
-    'D proposed west #24 for flight 7, and it was chosen. No client had requested that gate.',
-  ])
+  expect(violations()).toEqual([{ node: 'D', flight: 7, ballot: 24, value: 'west' }])
 })
 
 test('validity blames the first proposer of a value, not one that had to adopt it', () => {
@@ -202,9 +223,7 @@ test('validity blames the first proposer of a value, not one that had to adopt i
   requests('north')
   accept('C', 11, 'west')
   accept('CDE', 24, 'west')
-  expect(violations()).toEqual([
-    'A proposed west #11 for flight 7, and it was chosen. No client had requested that gate.',
-  ])
+  expect(violations()).toEqual([{ node: 'A', flight: 7, ballot: 11, value: 'west' }])
 })
 
 test('validity includes only one write of the first proposal in its witness', () => {

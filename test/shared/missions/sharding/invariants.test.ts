@@ -7,7 +7,7 @@ import { createInvariantHarness } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 
 const sharding = missions['sharding']!
-const sentences = ({ verdicts: violations }: InvariantHarness): string[] => violations.map(({ sentence }) => sentence)
+const reportedValues = ({ verdicts: violations }: InvariantHarness) => violations.map(({ values }) => values)
 
 /** Records that a node persisted a disk which has owned shard 3 in `epoch`, and no other shard. */
 function persist(
@@ -38,7 +38,7 @@ describe('one-owner', () => {
       [4, 'B', 3],
     ] as const)
       persist(harness, atMs, node, epoch, 'held')
-    expect(sentences(harness)).toEqual([])
+    expect(reportedValues(harness)).toEqual([])
   })
 
   test('is violated by a second owner in the same epoch, even after the first has moved the shard on', () => {
@@ -47,7 +47,7 @@ describe('one-owner', () => {
     persist(harness, 2, 'C', 2, 'gone')
     const second = persist(harness, 3, 'E', 2, 'held')
     expect(harness.verdicts).toMatchObject([
-      { witness: [first, second], sentence: 'C and E both owned shard 3 in epoch 2.' },
+      { witness: [first, second], values: { shardId: 3, epoch: 2, first: 'C', second: 'E' } },
     ])
   })
 })
@@ -61,7 +61,7 @@ describe('no-old-owner', () => {
     reply(harness, 1, 'B', '34', 1)
     reply(harness, 2, 'E', '34', 2)
     reply(harness, 3, 'B', '44', 1)
-    expect(sentences(harness)).toEqual([])
+    expect(reportedValues(harness)).toEqual([])
   })
 
   test('is violated if the old owner replies after the new one, for any key of the shard', () => {
@@ -70,7 +70,7 @@ describe('no-old-owner', () => {
     expect(harness.verdicts).toMatchObject([
       {
         witness,
-        sentence: 'A client got an answer from B’s old copy of shard 3 (epoch 1), after E had answered in epoch 2.',
+        values: { shardId: 3, node: 'B', epoch: 1, newerOwner: 'E', newerEpoch: 2 },
       },
     ])
   })
@@ -81,15 +81,12 @@ describe('no-lost-range', () => {
     const harness = createInvariantHarness(sharding, 'no-lost-range')
     persist(harness, 0, 'B', 1, 'leaving')
     harness.advanceTo(10 * LOST_SHARD_GRACE_MS)
-    expect(sentences(harness)).toEqual([])
+    expect(reportedValues(harness)).toEqual([])
   })
 
   test.each([
     [LOST_SHARD_GRACE_MS - 1, []],
-    [
-      LOST_SHARD_GRACE_MS + 1,
-      ['Clients lost access to shard 3: 30 s after B deleted its copy, no other node had taken it over.'],
-    ],
+    [LOST_SHARD_GRACE_MS + 1, [{ shardId: 3, node: 'B' }]],
   ])(
     'applies the grace period when the recipient takes over %i ms after the sender deleted its copy',
     (afterMs, expected) => {
@@ -97,7 +94,7 @@ describe('no-lost-range', () => {
       persist(harness, 1_000, 'B', 1, 'gone')
       persist(harness, 1_000 + afterMs, 'E', 2, 'held')
       harness.advanceTo(10 * LOST_SHARD_GRACE_MS)
-      expect(sentences(harness)).toEqual(expected)
+      expect(reportedValues(harness)).toEqual(expected)
     },
   )
 
@@ -106,6 +103,6 @@ describe('no-lost-range', () => {
     persist(harness, 0, 'E', 2, 'gone')
     persist(harness, 1, 'B', 1, 'leaving')
     harness.advanceTo(LOST_SHARD_GRACE_MS)
-    expect(sentences(harness)).toHaveLength(1)
+    expect(reportedValues(harness)).toHaveLength(1)
   })
 })
