@@ -222,7 +222,7 @@ export function drawScene(picture: ScenePicture): Board {
     marks: [
       mark('columns', [0, HEADER_HEIGHT / 2], headings),
       ...(isSplit(state, order)
-        ? [mark('tear', [CAUSE_BOARD.width / 2, layout.partitionY], horizontalPartitionLine())]
+        ? [mark('partition-line', [CAUSE_BOARD.width / 2, layout.partitionY], horizontalPartitionLine())]
         : []),
       ...rowMarks,
       ...(outcome === undefined ? [] : drawOutcome(outcome, layout)),

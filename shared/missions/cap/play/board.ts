@@ -325,7 +325,9 @@ const NODE_STATE: { readonly [State in Share['state']]: NodeStyle['state'] } = {
 /** Returns the partition line, between `topY` and the bottom of the board. */
 function partitionMarks({ left, columnWidth, bottomY }: Frame, { partitionAfter }: Picture, topY: number): BoardMark[] {
   if (partitionAfter === undefined) return []
-  return [mark('tear', [left + partitionAfter * columnWidth, (topY + bottomY) / 2], partitionLine(bottomY - topY))]
+  return [
+    mark('partition-line', [left + partitionAfter * columnWidth, (topY + bottomY) / 2], partitionLine(bottomY - topY)),
+  ]
 }
 
 function summaryOf({ shares, balance, thread }: Picture, t: PlayText['board']): string {

@@ -95,7 +95,7 @@ export function drawTimeline({ ownId, lanes, write }: Timeline, context: Picture
           ...(heading === undefined ? [] : [text([left, -barPx / 2 - 0.6 * fontPx], heading, headingFont)]),
         ],
       ),
-      ...(fault === 'partitioned' ? [mark(`tear ${id}`, [left - 8, y], partitionLine(24))] : []),
+      ...(fault === 'partitioned' ? [mark(`partition-line ${id}`, [left - 8, y], partitionLine(24))] : []),
       nodeMark(id, [nodeX, y], context, {
         state: isDown ? 'faulty' : ownState,
         nameSide: 'left',
