@@ -40,10 +40,12 @@ const UNTRANSLATED_WORDS = new Set([
   'Esc',
   'ms',
 ])
-/** The logo, the authors and titles of papers, and a chart's labels that join nodes, such as AB. */
-const UNTRANSLATED_ELEMENTS = '.wordmark-text, .readings-source, .card-notes li:has(cite), .chart-skew b'
+/** The logo, and the authors and titles of papers. */
+const UNTRANSLATED_ELEMENTS = '.wordmark-text, .readings-source, .card-notes li:has(cite)'
 /** The server's address, which is recognised by its port. */
 const ADDRESS = /\S+:\d{4,5}\S*/g
+/** A badge or a chart may join the names of nodes, as in AC. */
+const JOINED_NODES = /^[A-I]+$/
 const PLAIN_WORD = /(?<!\p{L})[a-z][a-z_]+(?!\p{L})/giu
 
 /** How much of each mission is played before its screens are read, in simulated time. */
@@ -53,7 +55,9 @@ const PLAYED_MS = 40_000
 async function findEnglish(page: Page, classCode = DEMO_CODE): Promise<string[]> {
   return (await takeTexts(page)).flatMap(({ text, place }) => {
     const words = text.replaceAll(ADDRESS, '').match(PLAIN_WORD) ?? []
-    const english = words.filter(word => !UNTRANSLATED_WORDS.has(word) && !classCode.includes(word))
+    const english = words.filter(
+      word => !UNTRANSLATED_WORDS.has(word) && !JOINED_NODES.test(word) && !classCode.includes(word),
+    )
     return english.length === 0 ? [] : [`${english.join(' ')} (${place}): ${text}`]
   })
 }
