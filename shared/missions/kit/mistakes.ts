@@ -27,7 +27,7 @@ export type MistakeTable<M extends Mistake> = {
 
 type WithOptional<T, Key extends keyof T> = Omit<T, Key> & { [K in Key]?: T[K] | undefined }
 
-/** A mission's part of a decision's debrief. The mistake's `consequence` and `advice` take precedence. */
+/** A mission's part of a decision's debrief. The mistake's text takes precedence, except about a violation. */
 export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation, 'advice'>, 'consequence'> {
   advice: WithOptional<DebriefPanel, 'caption'>
   /** Replaces the blamed mistake, if the pictures show another one that the node made. */
@@ -91,16 +91,14 @@ export function withMistakeText<S extends MissionTypes>(
       const { self, mistake, violation } = decision
       const { consequence, advice, picturedMistake = mistake, ...pictures } = play.explain(decision, names)
       const text = picturedMistake && describeMistake(self.id, picturedMistake)
-      const isHarmless = mistake !== null && violation === null
+      function describeConsequence(): string {
+        if (violation !== null) return consequence ?? text?.harm ?? anyMistake.consequence.violation
+        if (mistake === null) return consequence ?? fail('expected the consequence of a sound decision')
+        return text?.consequence ?? text?.harm ?? consequence ?? anyMistake.consequence[mistake.severity]
+      }
       return {
         ...pictures,
-        consequence: isHarmless
-          ? (text?.consequence ?? consequence ?? anyMistake.consequence[mistake.severity])
-          : (consequence ??
-            text?.consequence ??
-            (violation === null
-              ? fail('expected the consequence of a sound decision')
-              : anyMistake.consequence.violation)),
+        consequence: describeConsequence(),
         advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
       }
     },

@@ -62,8 +62,8 @@ const withTraitorCount = <Values>(
 })
 
 /**
- * Returns a bot's log entry about the action that it is about to take, or null. A traitor's decision is judged like that
- * of a loyal general, so that the log does not reveal it.
+ * Returns a bot's log entry about the action that it is about to take, or null. A traitor's decision is judged like
+ * that of a loyal general, so that the log does not reveal it.
  */
 export function describeBotAction(self: Self, action: Action | null, t: DebriefText): BotLogLine | null {
   if (isCommander(self)) return null

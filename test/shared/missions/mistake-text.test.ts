@@ -1,0 +1,57 @@
+import { describe, expect, test } from 'vitest'
+import { createMistakeDescriber, withMistakeText } from '#shared/missions/kit/mistakes.ts'
+import type { PlayDefinition } from '#shared/missions/kit/mistakes.ts'
+import { unsafe, wasteful } from '#shared/sim/model/mistake.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
+import type { TracedCause } from '#shared/sim/model/view/cause.ts'
+import type { ReviewedDecision } from '#shared/sim/model/view/play.ts'
+import { texts as kit } from '#text/missions/kit'
+
+const describeMistake = createMistakeDescriber(
+  {
+    early: {
+      warning: 'Too few.',
+      sentence: ({ node, count }: { node: string; count: number }) => `${node} had ${count}.`,
+      headline: 'Too early',
+      advice: '**Wait.**',
+      consequence: 'No harm this time.',
+    },
+    slow: { sentence: 'Slow.', harm: 'A client waited.' },
+  },
+  kit,
+)
+const early = unsafe('early', { count: 2 })
+const slow = wasteful('slow', {})
+
+/** A mission whose pictures know nothing about these mistakes. */
+const pictures = { explain: () => ({ advice: { caption: 'General advice.' } }), explainCause: () => ({ decision: {} }) }
+const play = withMistakeText(pictures as unknown as PlayDefinition<MissionTypes, Mistake>, describeMistake, kit)
+const explain = (mistake: Mistake, violation: object | null) =>
+  play.explain({ self: { id: 'B' }, mistake, violation } as ReviewedDecision, {})
+const explainCause = (mistake: Mistake) => play.explainCause({ node: 'B', mistake } as TracedCause)
+
+describe('the entry of a mistake', () => {
+  test('decides whether the move warns', () => {
+    expect(describeMistake('B', early).warning).toBe(kit.confirmation({ warning: 'Too few.' }))
+    expect(describeMistake('B', slow)).not.toHaveProperty('warning')
+  })
+
+  test('gives the debrief its consequence and advice', () => {
+    expect(explain(early, null)).toEqual({ consequence: 'No harm this time.', advice: { caption: '**Wait.**' } })
+  })
+
+  test('gives the debrief of a violation only what stays true after one', () => {
+    expect(explain(early, {}).consequence).toBe(kit.anyMistake.consequence.violation)
+    expect(explain(slow, {}).consequence).toBe('A client waited.')
+  })
+
+  test('gives the projector its answer, if it has a headline', () => {
+    expect(explainCause(early)).toMatchObject({
+      mistake: 'Too early',
+      advice: 'Wait.',
+      decision: { sentence: 'B had 2.' },
+    })
+    expect(explainCause(slow)).toBeNull()
+  })
+})
