@@ -10,8 +10,8 @@ const COMMENT = /\/\*[^]*?\*\/|(?<=^|\s)\/\/.*/gm
 const WORD = /\w+/g
 /** A string literal, or a key of an object or an interface. */
 const CODE = /(?<=['"])[^'"\n]+(?=['"])|\w+(?=\??:)|(?<=^ +)\w+(?=,$)/gm
-/** Groups whose members are all shown, so that no code names them. */
-const LISTED_WHOLE = /(^lesson\/glossary: |: lesson\.glossary\.)$/
+/** Groups that code passes on whole. The contract tests compare the coach's `otherOptions` with its cards. */
+const LISTED_WHOLE = /(^lesson\/glossary: |: lesson\.glossary\.|\.otherOptions\.)$/
 
 const matchesIn = (files: readonly SourceFile[], pattern: RegExp): Set<string> =>
   new Set(files.flatMap(({ text }) => text.replaceAll(COMMENT, '').match(pattern) ?? []))
@@ -29,6 +29,8 @@ export function findUnusedMessages(
     const folders = importers.flatMap(({ path }) => (path.startsWith('shared/') ? `${posix.dirname(path)}/` : []))
     const neighbours = sources.filter(({ path }) => folders.some(folder => path.startsWith(folder)))
     const words = matchesIn([...importers, ...neighbours], WORD)
+    // A group may also serve as the arguments of other messages.
+    for (const argument of JSON.stringify(english).match(/(?<=\{)\w+(?=[,}])/g) ?? []) words.add(argument)
     function findIn(entry: Entry, path: string): string[] {
       if (typeof entry === 'string' || LISTED_WHOLE.test(path)) return []
       return membersOf(entry).flatMap(([key, member]) =>

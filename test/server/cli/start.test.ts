@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module'
 import { readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { parseSync, transformSync } from 'rolldown/utils'
@@ -14,7 +15,7 @@ function staticImportsOf(entry: string): string[] {
     for (const statement of parseSync(path, transformSync(path, readFileSync(path, 'utf8')).code).program.body) {
       const imported = 'source' in statement ? statement.source?.value : undefined
       if (imported?.startsWith('.') === true) open.push(resolve(path, '..', imported))
-      if (imported?.startsWith('#') === true) open.push(join(REPO_ROOT, imported.slice(1)))
+      if (imported?.startsWith('#') === true) open.push(createRequire(path).resolve(imported))
     }
   }
   return [...read].map(path => relative(REPO_ROOT, path).replaceAll('\\', '/'))

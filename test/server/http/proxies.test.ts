@@ -1,6 +1,7 @@
 import { request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { inPageLanguage } from '#client/link/loader/page-files.ts'
 import { logger } from '#server/infra/logger.ts'
 import { createTestClass, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
@@ -67,7 +68,7 @@ test('serves joins and pages under BASE_PATH, whether or not the proxy strips it
     const html = await (await fetch(server.url + path)).text()
     const files = [...html.matchAll(/(?:src|href)="(?!data:)([^"]*)"/g)].map(match => match[1] ?? '')
     expect(files.filter(file => !file.startsWith('/cs/netsplit/'))).toEqual([])
-    expect((await fetch(server.url + files[0])).headers.get('content-type')).toContain('javascript')
+    expect((await fetch(server.url + inPageLanguage(files[0]!))).headers.get('content-type')).toContain('javascript')
   }
   expect((await fetch(`${server.url}/cs/netsplitplay`)).status).toBe(404)
 })

@@ -1,11 +1,22 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, expectTypeOf, test, vi } from 'vitest'
+import { formatByCode } from '#shared/i18n/message.ts'
+import { isServerReason } from '#shared/wire/error-text.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
+import { textsIn as errorsIn } from '#text/errors'
+import { textsIn as serverErrorsIn } from '#text/server-errors'
 import { createTestClass, startTestServer, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 
-const LANGUAGE_MODULE = '#language'
+/** Node loads shared/ once, for the server too. Only the page's imports are replaced, so the server stays English. */
+const SPANISH_MODULES = {
+  '#text/errors': { texts: errorsIn('es') },
+  '#shared/wire/error-text.ts': {
+    isServerReason,
+    formatServerReason: (reason: never) => formatByCode(serverErrorsIn('es'), reason),
+  },
+}
 const TEXT_MODULE = '#client/link/format-reason.ts'
 let server: TestServer
 
@@ -16,12 +27,12 @@ afterAll(() => server.stop())
 beforeEach(() => {
   // Every test starts like a new page, which has not loaded the text yet.
   vi.resetModules()
-  vi.doMock(LANGUAGE_MODULE, () => ({ language: 'es' }))
+  for (const [name, module] of Object.entries(SPANISH_MODULES)) vi.doMock(name, () => module)
 })
 afterEach(() => {
   vi.unstubAllGlobals()
   vi.doUnmock(TEXT_MODULE)
-  vi.doUnmock(LANGUAGE_MODULE)
+  for (const name of Object.keys(SPANISH_MODULES)) vi.doUnmock(name)
   vi.resetModules()
 })
 

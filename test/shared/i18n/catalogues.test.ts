@@ -13,10 +13,16 @@ type Token = Select['cases'][number]['tokens'][number]
 
 const NAMES = 'Brightspace Canvas Elle Jepsen Moodle Netsplit Paxos Raft ShiViz TrueTime'
 const TECHNICAL_TERMS = 'ABD AppendEntries compare-and-set CRDT FLP RequestVote'
+const ABBREVIATIONS = 'CAP GET Multi-Paxos OR-Set PACELC ReadIndex SLO matchIndex nextIndex no-op'
+/** Terms that the Spanish text keeps as the papers have them. */
+const LOANWORDS =
+  'accept acceptor backoff ballot escrow fencing gossip learner livelock prepare proposer sequencer token'
 const UNITS = 'min ms'
 const SHARED_WORDS = 'bot chat demo error es no normal serializable vector'
 /** A message that has no other words may be the same in both languages. */
-const SAME_IN_BOTH_LANGUAGES = new Set([NAMES, TECHNICAL_TERMS, UNITS, SHARED_WORDS].join(' ').toLowerCase().split(' '))
+const SAME_IN_BOTH_LANGUAGES = new Set(
+  [NAMES, TECHNICAL_TERMS, ABBREVIATIONS, LOANWORDS, UNITS, SHARED_WORDS].join(' ').toLowerCase().split(' '),
+)
 
 /** Arguments whose values are English, and which a translation therefore leaves out. */
 const ENGLISH_ARGUMENTS = new Set(['englishReason'])

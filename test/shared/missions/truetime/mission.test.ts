@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { violationTextErrors } from '../violation-text.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { faultRegistry as faults } from '#shared/faults/index.ts'
@@ -91,6 +92,7 @@ describe('a broken assumption', () => {
   ])('is named in every violation that follows from %s', (_name, assumption, steps) => {
     const violations = SEEDS.flatMap(seed => play({ seed, durationMs: 300_000, chaos: planOf(...steps) }).violations)
     expect(new Set(violations.map(({ values }) => values['assumption']))).toEqual(new Set([assumption]))
+    expect(violations.flatMap(violation => violationTextErrors(mission.id, violation))).toEqual([])
   })
 
   test('is part of a minimal witness', () => {
