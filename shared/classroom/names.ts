@@ -14,7 +14,7 @@ export const NAME_LENGTH_MAX = 20
  */
 export const NAME_UNITS_MAX = 400
 
-export type NameError = Extract<ServerError, { code: `${'name' | 'title'}-${string}` }>
+type NameError = Extract<ServerError, { code: `${'name' | 'title'}-${string}` }>
 export type CleanNameResult = { ok: true; name: string } | { ok: false; reason: NameError }
 
 /** Sanitises a name with `sanitizeText`. Returns an error if the result is empty or too long. Never throws. */

@@ -31,7 +31,7 @@ export function usePreloadStage(): void {
 }
 
 function NodeCallout({ name, icon, corner }: { name: keyof typeof texts.parts; icon: IconName; corner: string }) {
-  const [title = '', note = ''] = texts.parts[name]
+  const [title, note] = texts.parts[name]
   return (
     <div class={`meet-part meet-${corner}`}>
       <b>

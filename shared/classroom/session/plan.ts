@@ -45,7 +45,7 @@ export const STEP_KINDS = [
   'close',
   'slack',
 ] as const
-export type StepKind = (typeof STEP_KINDS)[number]
+type StepKind = (typeof STEP_KINDS)[number]
 
 /** One step of a session. `students` and `say` replace the built-in scripts of its cues with the instructor's text. */
 export interface SessionStep {

@@ -35,7 +35,7 @@ export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation,
 }
 
 /** The picture of the wrong move. Its title and the text of its evidence default to the mistake's. */
-export interface DecisionScene<S extends MissionTypes> extends WithOptional<
+interface DecisionScene<S extends MissionTypes> extends WithOptional<
   Omit<CauseScene<S>, 'sentence' | 'evidence'>,
   'title'
 > {

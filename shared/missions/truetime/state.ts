@@ -117,7 +117,7 @@ export interface TrueTimeFactTypes extends TrueTimeTypes {
 }
 
 /** A write goes to the owner of its key. A `read` asks for the current value, and a `read-at` for an earlier one. */
-export type Operation =
+type Operation =
   | { kind: 'write'; key: Key; value: number }
   | { kind: 'read'; key: Key }
   | { kind: 'read-at'; key: Key; timestamp: Timestamp }

@@ -35,7 +35,7 @@ interface FactBase {
  * Why a message was lost. `corrupted`: a checksum detected corruption. `rate`: a rate limit dropped it. `overflow`: a
  * node's backlog or a link's hold buffer was full. `caught`: it was dropped manually.
  */
-export type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught'
+type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught'
 
 /** A fact. With a mission's types as `S`, its messages, actions, operations, replies and disk are typed. */
 export type Fact<S extends MissionTypes = MissionTypes> =

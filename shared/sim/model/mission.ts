@@ -524,7 +524,7 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
 }
 
 /** What students predict during a round and review after it. */
-export interface MissionDebrief<S extends MissionTypes = MissionTypes> {
+interface MissionDebrief<S extends MissionTypes = MissionTypes> {
   /**
    * Questions about the true state of the cluster that an idle student can bet on, the most instructive first. At any
    * time, at least one must apply.

@@ -4,7 +4,7 @@
 import type { Json } from './types.ts'
 
 /** `unsafe`: the move can violate a safety invariant. `wasteful`: it only costs time or service. */
-export type MistakeSeverity = 'unsafe' | 'wasteful'
+type MistakeSeverity = 'unsafe' | 'wasteful'
 
 /** A rule that a move breaks, as plain JSON. */
 export interface Mistake<

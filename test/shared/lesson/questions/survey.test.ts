@@ -5,7 +5,15 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { trendOf, normalizedGain, computeSurveyResults } from '#shared/lesson/survey/results.ts'
-import { answerSurvey, closeSurvey, discardSurvey, openSurvey, summarizeSurveys, studentSurveyView, withdrawBallot } from '#shared/lesson/survey/lifecycle.ts'
+import {
+  answerSurvey,
+  closeSurvey,
+  discardSurvey,
+  openSurvey,
+  summarizeSurveys,
+  studentSurveyView,
+  withdrawBallot,
+} from '#shared/lesson/survey/lifecycle.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 import { firstMission } from '#shared/missions/index.ts'
 import { texts as surveyText } from '#text/lesson/survey'
