@@ -51,7 +51,7 @@ export const headers: Attack = {
     } = await instructor.first('recordings')
     const recording = `/api/recordings/${first?.id}`
     const page = await (await fetch(`${url}/`)).text()
-    const asset = /\/assets\/[\w.-]+\.js/.exec(page)?.[0] ?? ''
+    const asset = /\/assets\/[\w-]+\.js/.exec(page)?.[0] ?? ''
     const post = (body: string, more: { [name: string]: string } = {}): RequestInit => ({
       method: 'POST',
       headers: { 'content-type': 'application/json', ...more },

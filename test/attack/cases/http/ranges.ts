@@ -12,7 +12,7 @@ export const ranges: Attack = {
       assertBlocked(response !== null, `${range} of ${path} got no answer`)
       return { status: response.status, body: Buffer.from(await response.arrayBuffer()) }
     }
-    const [asset] = /assets\/[^"]+\.js/.exec((await get('/')).body.toString()) ?? []
+    const [asset] = /assets\/[\w-]+\.js/.exec((await get('/')).body.toString()) ?? []
     const path = `/${asset}`
     for (const range of ['bytes=9-3', 'bytes=99999999-']) {
       const { status } = await get(path, range)
