@@ -175,7 +175,9 @@ function explainsWitness({ code }: Mistake, { request }: FactOf<'acted'>, replie
 /** Returns the replicas that the broken rule counts. */
 function sourcesOf({ code }: Mistake, node: string, coordination: Coordination | undefined): string[] {
   if (coordination === undefined || code === 'notPersisted' || code === 'clockVersion') return [node]
-  return code === 'earlyAck' || code === 'noWriteBack' ? confirmersOf(coordination) : respondersOf(coordination)
+  return coordination.phase === 'store' || code === 'noWriteBack'
+    ? confirmersOf(coordination)
+    : respondersOf(coordination)
 }
 
 export function explainCause(cause: Cause, t: PlayText): CausePictures<QuorumStoreTypes> | null {
