@@ -4,21 +4,24 @@
 import { readLocales, writeModules } from './locales.ts'
 import type { Locales } from './locales.ts'
 
-/** For a file that lacks more messages than this, only their number is printed. */
-const LISTED_KEYS_MAX = 20
+/** The number of missing keys that are listed for each file. */
+const LISTED_KEYS_MAX = 10
 
 function printProgress({ languages, catalogues }: Locales, language: string): void {
   if (!languages.includes(language)) throw new Error(`Expected one of ${languages.join(', ')}, but got "${language}".`)
   let total = 0
   let translated = 0
+  let untouchedFiles = 0
   for (const { name, translations } of catalogues) {
     const { messageCount = 0, missing = [] } = translations.get(language) ?? {}
     total += messageCount
     translated += messageCount - missing.length
-    const keys = missing.length > LISTED_KEYS_MAX || missing.length === messageCount ? '' : `: ${missing.join(', ')}`
-    if (missing.length > 0) console.log(`${language}/${name}.json lacks ${missing.length} of ${messageCount}${keys}`)
+    const keys = missing.slice(0, LISTED_KEYS_MAX).join(', ') + (missing.length > LISTED_KEYS_MAX ? ', …' : '')
+    if (missing.length === messageCount) untouchedFiles++
+    else if (missing.length > 0)
+      console.log(`${language}/${name}.json lacks ${missing.length} of ${messageCount}: ${keys}`)
   }
-  console.log(`${language} has ${translated} of ${total} messages.`)
+  console.log(`${language} has ${translated} of ${total} messages. Files not begun: ${untouchedFiles}.`)
 }
 
 try {

@@ -39,7 +39,7 @@ function checkArguments(english: CompiledMessage, translation: CompiledMessage):
     const passed = english.args.get(name)
     if (passed === undefined) {
       const names = [...english.args.keys()].map(known => `{${known}}`).join(', ')
-      throw new Error(`Expected ${names === '' ? 'no arguments' : `only ${names}`}, but got {${name}}.`)
+      throw new Error(`Expected ${names === '' ? 'no arguments' : `only ${names}`}, as in English, but got {${name}}.`)
     }
     const isOnlyChosenBy = passed.kind === 'choice' || passed.kind === 'boolean'
     if ((kind === 'list') !== (passed.kind === 'list') || (passed.kind === 'boolean' && kind === 'number'))

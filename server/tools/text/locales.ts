@@ -1,6 +1,7 @@
 // Reads the catalogues of all languages, and writes the modules that code imports as `#text/NAME`. See
 // docs/decisions/30-text-is-data.md.
 
+import { isUtf8 } from 'node:buffer'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { globSync } from 'tinyglobby'
@@ -29,6 +30,22 @@ export interface Locales {
 /** A language, with an optional script and region, as in BCP 47. */
 const LANGUAGE_TAG = /^[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-\d{3})?$/
 
+/** Reads a JSON file, with or without a byte order mark. Throws an error that tells a translator where to look. */
+function readJson(path: string): Entry {
+  const bytes = readFileSync(path)
+  if (!isUtf8(bytes)) throw new Error('Expected a file that is saved as UTF-8.')
+  const source = new TextDecoder().decode(bytes)
+  try {
+    return JSON.parse(source)
+  } catch (error) {
+    // Node 20 gives only an offset.
+    const offset = /at position (\d+)/.exec(String(error))?.[1]
+    const hint =
+      offset && `Check the commas and quotes up to line ${source.slice(0, Number(offset)).split('\n').length}.`
+    throw new Error(`Expected valid JSON. ${hint ?? error}`, { cause: error })
+  }
+}
+
 /** Reads and compiles every catalogue. Throws one error with a line for each problem, which names its file and key. */
 export function readLocales(directory = LOCALES_DIRECTORY): Locales {
   const errors: string[] = []
@@ -40,10 +57,9 @@ export function readLocales(directory = LOCALES_DIRECTORY): Locales {
   function read(language: string, name: string): Entry | undefined {
     const path = join(directory, language, `${name}.json`)
     try {
-      // Trimming removes the byte order mark that some editors write.
-      return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8').trim()) : undefined
+      return existsSync(path) ? readJson(path) : undefined
     } catch (error) {
-      return void errors.push(`${language}/${name}.json: Expected valid JSON. ${error}`)
+      return void errors.push(`${language}/${name}.json: ${error instanceof Error ? error.message : error}`)
     }
   }
 

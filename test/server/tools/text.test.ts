@@ -64,7 +64,7 @@ describe('a translation', () => {
   })
 
   test.each<[Entry, Entry, string]>([
-    ['{node}', '{nodo}', 'key: Expected only {node}, but got {nodo}.'],
+    ['{node}', '{nodo}', 'key: Expected only {node}, as in English, but got {nodo}.'],
     ['{n}', '{n, list}', 'key: Expected {n} to be used as a text, but it is used as a list.'],
     ['{n}', '{n, plural, one {#}}', 'key: Expected the case "other"'],
     ['{n}', '{n, plural, uno {#} other {#}}', 'key: The plural case uno is not valid'],
@@ -79,7 +79,7 @@ describe('a translation', () => {
 })
 
 describe('readLocales', () => {
-  function readWith(files: Record<string, string>) {
+  function readWith(files: Record<string, string | Buffer>) {
     const directory = mkdtempSync(join(tmpdir(), 'netsplit-locales-'))
     onTestFinished(() => rmSync(directory, { recursive: true }))
     for (const [path, content] of Object.entries({ 'en/join.json': '{ "yes": "Yes" }', ...files })) {
@@ -94,11 +94,20 @@ describe('readLocales', () => {
   })
 
   test.each([
-    ['de/join.json', '{ "yes": "Ja", }', 'de/join.json: Expected valid JSON.'],
+    [
+      'de/join.json',
+      '{\n"yes": "Ja",\n}',
+      'de/join.json: Expected valid JSON. Check the commas and quotes up to line 3.',
+    ],
+    [
+      'de/join.json',
+      Buffer.from('{ "yes": "Natürlich" }', 'latin1'),
+      'de/join.json: Expected a file that is saved as UTF-8.',
+    ],
     ['de/join.json', '{ "yes": 1 }', 'de/join.json: yes: Expected a message, but got 1.'],
     ['de/beitreten.json', '{}', 'de/beitreten.json: Expected a file that English has.'],
     ['German/join.json', '{}', "German: Expected a directory with a language's tag"],
-  ])('names the error in %s with %s', (path, content, error) => {
+  ])('names the error in %s, case %#', (path, content, error) => {
     expect(() => readWith({ [path]: content })).toThrow(error)
   })
 })
