@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
-import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames } from '../harness/frames.ts'
 import { httpRequest } from '../harness/played-class.ts'
@@ -20,7 +20,7 @@ afterAll(async () => {
 })
 
 const BET: PlacedBet = { bet: 'term', values: [0], answer: 1, agoMs: 0 }
-const CLOSED_REPLY = { ok: false, reason: 'This question is closed.' }
+const CLOSED_REPLY = { ok: false, reason: textOf({ code: 'question-closed' }) }
 
 function bet(page: TestPage, seq: number, overrides: Partial<PlacedBet> = {}) {
   page.room.send('bet', { seq, ...BET, ...overrides })
@@ -59,11 +59,11 @@ test("refuses an unknown bet or answer, an instructor's bet and a bet after the 
   expect(await bet(ann, 1, { bet: 'unknown' })).toEqual(CLOSED_REPLY)
   expect(await bet(ann, 2, { bet: 'constructor' })).toEqual(CLOSED_REPLY)
   expect(await bet(ann, 3, { answer: 2 })).toEqual(CLOSED_REPLY)
-  expect(await bet(instructor, 99)).toEqual({ ok: false, reason: 'Only students can answer.' })
+  expect(await bet(instructor, 99)).toEqual({ ok: false, reason: textOf({ code: 'only-students-answer' }) })
   // Refused bets do not count towards the limit.
   expect(await bet(ann, 4)).toEqual({ ok: true })
   expect((await endAndReadRecording(instructor)).bets).toMatchObject([BET])
-  expect(await bet(bob, 1)).toEqual({ ok: false, reason: 'No round is being played.' })
+  expect(await bet(bob, 1)).toEqual({ ok: false, reason: textOf({ code: 'no-round' }) })
 })
 
 test('limits a seat to as many bets as could have been offered, without affecting other seats', async () => {

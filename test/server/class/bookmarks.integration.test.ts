@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
 import { BOOKMARKS_MAX } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -17,7 +17,7 @@ afterAll(async () => {
 
 test('records a bookmark in every cluster without changing the digest, and sends it only to instructors', async () => {
   const { opened, instructor, students } = await createTestClass(server.url, 4)
-  expect(await instructor.command({ kind: 'bookmark' })).toEqual({ ok: false, reason: 'No round is being played.' })
+  expect(await instructor.command({ kind: 'bookmark' })).toEqual({ ok: false, reason: textOf({ code: 'no-round' }) })
   await startRound(instructor, 3)
   await expectOk(instructor.command({ kind: 'pause' }))
   await until('the students to be told of the pause', () => students.every(page => page.lobby.paused))
@@ -64,6 +64,6 @@ test('refuses bookmarks beyond the limit', async () => {
   }
   expect(await instructor.command({ kind: 'bookmark' })).toEqual({
     ok: false,
-    reason: `A round has at most ${BOOKMARKS_MAX} bookmarks.`,
+    reason: textOf({ code: 'too-many-bookmarks', max: BOOKMARKS_MAX }),
   })
 })

@@ -3,7 +3,6 @@ import type { ClassSession } from '#server/class/class-session.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
-import { textOf } from '../harness/classroom.ts'
 
 /** Tests how idle students are reported, replaced by a bot and given their node back. */
 
@@ -233,7 +232,9 @@ describe('idle students', () => {
     await advanceSeconds(1)
     expect(dan.received.self?.[0]?.self.id).toBe('A')
     expect(decisionCount()).toBe(0)
-    expect(textOf(instructor.received.notice?.at(-1))).toBe('A latecomer now plays node A of Heron.')
+    expect(instructor.received.notice?.at(-1)).toMatchObject({
+      reason: { code: 'latecomer-seated', node: 'A', cluster: 'Heron' },
+    })
   })
 
   test('resets idle time in the next round', async () => {

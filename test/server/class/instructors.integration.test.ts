@@ -1,7 +1,16 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  startRound,
+  startTestServer,
+  textOf,
+  until,
+} from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 
 let server: TestServer
@@ -77,7 +86,7 @@ describe('several instructor pages', () => {
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(await co.command({ kind: 'close' })).toEqual({
       ok: false,
-      reason: 'Only the instructor who opened the class can end it.',
+      reason: textOf({ code: 'only-owner-ends-class' }),
     })
     await expect(
       joinAt(server.url, opened.code, { role: 'instructor', secret: links.projector }),
@@ -164,7 +173,7 @@ describe('the projector view', () => {
     expect((await fetchProjectorView(opened.code, links?.coInstructor ?? '')).status).toBe(200)
     expect(await fetchProjectorView(opened.code, 'guess')).toMatchObject({
       status: 403,
-      body: { error: expect.stringContaining('not the projector key') as string },
+      body: { reason: { code: 'wrong-projector-key' } },
     })
     expect((await fetchProjectorView(opened.code, '')).status).toBe(403)
     expect((await fetchProjectorView('AAAAAA', links?.projector ?? '')).status).toBe(404)

@@ -5,12 +5,13 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import {
   createTestClass,
   expectOk,
+  formatRejection,
   joinAt,
   openClassAt,
-  startTestServer,
   startRound,
-  until,
+  startTestServer,
   textOf,
+  until,
 } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { parseRecording, replay } from '../../recordings.ts'
@@ -79,10 +80,10 @@ describe('the class lifecycle', () => {
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     await expectOk(instructor.command({ kind: 'close' }))
-    expect(await until('the end', () => ada.closed)).toEqual({ code: 4103, reason: 'This class has ended.' })
+    expect(await until('the end', () => ada.closed)).toEqual({ code: 4103, reason: textOf({ code: 'class-ended' }) })
     await expect(joinAt(server.url, opened.code, { role: 'student', name: 'Late' })).rejects.toMatchObject({
       code: 410,
-      message: 'This class has ended.',
+      message: textOf({ code: 'class-ended' }),
     })
     expect(await (await fetch(`${server.url}/api/classes/${opened.code}`)).json()).toMatchObject({ phase: 'closed' })
   })
@@ -142,7 +143,7 @@ describe('the class lifecycle', () => {
     const token = (await students[0]!.first('welcome')).token
     const second = await joinAt(server.url, opened.code, { role: 'student', name: 'x', token })
     expect(await until('the first tab', () => students[0]!.closed)).toMatchObject({ code: 4100 })
-    expect(textOf(await students[0]!.first('notice'))).toMatch(/another tab/)
+    expect(await students[0]!.first('notice')).toMatchObject({ reason: { code: 'seat-replaced' } })
     await startRound(instructor, 3)
     expect((await second.first('self')).self.id).toBe('A')
     expect(instructor.lobby.clusters[0]!.seats[0]).toMatchObject({ name: 'Student 1', here: true })
@@ -208,11 +209,11 @@ describe('the class lifecycle', () => {
     await expectOk(instructor.command({ kind: 'pause' }))
     expect(await instructor.command({ kind: 'pause' })).toMatchObject({
       ok: false,
-      reason: 'The round is already paused.',
+      reason: textOf({ code: 'already-paused' }),
     })
     expect(await students[0]!.act({ kind: 'start-election' })).toEqual({
       ok: false,
-      reason: 'The instructor has paused the round.',
+      reason: textOf({ code: 'round-paused' }),
     })
     const before = instructor.all('times').at(-1)!.nowMs[0]!
     const factsBefore = factsOf(instructor).length
@@ -231,13 +232,13 @@ describe('the class lifecycle', () => {
     ).toBe(true)
     expect(await instructor.command({ kind: 'step', cluster: 7 })).toEqual({
       ok: false,
-      reason: 'There is no such cluster.',
+      reason: textOf({ code: 'cluster-not-found' }),
     })
     await expectOk(instructor.command({ kind: 'speed', speed: 2 }))
     await expectOk(instructor.command({ kind: 'resume' }))
     expect(await instructor.command({ kind: 'step', cluster: null })).toMatchObject({
       ok: false,
-      reason: 'Pause the round first.',
+      reason: textOf({ code: 'pause-required' }),
     })
     await until('time goes on', () => instructor.all('times').some(item => item.nowMs[0]! > after))
     expect(instructor.lobby.speed).toBe(2)
@@ -282,7 +283,7 @@ describe('the class lifecycle', () => {
     await expectOk(instructor.command({ kind: 'start', chaos: false }))
     expect(await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
-      reason: 'The mission can be chosen only between rounds.',
+      reason: textOf({ code: 'mission-locked' }),
     })
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -309,7 +310,7 @@ describe('the class lifecycle', () => {
     expect(restartInMs).toBeLessThanOrEqual(4_000)
     expect(await ben.act({ kind: 'start-election' })).toEqual({
       ok: false,
-      reason: 'Your node has crashed. It comes back by itself.',
+      reason: formatRejection({ code: 'crashed' }),
     })
     expect(ada.received.slice(messageCount).map(item => item.type)).toEqual(['ack'])
     const snapshots = ben.all('self').length
@@ -337,7 +338,7 @@ describe('the class lifecycle', () => {
     await until('the heal', () => factsOf(instructor).some(fact => fact.kind === 'fault-ended' && fact.healed))
     expect(await instructor.command({ kind: 'heal', cluster: 0, id })).toEqual({
       ok: false,
-      reason: 'That fault is over.',
+      reason: textOf({ code: 'fault-ended' }),
     })
     await expectOk(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),

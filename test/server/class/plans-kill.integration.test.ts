@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
-import { expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
 let folder: string
@@ -51,7 +51,7 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
   ])
   // The plan's own halt step healed the first fault without cancelling later steps.
   expect(endedFaultIds(host2)).toEqual(['own.early'])
-  expect(await host2.command({ kind: 'plan', plan: null })).toEqual(refusedWith('between rounds'))
+  expect(await host2.command({ kind: 'plan', plan: null })).toEqual(refusedWith(textOf({ code: 'plan-locked' })))
   await expectOk(host2.command({ kind: 'end' }))
   await until('the debrief', () => host2.lobby.phase === 'debrief')
   await expectOk(host2.command({ kind: 'plan', plan: null }))

@@ -5,7 +5,16 @@ import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startedFaults, partitionStep, endedFaultIds, waitForSimTime, makePlan, refusedWith } from '../harness/chaos.ts'
-import { createTestClass, expectOk, factsOf, startTestServer, startRound, until } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  formatRejection,
+  startRound,
+  startTestServer,
+  textOf,
+  until,
+} from '../harness/classroom.ts'
 import type { Reply, TestServer } from '../harness/classroom.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 
@@ -50,7 +59,7 @@ describe('the custom plan for the next rounds', () => {
       expect(await instructor.command({ kind: 'plan', plan: value as FaultPlan })).toEqual(refusedWith(reason))
     expect(await students[0]!.command({ kind: 'plan', plan: makePlan([]) })).toEqual({
       ok: false,
-      reason: 'Only the instructor can do this.',
+      reason: textOf({ code: 'instructor-only' }),
     })
     expect(instructor.all('plan')).toEqual([{ plan: null }])
     await expectOk(
@@ -74,7 +83,7 @@ describe('a plan started during a round', () => {
     const { instructor, students } = await createTestClass(server.url, 6)
     expect(await instructor.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual({
       ok: false,
-      reason: 'No round is being played.',
+      reason: textOf({ code: 'no-round' }),
     })
     await startRound(instructor, 5)
     expect(instructor.lobby.clusters).toHaveLength(2)
@@ -118,7 +127,7 @@ describe('a plan started during a round', () => {
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
     expect(startedFaults(instructor, 0)).toHaveLength(4)
     for (const [targetCluster, value, reason] of [
-      [7, makePlan([partitionStep(0)]), /no such cluster/],
+      [7, makePlan([partitionStep(0)]), textOf({ code: 'cluster-not-found' })],
       [
         null,
         makePlan([partitionStep(0, { params: { side: ['G'] } })]),
@@ -127,7 +136,10 @@ describe('a plan started during a round', () => {
       [
         null,
         makePlan([partitionStep(0, { type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } })]),
-        /steps\[0\]\.type: In this mission clocks cannot be changed/,
+        formatRejection({
+          code: 'unfit-plan',
+          error: { code: 'refused', path: 'steps[0].type', refusal: { code: 'bent-clocks' } },
+        }),
       ],
       [null, makePlan([partitionStep(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
       [null, null, /The plan must be an object, not null/],
@@ -138,7 +150,7 @@ describe('a plan started during a round', () => {
     expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: makePlan([partitionStep(0)]) })).toEqual(
       {
         ok: false,
-        reason: 'Only the instructor can do this.',
+        reason: textOf({ code: 'instructor-only' }),
       },
     )
     await expectOk(instructor.command({ kind: 'end' }))
@@ -181,7 +193,7 @@ describe('a replacing plan', () => {
     ).toEqual(refusedWith(/cannot be read/))
     expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: makePlan([]), replace: true })).toEqual({
       ok: false,
-      reason: 'Only the instructor can do this.',
+      reason: textOf({ code: 'instructor-only' }),
     })
     expect(
       await instructor.command({
@@ -266,7 +278,7 @@ describe('the limit on concurrent plans', () => {
     const answers = await Promise.all(Array.from({ length: 20 }, run))
     expect(answers.slice(0, 16)).toEqual(Array.from({ length: 16 }, () => ({ ok: true })))
     expect(answers.slice(16)).toEqual(
-      Array.from({ length: 4 }, () => refusedWith(/^At most 16 plans run in a cluster at a time/)),
+      Array.from({ length: 4 }, () => refusedWith(textOf({ code: 'too-many-active-plans', max: 16 }))),
     )
     // While paused, the halt takes effect immediately.
     await expectOk(instructor.command({ kind: 'pause' }))
@@ -281,28 +293,28 @@ describe('clocks', () => {
     const { instructor, students } = await createTestClass(server.url, 1)
     expect(await instructor.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
-      reason: 'No round is being played.',
+      reason: textOf({ code: 'no-round' }),
     })
     await startRound(instructor, 5)
     const fault = (type: string, params: { [name: string]: unknown }): Promise<Reply> =>
       instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs: null })
     expect(await fault('clock-bump', { nodes: ['A'], byMs: 4_000 })).toEqual(
-      refusedWith(/^In this mission clocks cannot be changed/),
+      refusedWith(formatRejection({ code: 'bent-clocks' })),
     )
     expect(await fault('corrupt', { from: ['A'], to: ['B'], share: 20, damage: 'let through' })).toEqual(
-      refusedWith(/^In this mission corrupt messages/),
+      refusedWith(formatRejection({ code: 'lies' })),
     )
     await expectOk(instructor.command({ kind: 'set-clocks', cluster: null }))
     expect(await instructor.command({ kind: 'set-clocks', cluster: 9 })).toEqual({
       ok: false,
-      reason: 'There is no such cluster.',
+      reason: textOf({ code: 'cluster-not-found' }),
     })
     expect(await instructor.command({ kind: 'set-clocks', cluster: 0, hard: true } as never)).toEqual(
       refusedWith(/cannot be read/),
     )
     expect(await students[0]!.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
-      reason: 'Only the instructor can do this.',
+      reason: textOf({ code: 'instructor-only' }),
     })
     expect(
       factsOf(instructor, 0).filter(item => item.kind === 'clock-changed' || item.kind.startsWith('fault')),

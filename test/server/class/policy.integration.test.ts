@@ -8,8 +8,9 @@ import {
   factsOf,
   joinAt,
   openClassAt,
-  startTestServer,
   startRound,
+  startTestServer,
+  textOf,
   until,
 } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
@@ -39,7 +40,7 @@ describe('help level L3', () => {
     expect(instructor.lobby.speed).toBe(1)
     expect(await instructor.command({ kind: 'speed', speed: 10 })).toEqual({
       ok: false,
-      reason: 'This speed is available only at L3.',
+      reason: textOf({ code: 'speed-not-allowed' }),
     })
     await expectOk(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')

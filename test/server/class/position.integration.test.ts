@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { startedFaults, endedFaultIds, waitForSimTime, refusedWith } from '../harness/chaos.ts'
-import { createTestClass, expectOk, joinAt, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, textOf, until } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 
@@ -25,10 +25,17 @@ test('starts a round from a start position with students in its key seats, and r
     position: 'figure-8',
   } as const
   expect(await instructor.command({ ...setUpCommand, position: 'figure-9' })).toEqual(
-    refusedWith('It has figure-7, figure-8, figure-8e.'),
+    refusedWith(
+      textOf({
+        code: 'position-not-found',
+        mission: 'replicated-log',
+        position: 'figure-9',
+        known: ['figure-7', 'figure-8', 'figure-8e'],
+      }),
+    ),
   )
   expect(await instructor.command({ ...setUpCommand, clusterSize: 7 })).toEqual(
-    refusedWith('figure-8 has 5 nodes, not 7.'),
+    refusedWith(textOf({ code: 'position-size-mismatch', position: 'figure-8', required: 5, actual: 7 })),
   )
   await expectOk(instructor.command(setUpCommand))
   await expectOk(instructor.command({ kind: 'brief' }))

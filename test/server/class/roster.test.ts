@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createTestClass, expectOk, joinAt, startTestServer, startRound, until, textOf } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 
 let server: TestServer
@@ -20,7 +20,7 @@ describe('roster commands', () => {
     const [ann, bob] = students as [TestPage, TestPage]
     expect(await instructor.command({ kind: 'move', student: await idOf(ann), cluster: 0, seat: 1 })).toMatchObject({
       ok: false,
-      reason: 'Clusters are formed at the briefing. Move students after it.',
+      reason: textOf({ code: 'clusters-not-formed' }),
     })
     await startRound(instructor, 3)
     expect((await ann.first('self')).self.id).toBe('A')
@@ -51,11 +51,11 @@ describe('roster commands', () => {
     await until('the seats', () => seatLabels(instructor).join() === ':bot,:bot,Student 1:student')
     expect(await instructor.command({ kind: 'move', student, cluster: 0, seat: 7 })).toEqual({
       ok: false,
-      reason: 'There is no such seat.',
+      reason: textOf({ code: 'seat-not-found' }),
     })
     expect(await instructor.command({ kind: 'move', student: 'nobody', cluster: 0, seat: 0 })).toEqual({
       ok: false,
-      reason: 'That student is not in this class.',
+      reason: textOf({ code: 'student-not-found' }),
     })
   })
 
@@ -88,7 +88,7 @@ describe('roster commands', () => {
     expect(bob.all('notice')).toHaveLength(1)
     expect(await instructor.command({ kind: 'message', student: 'nobody', text: 'Hello' })).toEqual({
       ok: false,
-      reason: 'That student is not connected.',
+      reason: textOf({ code: 'student-not-connected' }),
     })
     expect(await instructor.command({ kind: 'message', student: null, text: ' ' })).toMatchObject({ ok: false })
     expect(await instructor.command({ kind: 'message', student: null, text: 'x'.repeat(161) })).toMatchObject({

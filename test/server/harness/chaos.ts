@@ -32,7 +32,8 @@ export const endedFaultIds = (instructor: TestPage, cluster = 0): string[] =>
 const nowOf = (instructor: TestPage): number => Math.max(0, ...(instructor.all('times').at(-1)?.nowMs ?? []))
 export const waitForSimTime = (instructor: TestPage, atMs: number): Promise<true> =>
   until(`${atMs} ms`, () => nowOf(instructor) >= atMs)
+/** Matches a refusal by its whole text, or by a pattern. */
 export const refusedWith = (reason: string | RegExp): Reply => ({
   ok: false,
-  reason: expect.stringMatching(reason) as string,
+  reason: typeof reason === 'string' ? reason : (expect.stringMatching(reason) as string),
 })

@@ -168,7 +168,8 @@ export function textOf(value: MessagesToClient['nack' | 'notice'] | ServerReason
   return formatServerReason('error' in value ? value.error : value.reason)
 }
 
-function formatRejection(refusal: Rejection): string {
+/** Formats the rejection of an action, a fault or a plan as it appears in a `Reply`. */
+export function formatRejection(refusal: Rejection): string {
   return refusal.code === 'unfit-plan'
     ? `The plan does not fit this round: ${formatPlanError(refusal.error)}`
     : describeFaultRefusal(refusal)

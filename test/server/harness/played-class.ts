@@ -1,6 +1,7 @@
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
 import { createTestClass, expectOk, startRound, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
 
@@ -47,7 +48,7 @@ export async function playedClass(
 export interface HttpResult<T> {
   status: number
   text: string
-  body: T & { error?: string }
+  body: T & { error?: string; reason?: ServerReason }
 }
 
 /** Sends a request, with `keys` as bearer credentials. */
@@ -71,7 +72,7 @@ export async function httpRequest<T>(
   } catch {
     /* Not JSON: a recording or an empty body. */
   }
-  return { status: response.status, text, body: parsed as T & { error?: string } }
+  return { status: response.status, text, body: parsed as T & { error?: string; reason?: ServerReason } }
 }
 
 export const fetchRecordingInfo = (url: string, id: string, ...keys: string[]): Promise<HttpResult<RecordingInfo>> =>

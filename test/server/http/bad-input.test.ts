@@ -5,15 +5,16 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { CODE_ALPHABET } from '#shared/classroom/limits.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
 import {
   createTestClass,
   expectOk,
   joinAt,
   openClassAt,
-  startTestServer,
   startRound,
-  until,
+  startTestServer,
   textOf,
+  until,
 } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 
@@ -26,7 +27,7 @@ afterAll(() => server.stop())
 interface RawResponse {
   status: number
   headers: { readonly [name: string]: string | string[] | undefined }
-  body: { code?: number; error?: string }
+  body: { code?: number; error?: string; reason?: ServerReason }
 }
 
 /** Sends a request with `node:http`, which allows headers and paths that `fetch` would normalise. */
@@ -72,45 +73,87 @@ async function expectStillWorking(instructor: TestPage, student: TestPage): Prom
 }
 
 describe('invalid HTTP requests', () => {
-  const cases: [name: string, call: () => Promise<RawResponse>, status: number, error: RegExp][] = [
-    ['no JSON', () => rawRequest('POST', '/api/classes', { 'content-type': 'text/plain' }, 'title'), 415, /JSON/],
-    ['broken JSON', () => post('/api/classes', '{"title":'), 400, /cannot be read/],
-    ['no title', () => post('/api/classes', {}), 400, /"title" cannot be read/],
-    ['an empty title', () => post('/api/classes', { title: ' \u200b ' }), 400, /at least one letter/],
-    ['a title as long as a page', () => post('/api/classes', { title: 'x'.repeat(100) }), 400, /at most 60 characters/],
-    ['a field that nobody knows', () => post('/api/classes', { title: 'x', admin: true }), 400, /cannot be read/],
-    ['a prototype', () => post('/api/classes', '{"title":"x","__proto__":{"admin":true}}'), 400, /cannot be read/],
-    ['too much', () => post('/api/classes', { title: 'x'.repeat(100_000) }), 413, /too large/],
+  const missingPage = { error: expect.stringContaining('page not found') }
+  const cases: [name: string, call: () => Promise<RawResponse>, status: number, body: object][] = [
+    [
+      'no JSON',
+      () => rawRequest('POST', '/api/classes', { 'content-type': 'text/plain' }, 'title'),
+      415,
+      { reason: { code: 'json-required' } },
+    ],
+    ['broken JSON', () => post('/api/classes', '{"title":'), 400, { reason: { code: 'unreadable-request' } }],
+    ['no title', () => post('/api/classes', {}), 400, { reason: { code: 'invalid-field', field: 'title' } }],
+    ['an empty title', () => post('/api/classes', { title: ' \u200b ' }), 400, { reason: { code: 'title-empty' } }],
+    [
+      'a title as long as a page',
+      () => post('/api/classes', { title: 'x'.repeat(100) }),
+      400,
+      { reason: { code: 'title-too-long', max: 60 } },
+    ],
+    [
+      'a field that nobody knows',
+      () => post('/api/classes', { title: 'x', admin: true }),
+      400,
+      { reason: { code: 'invalid-message' } },
+    ],
+    [
+      'a prototype',
+      () => post('/api/classes', '{"title":"x","__proto__":{"admin":true}}'),
+      400,
+      { reason: { code: 'invalid-message' } },
+    ],
+    [
+      'too much',
+      () => post('/api/classes', { title: 'x'.repeat(100_000) }),
+      413,
+      { reason: { code: 'request-too-large' } },
+    ],
     [
       'a page of another site',
       () => post('/api/classes', { title: 'x' }, { origin: 'http://elsewhere.example' }),
       403,
-      /Only this server's own pages/,
+      { reason: { code: 'cross-origin' } },
     ],
-    ['an unknown code', () => rawRequest('GET', '/api/classes/ZZZZZZ'), 404, /No class has this code/],
-    ['a code that cannot be one', () => rawRequest('GET', '/api/classes/..%2f..%2fetc'), 404, /No class has this code/],
-    ['a path that cannot be decoded', () => rawRequest('GET', '/api/classes/%E0%A4%A'), 400, /cannot be read/],
-    ['an unknown recording', () => rawRequest('GET', `/api/recordings/${'x'.repeat(500)}`), 404, /no such recording/],
-    ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, /page not found/],
-    ['a page that is not there', () => rawRequest('GET', '/nowhere'), 404, /page not found/],
+    ['an unknown code', () => rawRequest('GET', '/api/classes/ZZZZZZ'), 404, { reason: { code: 'class-not-found' } }],
+    [
+      'a code that cannot be one',
+      () => rawRequest('GET', '/api/classes/..%2f..%2fetc'),
+      404,
+      { reason: { code: 'class-not-found' } },
+    ],
+    [
+      'a path that cannot be decoded',
+      () => rawRequest('GET', '/api/classes/%E0%A4%A'),
+      400,
+      { reason: { code: 'unreadable-request' } },
+    ],
+    [
+      'an unknown recording',
+      () => rawRequest('GET', `/api/recordings/${'x'.repeat(500)}`),
+      404,
+      { reason: { code: 'recording-not-found' } },
+    ],
+    ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, missingPage],
+    ['a page that is not there', () => rawRequest('GET', '/nowhere'), 404, missingPage],
     [
       'joining a room through another matchmaking route',
       () => post('/matchmake/joinOrCreate/class', { role: 'student', name: 'x' }),
       400,
-      /joined only with its code/,
+      { reason: { code: 'class-code-required' } },
     ],
     [
       "the room's own name",
       () => post('/matchmake/joinById/class', { role: 'student', name: 'x' }),
       404,
-      /No class has this code/,
+      { reason: { code: 'class-not-found' } },
     ],
-    ['joining as nobody', () => post('/matchmake/joinById/ZZZZZZ', {}), 400, /cannot be read/],
+    ['joining as nobody', () => post('/matchmake/joinById/ZZZZZZ', {}), 400, { reason: { code: 'invalid-field' } }],
   ]
-  test.each(cases)('rejects %s with an error message', async (_name, call, status, error) => {
+  test.each(cases)('rejects %s with an error message', async (_name, call, status, body) => {
     const response = await call()
     expect(response.status).toBe(status)
-    expect(response.body.error).toMatch(error)
+    expect(response.body).toMatchObject(body)
+    expect(response.body.error).toContain(textOf(response.body.reason))
     expect(response.headers['access-control-allow-origin']).toBeUndefined()
     expect(response.headers['x-content-type-options']).toBe('nosniff')
     expect(response.headers['content-security-policy']).toContain("default-src 'self'")
@@ -184,51 +227,72 @@ describe('invalid WebSocket messages', () => {
     expect(eve.all('nack').every(nack => 'error' in nack && /^.{10,}[.]$/.test(textOf(nack)))).toBe(true)
     // These are well-formed but invalid actions.
     eve.countFrom(1_000)
-    const refused: [{ kind: string; [field: string]: unknown }, RegExp][] = [
-      [{ kind: 'fly' }, /no such action/],
-      [{ kind: 'constructor' }, /no such action/],
-      [{ kind: 'start-election', term: 9 }, /no field "term"/],
-      [{ kind: 'grant-vote', message: 99 }, /gone/],
-      [{ kind: 'grant-vote', message: '1' }, /gone/],
-      [{ kind: 'set-timeout', timeoutMs: 1e9 }, /whole number/],
-      [{ kind: 'set-timeout' }, /whole number/],
-      [{ kind: 'redirect', request: 1, to: 'Z' }, /gone|one of/],
-      [{ kind: 'serve', request: -1 }, /gone/],
+    const refused: [{ kind: string; [field: string]: unknown }, object][] = [
+      [{ kind: 'fly' }, { code: 'unknown-action' }],
+      [{ kind: 'constructor' }, { code: 'unknown-action' }],
+      [
+        { kind: 'start-election', term: 9 },
+        { code: 'unknown-field', name: 'term' },
+      ],
+      [{ kind: 'grant-vote', message: 99 }, { code: 'message-gone' }],
+      [{ kind: 'grant-vote', message: '1' }, { code: 'message-gone' }],
+      [
+        { kind: 'set-timeout', timeoutMs: 1e9 },
+        { code: 'must-be', expected: { code: 'whole' } },
+      ],
+      [{ kind: 'set-timeout' }, { code: 'must-be', expected: { code: 'whole' } }],
+      [{ kind: 'redirect', request: 1, to: 'Z' }, { code: 'request-gone' }],
+      [{ kind: 'serve', request: -1 }, { code: 'request-gone' }],
     ]
-    for (const [action, reason] of refused)
-      expect(await eve.act(action)).toEqual({ ok: false, reason: expect.stringMatching(reason) as string })
+    for (const [action, rejection] of refused) {
+      expect(await eve.act(action)).toMatchObject({ ok: false })
+      expect(eve.all('nack').at(-1)).toMatchObject({ rejection })
+    }
     for (const command of [
       { kind: 'end' },
       { kind: 'halt', cluster: null },
       { kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 5_000 },
       { kind: 'close' },
     ] as const) {
-      expect(await eve.command(command)).toEqual({ ok: false, reason: 'Only the instructor can do this.' })
+      expect(await eve.command(command)).toEqual({ ok: false, reason: textOf({ code: 'instructor-only' }) })
     }
     expect(await instructor.act({ kind: 'start-election' })).toEqual({
       ok: false,
-      reason: 'Only a student has a node to act on.',
+      reason: textOf({ code: 'only-students-act' }),
     })
     expect(ada.received.filter(item => item.type !== 'step')).toEqual([])
     await expectStillWorking(instructor, eve)
     await expectStillWorking(instructor, ada)
-    const invalidFaults: [string, unknown, number | null, RegExp][] = [
-      ['earthquake', {}, 1_000, /no such fault/],
-      ['constructor', {}, 1_000, /no such fault/],
-      ['partition', { side: ['A', 'B', 'C'] }, 1_000, /not all/],
-      ['partition', { side: ['Q'] }, 1_000, /nodes A, B, C/],
-      ['partition', null, 1_000, /object/],
-      ['crash', { nodes: ['A'] }, null, /needs a duration/],
-      ['pause', { nodes: ['A'] }, 10 ** 9, /lasts from/],
-      ['loss', { from: ['A'], to: ['B'], share: 1_000 }, 1_000, /whole number/],
+    const invalidFaults: [string, unknown, number | null, object][] = [
+      ['earthquake', {}, 1_000, { error: { code: 'fault-not-found' } }],
+      ['constructor', {}, 1_000, { error: { code: 'fault-not-found' } }],
+      [
+        'partition',
+        { side: ['A', 'B', 'C'] },
+        1_000,
+        { rejection: { code: 'must-be', expected: { code: 'nodes', proper: true } } },
+      ],
+      [
+        'partition',
+        { side: ['Q'] },
+        1_000,
+        { rejection: { code: 'must-be', expected: { code: 'nodes', nodes: ['A', 'B', 'C'] } } },
+      ],
+      ['partition', null, 1_000, { rejection: { code: 'no-parameters' } }],
+      ['crash', { nodes: ['A'] }, null, { rejection: { code: 'endless' } }],
+      ['pause', { nodes: ['A'] }, 10 ** 9, { rejection: { code: 'lasts' } }],
+      [
+        'loss',
+        { from: ['A'], to: ['B'], share: 1_000 },
+        1_000,
+        { rejection: { code: 'must-be', expected: { code: 'whole' } } },
+      ],
     ]
-    for (const [type, params, durationMs, reason] of invalidFaults) {
+    for (const [type, params, durationMs, nack] of invalidFaults) {
       expect(
         await instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs }),
-      ).toEqual({
-        ok: false,
-        reason: expect.stringMatching(reason) as string,
-      })
+      ).toMatchObject({ ok: false })
+      expect(instructor.all('nack').at(-1)).toMatchObject(nack)
     }
     expect(
       instructor
@@ -249,13 +313,13 @@ describe('invalid WebSocket messages', () => {
     ).toMatchObject({ ok: false })
     expect(await instructor.command({ kind: 'set-up', missionId: 'nothing', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
-      reason: 'There is no such mission.',
+      reason: textOf({ code: 'mission-not-found' }),
     })
     expect(
       await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 9 }),
     ).toMatchObject({
       ok: false,
-      reason: 'A cluster of this mission has 3 to 7 nodes.',
+      reason: textOf({ code: 'cluster-size-out-of-range', min: 3, max: 7 }),
     })
   })
 
@@ -295,7 +359,7 @@ describe('invalid WebSocket messages', () => {
     await startRound(instructor, 3)
     for (let n = 1; n <= 90; n++) students[0]!.room.send('ping', { n })
     await until('a warning', () =>
-      students[0]!.all('nack').some(item => textOf(item) === 'Too many messages at once. Slow down.'),
+      students[0]!.all('nack').some(item => 'error' in item && item.error.code === 'too-many-messages'),
     )
     expect(students[0]!.closed).toBeNull()
     // Every excess message gets a nack, so that no page waits forever.
@@ -303,7 +367,7 @@ describe('invalid WebSocket messages', () => {
     for (let n = 1; n <= 400; n++) students[0]!.room.send('ping', { n })
     expect(await until('the end of the line', () => students[0]!.closed)).toEqual({
       code: 4102,
-      reason: 'Your page sent too many messages. Reload it to continue.',
+      reason: textOf({ code: 'message-flood' }),
     })
     await expectStillWorking(instructor, students[1]!)
     await expectOk(instructor.command({ kind: 'end' }))

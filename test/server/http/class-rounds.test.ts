@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashSecret, studentIdOf } from '#server/infra/secrets.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
-import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { fetchAllRecordingRoutes, httpRequest, playedClass } from '../harness/played-class.ts'
 import type { HttpResult, PlayedClass } from '../harness/played-class.ts'
@@ -102,7 +102,7 @@ describe('the rounds of a class', () => {
       expect([keys, refused.status, refused.body]).toEqual([
         keys,
         403,
-        { code: 403, error: 'Only members of a class can list its rounds.', reason: { code: 'members-only' } },
+        { code: 403, error: textOf({ code: 'members-only' }), reason: { code: 'members-only' } },
       ])
     }
     expect([(await rounds('ZZZZZZ', mainClass.opened.secret)).status, (await rounds('nonsense')).status]).toEqual([

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { healthRoutes } from '#server/http/health.ts'
 import type { Store } from '#server/store/types.ts'
-import { createTestClass, expectOk, startTestServer, startRound, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, startRound, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -100,7 +100,7 @@ describe('/healthz and /readyz', () => {
       status: 503,
       body: {
         code: 503,
-        error: 'The disk or the database does not respond. See the server log.',
+        error: textOf({ code: 'store-not-responding' }),
         reason: { code: 'store-not-responding' },
       },
     })

@@ -5,7 +5,16 @@ import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { firstMission } from '#shared/missions/index.ts'
-import { createTestClass, expectOk, factsOf, joinAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  startRound,
+  startTestServer,
+  textOf,
+  until,
+} from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import {
   fetchRecordingInfo,
@@ -145,10 +154,7 @@ describe('recording metadata', () => {
       mainClass.recordings[0]!,
       ...Array.from({ length: KEYS_PER_REQUEST_MAX + 1 }, () => foreign),
     )
-    expect([refused.status, refused.body.error]).toEqual([
-      400,
-      `Send at most ${KEYS_PER_REQUEST_MAX} keys, separated by commas.`,
-    ])
+    expect([refused.status, refused.body.reason]).toEqual([400, { code: 'too-many-keys', max: KEYS_PER_REQUEST_MAX }])
     for (const bad of [['a', '', 'b'], ['x'.repeat(201)]])
       expect((await fetchRecordingInfo(server.url, mainClass.recordings[0]!, ...bad)).status).toBe(400)
   })
@@ -190,7 +196,7 @@ describe('recording metadata', () => {
         409,
         JSON.stringify({
           code: 409,
-          error: 'This round is still being played.',
+          error: textOf({ code: 'recording-in-progress' }),
           reason: { code: 'recording-in-progress' },
         }),
       ])

@@ -6,7 +6,15 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { hashSecret } from '#server/infra/secrets.ts'
 import type { ClassRetention, RetentionOption } from '#shared/wire/retention.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
-import { createTestClass, expectOk, openClassAt, startTestServer, startRound, until } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  openClassAt,
+  startRound,
+  startTestServer,
+  textOf,
+  until,
+} from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/played-class.ts'
 import type { HttpResult, PlayedClass } from '../harness/played-class.ts'
@@ -228,12 +236,7 @@ describe('deleting a class', () => {
           method,
           ...(method === 'PUT' ? { body: { retention: 'always' } } : {}),
         })
-        expect([keys, method, refused.status, refused.body.error]).toEqual([
-          keys,
-          method,
-          403,
-          'Only the instructor who opened the class can do this.',
-        ])
+        expect([keys, method, refused.status, refused.body.reason]).toEqual([keys, method, 403, { code: 'owner-only' }])
       }
     }
     const foreign = await fetch(`${server.url}/api/classes/${code}`, {
@@ -266,7 +269,7 @@ describe('deleting a class', () => {
       const refused = await erase(server.url, path, opened.secret)
       expect([refused.status, refused.body]).toEqual([
         409,
-        { code: 409, error: 'A round is being played. End it first.', reason: { code: 'round-in-progress' } },
+        { code: 409, error: textOf({ code: 'round-in-progress' }), reason: { code: 'round-in-progress' } },
       ])
     }
     await expectOk(instructor.command({ kind: 'end' }))
@@ -284,7 +287,7 @@ describe('deleting a class', () => {
       ).status,
     ).toBe(204)
     for (const page of [instructor, ...students])
-      expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
+      expect((await until('the line to end', () => page.closed)).reason).toBe(textOf({ code: 'class-ended' }))
     for (const path of [
       `classes/${opened.code}`,
       `classes/${opened.code}/recordings`,
@@ -356,7 +359,7 @@ describe('erasing the names of a class', () => {
     expect((await erase(server.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
     expect(databaseBytes()).not.toMatch(/Zebulon|Quartermain|Ottoline|Featherby/i)
     for (const page of [instructor, ...students])
-      expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
+      expect((await until('the line to end', () => page.closed)).reason).toBe(textOf({ code: 'class-ended' }))
 
     const after = (await httpRequest(server.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text
     expect(replayFacts(after)).toEqual(before)

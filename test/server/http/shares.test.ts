@@ -2,7 +2,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashSecret } from '#server/infra/secrets.ts'
 import { SHARE_DAYS_MAX, SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
-import { createTestClass, expectOk, startTestServer, startRound } from '../harness/classroom.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
+import { createTestClass, expectOk, startRound, startTestServer, textOf } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import {
   fetchRecordingInfo,
@@ -132,7 +133,7 @@ describe('a share link', () => {
           method,
           ...(method === 'POST' ? { body: { names: true, days: 7 } } : {}),
         })
-        expect([key, refused.status, refused.body.error]).toEqual([key, 403, 'Only the instructor can do this.'])
+        expect([key, refused.status, refused.body.reason]).toEqual([key, 403, { code: 'instructor-only' }])
       }
     }
     for (const through of [link.id, 'nobody', 'x'.repeat(500)])
@@ -164,7 +165,7 @@ describe('a share link', () => {
         410,
         {
           code: 410,
-          error: 'This link has expired. Ask your instructor for a new one.',
+          error: textOf({ code: 'link-expired' }),
           reason: { code: 'link-expired' },
         },
       ])
@@ -173,8 +174,11 @@ describe('a share link', () => {
     expect((await fetchRecordingInfo(server.url, long.id)).status).toBe(200)
   })
 
-  const expected = `The request is invalid: expected "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}.`
-  test.each<[string, unknown, number, string]>([
+  const expected: ServerReason = {
+    code: 'invalid-request',
+    detail: `expected "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}`,
+  }
+  test.each<[string, unknown, number, ServerReason]>([
     ['nothing', undefined, 400, expected],
     ['no days', { names: true }, 400, expected],
     ['names as a text', { names: 'yes', days: 1 }, 400, expected],
@@ -184,16 +188,16 @@ describe('a share link', () => {
     ['for ever', '{"names":true,"days":1e999}', 400, expected],
     ['an id of their own', { names: true, days: 1, id: 'mine' }, 400, expected],
     ['an end of their own', { names: true, days: 1, untilMs: 9e15 }, 400, expected],
-    ['broken JSON', '{"names":', 400, 'This request cannot be read.'],
-    ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'The request is too large.'],
-  ])('rejects a request with %s and says what was expected', async (_name, body, status, error) => {
+    ['broken JSON', '{"names":', 400, { code: 'unreadable-request' }],
+    ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, { code: 'request-too-large' }],
+  ])('rejects a request with %s and says what was expected', async (_name, body, status, reason) => {
     const before = await shares(mainClass.recordings[1]!, mainClass.co)
     const refused = await httpRequest(server.url, `/api/recordings/${mainClass.recordings[1]}/shares`, {
       keys: [mainClass.co],
       method: 'POST',
       ...(body === undefined ? {} : { body }),
     })
-    expect([refused.status, refused.body.error]).toEqual([status, error])
+    expect([refused.status, refused.body.reason]).toEqual([status, reason])
     expect(await shares(mainClass.recordings[1]!, mainClass.co)).toEqual(before)
   })
 
@@ -203,10 +207,7 @@ describe('a share link', () => {
     for (let n = length; n < SHARES_MAX; n++)
       expect((await createShareLink(server.url, id, otherClass.opened.secret)).status).toBe(201)
     const refused = await createShareLink(server.url, id, otherClass.opened.secret)
-    expect([refused.status, refused.body.error]).toEqual([
-      409,
-      `A recording has at most ${SHARES_MAX} links. Revoke one first.`,
-    ])
+    expect([refused.status, refused.body.reason]).toEqual([409, { code: 'too-many-links', max: SHARES_MAX }])
     const foreign = await fetch(`${server.url}/api/recordings/${mainClass.recordings[0]}/shares`, {
       method: 'POST',
       headers: {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { conceptsLecture, firstLesson } from '#shared/lesson/sessions/presets.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
-import { createTestClass, expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -35,7 +35,7 @@ test('the current slide and session progress survive a restart, and students nev
   })
   expect(await coInstructor.command({ kind: 'show', slide: { kind: 'card', card: 'zab' } })).toEqual({
     ok: false,
-    reason: 'This server has no such card, sheet or mission.',
+    reason: textOf({ code: 'content-not-found' }),
   })
   await second.stop()
 })

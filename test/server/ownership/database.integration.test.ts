@@ -8,11 +8,10 @@ import {
   createTestClass,
   expectOk,
   factsOf,
-  retryUntilAdmitted,
   joinAt,
+  retryUntilAdmitted,
   startRound,
   until,
-  textOf,
 } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
@@ -39,12 +38,12 @@ describe.skipIf(isMissing('postgres'))('a server with DATABASE_URL', () => {
     await startRound(instructor, 3)
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     await database.kill()
-    expect(textOf(await instructor.first('notice', notice => notice.kind === 'warning'))).toMatch(
-      /cannot write to its disk/,
-    )
+    expect(await instructor.first('notice', notice => notice.kind === 'warning')).toMatchObject({
+      reason: { code: 'disk-failed' },
+    })
     await until('the pause', () => instructor.lobby.paused)
     await database.start()
-    await instructor.first('notice', notice => /works again/.test(textOf(notice)))
+    await instructor.first('notice', notice => 'reason' in notice && notice.reason.code === 'disk-recovered')
     await expectOk(instructor.command({ kind: 'resume' }))
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     const timeouts = (): number[] =>

@@ -7,7 +7,8 @@ import { DatabaseSync } from '#server/store/sqlite-driver.ts'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
-import { expectOk, factsOf, joinAt, openClassAt, startRound, until, textOf } from '../harness/classroom.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
+import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { parseRecording, replay } from '../../recordings.ts'
@@ -73,8 +74,8 @@ describe('a server killed in the middle of a round', () => {
     expect(second.out()).toContain('One class was restored.')
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
     expect(host2.lobby).toMatchObject({ phase: 'round', paused: true, round: 1, speed: 4 })
-    expect(textOf(await host2.first('notice'))).toMatch(/restarted/)
-    expect(textOf(host2.lobby.pauseReason)).toMatch(/restarted/)
+    expect(await host2.first('notice')).toMatchObject({ reason: { code: 'paused-by-restart' } })
+    expect(decodeReason(host2.lobby.pauseReason)).toEqual({ code: 'paused-by-restart' })
     for (const [cluster, before] of factsBefore.entries()) {
       const after = await until('the facts', () =>
         factsOf(host2, cluster).length >= before.length ? factsOf(host2, cluster) : undefined,
@@ -145,9 +146,9 @@ describe('a server killed in the middle of a round', () => {
     db.close()
     const second = await programs.serve()
     const host2 = await joinAt(second.url, opened.code, { role: 'instructor', secret: opened.secret })
-    expect(textOf(await host2.first('notice'))).toMatch(
-      /^Round 1 was made by another version of Netsplit\. It was closed at 00:0\d; its recording is kept\.$/,
-    )
+    expect(await host2.first('notice')).toMatchObject({
+      reason: { code: 'round-closed-by-update', round: 1, time: expect.stringMatching(/^00:0\d$/) },
+    })
     expect(host2.lobby.phase).toBe('debrief')
     const again = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
     expect((await again.first('recordings')).recordings).toHaveLength(1)

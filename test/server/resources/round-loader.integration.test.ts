@@ -10,7 +10,7 @@ import { restoreClass } from '#server/ownership/restore.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { RECORDS_PER_READ } from '#server/store/limits.ts'
 import { storeErrors } from '#server/store/errors.ts'
-import { until, textOf } from '../harness/classroom.ts'
+import { textOf, until } from '../harness/classroom.ts'
 import { LONG_PLAN } from '../harness/long-plan.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -75,7 +75,7 @@ test('keeps a round through a one-minute outage, unloads an unwatched one and re
   expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
   await ana.rejoin()
   await session.roundLoader.loading
-  expect(textOf(session.round?.pauseReason)).toMatch(/^Nobody was here/)
+  expect(session.round?.pauseReason).toEqual({ code: 'paused-while-empty' })
   expect(factsIn(session).slice(0, factsBefore.length)).toEqual(factsBefore)
   expect(await instructor.command({ kind: 'resume' })).toBeNull()
 })
@@ -175,13 +175,15 @@ test('warns near the disk quota, then ends the round and refuses new ones, even 
   for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
   await until('the debrief', () => ana.received.result)
   expect(instructor.received.notice?.map(textOf)).toEqual([
-    expect.stringMatching(/most of its/),
+    textOf({ code: 'class-quota-low', maxMb: 0.1 }),
     textOf(session.quota.refusal),
   ])
-  expect(textOf(ana.received.notice?.at(-1))).toMatch(/has used its 0.1 MB/)
+  expect(ana.received.notice?.at(-1)).toMatchObject({ reason: { code: 'class-quota-exceeded', maxMb: 0.1 } })
   await instructor.command({ kind: 'brief' })
-  expect(await instructor.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
+  expect(await instructor.command({ kind: 'start', chaos: false })).toBe(
+    textOf({ code: 'class-quota-exceeded', maxMb: 0.1 }),
+  )
   const again = await restart()
   await FakePage.instructor(again)
-  expect(textOf(again.quota.refusal)).toMatch(/has used its/)
+  expect(again.quota.refusal).toEqual({ code: 'class-quota-exceeded', maxMb: 0.1 })
 })

@@ -14,7 +14,7 @@ import { recordInputs } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { until } from '../harness/classroom.ts'
+import { textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 
@@ -62,7 +62,7 @@ test('extends every cluster by a minute, records that, and replays to the same d
     expect(plannedDurationMs(read.recording)).toBe(120_000)
     expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, damage: null, digest: sim.digest() })
   }
-  expect(await instructor.command({ kind: 'extend' })).toBe('No round is being played.')
+  expect(await instructor.command({ kind: 'extend' })).toBe(textOf({ code: 'no-round' }))
   await session.dispose()
 })
 
@@ -110,7 +110,9 @@ test('reports a recording as damaged if an extension does not lengthen the round
 test('refuses to extend past the maximum length or the replay limit, or once a cluster is ending', async () => {
   const longest = await pausedRound(59)
   expect(await longest.instructor.command({ kind: 'extend' })).toBeNull()
-  expect(await longest.instructor.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')
+  expect(await longest.instructor.command({ kind: 'extend' })).toBe(
+    textOf({ code: 'round-at-max-length', level: 'L2' }),
+  )
   await longest.session.dispose()
 
   const { session, round } = await pausedRound(1)

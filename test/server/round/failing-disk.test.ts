@@ -3,15 +3,16 @@ import { StoreError } from '#server/store/types.ts'
 import type { Store, StoreErrorCode } from '#server/store/types.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { decodeReason } from '#shared/wire/errors.ts'
 import {
   createTestClass,
   expectOk,
   joinAt,
   openClassAt,
-  startTestServer,
   startRound,
-  until,
+  startTestServer,
   textOf,
+  until,
 } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -78,20 +79,20 @@ describe('when the disk fails', () => {
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     failures = { append: 'storage-failed', lastSeq: 'storage-failed' }
     const reply = students[0]!.act({ kind: 'set-timeout', timeoutMs: 44_000 })
-    expect(textOf(await instructor.first('notice', item => item.kind === 'warning'))).toMatch(
-      /cannot write to its disk/,
-    )
-    expect(textOf(await students[0]!.first('notice'))).toMatch(/cannot write to its disk/)
+    expect(await instructor.first('notice', item => item.kind === 'warning')).toMatchObject({
+      reason: { code: 'disk-failed' },
+    })
+    expect(await students[0]!.first('notice')).toMatchObject({ reason: { code: 'disk-failed' } })
     await until(
       'the pause, and why',
-      () => instructor.lobby.paused && /cannot write to its disk/.test(textOf(instructor.lobby.pauseReason)),
+      () => instructor.lobby.paused && decodeReason(instructor.lobby.pauseReason)?.code === 'disk-failed',
     )
     failures = {}
-    await instructor.first('notice', item => /works again/.test(textOf(item)))
-    await until('the new reason', () => /works again/.test(textOf(students[0]!.lobby.pauseReason)))
+    await instructor.first('notice', item => 'reason' in item && item.reason.code === 'disk-recovered')
+    await until('the new reason', () => decodeReason(students[0]!.lobby.pauseReason)?.code === 'disk-recovered')
     expect(await reply).toEqual({
       ok: false,
-      reason: 'The server could not save this, so it was not done. Try again.',
+      reason: textOf({ code: 'write-failed' }),
     })
     await expectOk(instructor.command({ kind: 'resume' }))
     await until('no reason', () => !instructor.lobby.paused && instructor.lobby.pauseReason === '')
@@ -114,10 +115,10 @@ describe('when the disk fails', () => {
     await startRound(instructor, 3)
     failures = { append: 'storage-full' }
     expect(await students[0]!.act({ kind: 'start-election' })).toMatchObject({ ok: false })
-    expect(textOf(await instructor.first('notice', item => item.kind === 'info'))).toBe(
-      "The server's disk is full. Free some space, then resume the round.",
-    )
-    await until('why it stands still', () => /is full/.test(textOf(instructor.lobby.pauseReason)))
+    expect(await instructor.first('notice', item => item.kind === 'info')).toMatchObject({
+      reason: { code: 'disk-full' },
+    })
+    await until('why it stands still', () => decodeReason(instructor.lobby.pauseReason)?.code === 'disk-full')
     failures = {}
     await expectOk(instructor.command({ kind: 'end' }))
   })
@@ -128,7 +129,7 @@ describe('when the disk fails', () => {
     failures = { append: 'overloaded' }
     expect(await students[0]!.act({ kind: 'start-election' })).toEqual({
       ok: false,
-      reason: 'The server has too many pending writes. Try again in a moment.',
+      reason: textOf({ code: 'storage-overloaded' }),
     })
     failures = {}
     expect(await students[0]!.act({ kind: 'start-election' })).toEqual({ ok: true })
@@ -138,14 +139,14 @@ describe('when the disk fails', () => {
 
   test('does not suggest a retry if the database refuses a write, and keeps serving the class', async () => {
     const { opened, instructor, students } = await createTestClass(server.url, 1)
-    const refused = { ok: false, reason: expect.stringMatching(/^The database refused this/) }
+    const refused = { ok: false, reason: textOf({ code: 'storage-refused' }) }
     failures = { updateBody: 'storage-refused' }
     expect(await instructor.command({ kind: 'brief' })).toEqual(refused)
     await expect(joinAt(server.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 422 })
     failures = {}
     await startRound(instructor, 3)
     failures = { append: 'storage-refused' }
-    await until('the pause', () => /database refused/.test(textOf(instructor.lobby.pauseReason)))
+    await until('the pause', () => decodeReason(instructor.lobby.pauseReason)?.code === 'storage-refused')
     failures = {}
     await expectOk(instructor.command({ kind: 'resume' }))
     await expectOk(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
@@ -197,9 +198,9 @@ describe('on an internal error', () => {
     await expectOk(item.instructor.command({ kind: 'brief' }))
     await expectOk(item.instructor.command({ kind: 'start', chaos: false }))
     item.students[0]!.room.send('act', { seq: 1, action: { kind: 'start-election' } })
-    expect(textOf(await item.instructor.first('notice'))).toBe(
-      'An internal error in cluster Heron stopped the round. End it to continue.',
-    )
+    expect(await item.instructor.first('notice')).toMatchObject({
+      reason: { code: 'paused-by-cluster-bug', cluster: 'Heron' },
+    })
     expect(printed.join('')).toContain('a mistake of ours')
     expect(await item.instructor.command({ kind: 'resume' })).toMatchObject({ ok: false })
     await expectOk(item.instructor.command({ kind: 'end' }))

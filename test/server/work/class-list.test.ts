@@ -8,10 +8,11 @@ import { deriveKeys, hashSecret } from '#server/infra/secrets.ts'
 import { DAY_MS } from '#server/ownership/wall-clock.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import { LISTED_STUDENTS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { ListedPerson } from '#shared/wire/work.ts'
-import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
@@ -27,7 +28,7 @@ beforeEach(() => routeFetchTo(() => server.url))
 
 const ANA = { key: 'ana@school.example', name: 'Ana García' }
 const HOMEWORK = { mission: 'election', level: 'L2', nodes: 5, minutes: 2, seed: 7, sheets: [] } as const
-const refusal = (text: string) => ({ ok: false, reason: expect.stringContaining(text) })
+const refusal = (reason: ServerReason) => ({ ok: false, reason: textOf(reason) })
 const people = (count: number): ListedPerson[] =>
   Array.from({ length: count }, (_, n) => ({ key: `id${n}`, name: `Person ${n}` }))
 
@@ -85,12 +86,12 @@ describe('the class list', () => {
 
   test('rejects a whole upload that is too long or has an invalid row, and says which', async () => {
     const { instructor, roster } = await createListedClass()
-    for (const [list, text] of [
-      [people(LISTED_STUDENTS_MAX), `at most ${LISTED_STUDENTS_MAX} people`],
-      [[...people(2), { key: 'x', name: ' ' }], 'Person 3 needs a name'],
-      [[...people(1), { key: 'id0', name: 'Another' }], 'Person 2 has the same ID'],
+    for (const [list, reason] of [
+      [people(LISTED_STUDENTS_MAX), { code: 'list-too-long', max: LISTED_STUDENTS_MAX }],
+      [[...people(2), { key: 'x', name: ' ' }], { code: 'invalid-list-name', row: 3, max: LISTED_NAME_LENGTH_MAX }],
+      [[...people(1), { key: 'id0', name: 'Another' }], { code: 'duplicate-list-key', row: 2 }],
     ] as const)
-      expect(await api.addToClassList(instructor, list)).toMatchObject(refusal(text))
+      expect(await api.addToClassList(instructor, list)).toMatchObject(refusal(reason))
     expect(await roster()).toHaveLength(1)
   })
 
@@ -129,7 +130,7 @@ describe('the class list', () => {
   test('does not take work that is imported under a listed name', async () => {
     const { instructor } = await createListedClass()
     expect(await api.importSubmission(instructor, ITEM, { who: { name: ANA.name }, content: 'x' })).toMatchObject(
-      refusal(ANA.name),
+      refusal({ code: 'similar-name', name: ANA.name }),
     )
   })
 })
@@ -177,7 +178,7 @@ describe('a personal link', () => {
     const { instructor, first } = await createListedClass()
     await endClass(instructor)
     await unwrap(api.renewPersonalLinks(instructor))
-    expect(await fetchOwnWork(first)).toMatchObject(refusal('new personal link'))
+    expect(await fetchOwnWork(first)).toMatchObject(refusal({ code: 'seat-link-replaced' }))
   })
 })
 
@@ -192,7 +193,7 @@ describe('merging a typed name into a listed student', () => {
   test('sends its browser to the personal link', async () => {
     const { otter, merge } = await createPair()
     await merge()
-    expect(await fetchOwnWork(otter)).toMatchObject({ ...refusal('Open your personal link'), needsLink: true })
+    expect(await fetchOwnWork(otter)).toMatchObject({ ...refusal({ code: 'seat-merged' }), needsLink: true })
   })
 
   test('does not attribute its homework codes to her', async () => {
@@ -244,7 +245,7 @@ describe("typing an absent student's name", () => {
   test('to join a game is asked about only while that student is not connected', async () => {
     const { code, first, roster } = await createListedClass()
     const join = (namesake: 'ask' | 'claim') => joinAt(server.url, code, { role: 'student', name: ANA.name, namesake })
-    await expect(join('ask')).rejects.toThrow('already has a student with this name')
+    await expect(join('ask')).rejects.toThrow(textOf({ code: 'name-of-absent-student' }))
     await join('claim')
     await joinAt(server.url, code, { role: 'student', name: '', token: first.key })
     await join('ask')
@@ -263,7 +264,7 @@ describe('enrolling with a typed name', () => {
     const { instructor, code } = await createListedClass()
     await unwrap(api.setListClosed(instructor, true))
     expect((await unwrap(api.fetchClassWork(instructor))).isListClosed).toBe(true)
-    expect(await api.enrol(code, ANA.name, 'ask')).toMatchObject(refusal('personal link'))
+    expect(await api.enrol(code, ANA.name, 'ask')).toMatchObject(refusal({ code: 'list-closed' }))
     await joinAt(server.url, code, { role: 'student', name: 'Otter' })
     await unwrap(api.setListClosed(instructor, false))
     await unwrap(api.enrol(code, 'Ben'))
@@ -272,7 +273,7 @@ describe('enrolling with a typed name', () => {
   test('ends a week after the last due date', async () => {
     const { instructor, code } = await createListedClass()
     const { id } = await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() - 8 * DAY_MS }))
-    expect(await api.enrol(code, 'Ben')).toMatchObject(refusal('no new names'))
+    expect(await api.enrol(code, 'Ben')).toMatchObject(refusal({ code: 'enrolment-ended' }))
     await unwrap(updateExercise(instructor, id, { dueAtMs: Date.now() - 6 * DAY_MS }))
     await unwrap(api.enrol(code, 'Ben'))
   })

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import * as api from '#client/link/api/work.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
-import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer, textOf } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
@@ -105,6 +105,6 @@ test('refuses to merge a student who is playing a round', async () => {
   await expectOk(view.command({ kind: 'brief' }))
   await expectOk(view.command({ kind: 'start', chaos: false }))
   expect(await api.mergeStudents(instructor, [{ from: twin.id, into: ada.id }])).toMatchObject({
-    reason: expect.stringContaining('after the round'),
+    reason: textOf({ code: 'merge-during-round' }),
   })
 })

@@ -11,7 +11,7 @@ import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
-import { expectOk, joinAt, startTestServer } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer, textOf } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { createClassWithStudents, routeFetchTo, unwrap } from './work-fixtures.ts'
@@ -95,7 +95,7 @@ test('only an instructor creates, changes or withdraws homework, and only with v
   await unwrap(submit(ada, encodeAttempt(task, solve(task).solution)))
   expect(await api.withdrawExercise(instructor, id)).toMatchObject({
     ok: false,
-    reason: expect.stringContaining('cannot be withdrawn'),
+    reason: textOf({ code: 'homework-has-submissions' }),
   })
   expect((await unwrap(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })

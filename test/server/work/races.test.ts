@@ -6,7 +6,7 @@ import * as api from '#client/link/api/work.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
-import { joinAt, startTestServer } from '../harness/classroom.ts'
+import { joinAt, startTestServer, textOf } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -86,6 +86,6 @@ describe.each(['open', 'ended'])('in an %s class', state => {
   test('homework whose worksheet was handed in cannot be withdrawn', async () => {
     const { handIn, withdraw } = await setUp()
     await unwrap(handIn())
-    expect(await withdraw()).toMatchObject({ reason: expect.stringContaining('cannot be withdrawn') })
+    expect(await withdraw()).toMatchObject({ reason: textOf({ code: 'homework-has-submissions' }) })
   })
 })

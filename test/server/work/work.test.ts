@@ -7,7 +7,7 @@ import type { Store } from '#server/store/types.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
-import { expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
+import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -94,7 +94,7 @@ test('a write that the database refuses is not reported as transient', async () 
   isRefusing = true
   const result = await page.save(makeWorksheet('one'))
   isRefusing = false
-  expect(result).toEqual({ ok: false, isNotFound: false, reason: expect.stringMatching(/^The database refused this/) })
+  expect(result).toEqual({ ok: false, isNotFound: false, reason: textOf({ code: 'storage-refused' }) })
 })
 
 test('a grade refers to the submission that was graded', async () => {
@@ -128,7 +128,7 @@ test('refuses an invalid or wrong worksheet and a look-alike name, without enrol
   expect(
     await api.importSubmission(instructor, ITEM, { who: { name: 'student 1' }, content: makeWorksheet('text') }),
   ).toMatchObject({
-    reason: expect.stringContaining('similar name: Student 1'),
+    reason: textOf({ code: 'similar-name', name: 'Student 1' }),
   })
   expect([await pieces(), (await unwrap(api.fetchClassWork(instructor))).students.length]).toEqual([[], 1])
 })
@@ -139,7 +139,7 @@ test('a closed class accepts work and grades, and new names only from its instru
   await expect.poll(async () => (await store.readClass(instructor.code))?.open).toBe(false)
   await unwrap(page.submit(makeWorksheet('from home')))
   await unwrap(api.gradeSubmission(instructor, adasSubmission, { of: 1, level: 'minimum', line: '' }))
-  expect(await api.enrol(instructor.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
+  expect(await api.enrol(instructor.code, 'Eve')).toMatchObject({ ok: false, reason: textOf({ code: 'class-ended' }) })
   const byMail = () =>
     unwrap(api.importSubmission(instructor, ITEM, { who: { name: ' Zoe ' }, content: makeWorksheet('by mail') }))
   const first = await byMail()

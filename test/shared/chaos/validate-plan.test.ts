@@ -50,9 +50,9 @@ const plan: FaultPlan = {
   steps: [partitionStep, { do: 'halt', atMs: 180_000 }, lossy],
 }
 
-const errorTextOf = (value: unknown, target = {}): string => {
+const errorOf = (value: unknown, target = {}): PlanError | null => {
   const result = parsePlan(missions, value, target)
-  return result.ok ? 'it was taken' : formatPlanError(result.error)
+  return result.ok ? null : result.error
 }
 
 // Arbitrary plans, covering every fault, selectors, node ids and conditions.
@@ -166,14 +166,11 @@ describe('plan files', () => {
         ).toBeNull()
         for (const seed of fastSample(seedsUpTo(40), 3))
           expect(
-            errorTextOf(
-              encodePlan({ ...plan, missionId: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }),
-              {
-                mission,
-                nodes,
-              },
-            ),
-          ).toBe('it was taken')
+            errorOf(encodePlan({ ...plan, missionId: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }), {
+              mission,
+              nodes,
+            }),
+          ).toBeNull()
       }
     }
   })
@@ -427,7 +424,8 @@ describe('plan errors name the offending path', () => {
     ['a text as long as a library', ' '.repeat(100_000), 'The plan has more than 65536 characters.'],
   ]
   test.each(cases)('%s', (_name, value, error) => {
-    const errorText = errorTextOf(typeof value === 'string' ? value : JSON.stringify(value))
+    const planError = errorOf(typeof value === 'string' ? value : JSON.stringify(value))
+    const errorText = planError && formatPlanError(planError)
     expect(errorText).toMatch(error)
     expect(typeof error === 'string' ? errorText : error).toBe(error)
   })
@@ -474,34 +472,42 @@ describe('plan errors name the offending path', () => {
   )
 
   test('rejects a plan that does not fit the mission or the cluster size', () => {
-    expect(errorTextOf(plan, { mission: { ...election, id: 'other' } })).toBe(
-      'missionId: this plan was made for election, not for other.',
-    )
+    expect(errorOf(plan, { mission: { ...election, id: 'other' } })).toEqual({
+      code: 'other-mission',
+      planMission: 'election',
+      mission: 'other',
+    })
     const large = { ...plan, steps: [{ ...partitionStep, params: { side: ['G'] } }] }
-    expect([errorTextOf(large), errorTextOf(large, { nodes: 7 })]).toEqual(['it was taken', 'it was taken'])
-    expect(errorTextOf(large, { mission: election, nodes: 5 })).toBe(
-      'steps[0].params.side must list some, not all, of the nodes A, B, C, D, E, each once, not a list of 1.',
-    )
-    expect(errorTextOf({ ...plan, steps: [{ ...partitionStep, params: { side: ['K'] } }] })).toMatch(
-      /^steps\[0\]\.params\.side must list/,
-    )
+    expect([errorOf(large), errorOf(large, { nodes: 7 })]).toEqual([null, null])
+    expect(errorOf(large, { mission: election, nodes: 5 })).toEqual({
+      code: 'must-be',
+      path: 'steps[0].params.side',
+      expected: { code: 'nodes', nodes: ['A', 'B', 'C', 'D', 'E'], proper: true },
+      actual: { code: 'list', length: 1 },
+    })
+    expect(errorOf({ ...plan, steps: [{ ...partitionStep, params: { side: ['K'] } }] })).toMatchObject({
+      code: 'must-be',
+      path: 'steps[0].params.side',
+      expected: { code: 'nodes' },
+    })
     const ring = { ...plan, steps: [{ ...partitionStep, type: 'ring', params: {} }] }
-    expect(errorTextOf(ring, { mission: election, nodes: 4 })).toBe('it was taken')
-    expect(errorTextOf(ring, { mission: election, nodes: 3 })).toBe(
-      'steps[0].params: A ring of majorities needs at least four nodes.',
-    )
+    expect(errorOf(ring, { mission: election, nodes: 4 })).toBeNull()
+    expect(errorOf(ring, { mission: election, nodes: 3 })).toEqual({
+      code: 'refused',
+      path: 'steps[0].params',
+      refusal: { code: 'invalid', why: 'ring-too-small' },
+    })
     const withClockFault = {
       ...plan,
       missionId: null,
       steps: [{ ...partitionStep, type: 'clock-bump', params: { nodes: ['any'], byMs: 500 } }],
     }
-    expect([errorTextOf(withClockFault), errorTextOf(withClockFault, { mission: lenient })]).toEqual([
-      'it was taken',
-      'it was taken',
-    ])
-    expect(errorTextOf(withClockFault, { mission: election })).toMatch(
-      /^steps\[0\]\.type: In this mission clocks cannot be changed/,
-    )
+    expect([errorOf(withClockFault), errorOf(withClockFault, { mission: lenient })]).toEqual([null, null])
+    expect(errorOf(withClockFault, { mission: election })).toEqual({
+      code: 'refused',
+      path: 'steps[0].type',
+      refusal: { code: 'bent-clocks' },
+    })
   })
 })
 

@@ -21,14 +21,13 @@ import { missions, firstMission } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { formatServerReason } from '#shared/wire/error-text.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
-const rejectionOf = (change: ClassChange): string => (change.ok ? '' : formatServerReason(change.reason))
+const rejectionOf = (change: ClassChange) => (change.ok ? null : change.reason)
 const createClass = (students: number, size = 5): ClassRecord => {
   let record = unwrap(
     configureRound(missions, createClassRecord(firstMission, 'A class'), {
@@ -123,16 +122,16 @@ describe('ClassRecord', () => {
 
   test('allows only valid phase transitions', () => {
     const lobby = createClass(3)
-    expect(rejectionOf(startRound(missions, lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
-    expect(rejectionOf(startDebrief(lobby))).toBe('No round is being played.')
+    expect(rejectionOf(startRound(missions, lobby, [], false, new Set()))).toEqual({ code: 'briefing-required' })
+    expect(rejectionOf(startDebrief(lobby))).toEqual({ code: 'no-round' })
     const briefing = unwrap(startBriefing(missions, lobby, ids(lobby)))
-    expect(rejectionOf(startBriefing(missions, briefing, []))).toMatch(/after the lobby or a debrief/)
+    expect(rejectionOf(startBriefing(missions, briefing, []))).toEqual({ code: 'briefing-not-allowed' })
     expect(unwrap(configureRound(missions, briefing, lobby.setup))).toMatchObject({
       phase: 'lobby',
       clusters: briefing.clusters,
     })
     const round = unwrap(startRound(missions, briefing, recordingsFor(briefing), true, new Set(['s0'])))
-    expect(rejectionOf(configureRound(missions, round, lobby.setup))).toMatch(/between rounds/)
+    expect(rejectionOf(configureRound(missions, round, lobby.setup))).toEqual({ code: 'mission-locked' })
     expect(round).toMatchObject({
       phase: 'round',
       round: 1,
@@ -155,8 +154,8 @@ describe('ClassRecord', () => {
     ).toMatchObject({ durationMs: 3_600_000 })
     expect(round.playing).toMatchObject({ durationMs: 300_000 })
     const closed = unwrap(closeClass(unwrap(startDebrief(round))))
-    expect(rejectionOf(joinClass(closed, 'x', 'X', 'hash'))).toBe('This class has ended.')
-    expect(rejectionOf(closeClass(closed))).toBe('This class has ended.')
+    expect(rejectionOf(joinClass(closed, 'x', 'X', 'hash'))).toEqual({ code: 'class-ended' })
+    expect(rejectionOf(closeClass(closed))).toEqual({ code: 'class-ended' })
   })
 
   test("converts a round's wall-clock minutes at the speed of its help level", () => {
@@ -193,12 +192,12 @@ describe('ClassRecord', () => {
         clusterSize: 5,
         minutes,
       })
-    expect(rejectionOf(configure('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
+    expect(rejectionOf(configure('L3', 60))).toEqual({ code: 'round-too-long', level: 'L3', maxMinutes: 10 })
     expect([
       rejectionOf(configure('L3', 10)),
       rejectionOf(configure('L2', 60)),
       rejectionOf(configure('L0', 60)),
-    ]).toEqual(['', '', ''])
+    ]).toEqual([null, null, null])
     const old = unwrap(
       startBriefing(
         missions,
@@ -219,7 +218,7 @@ describe('ClassRecord', () => {
     const round = unwrap(startRound(missions, briefing, recordingsFor(briefing), true, new Set()))
     const over = unwrap(startDebrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
-    expect(rejectionOf(openQuestion(unwrap(closeClass(over)), question))).toBe('This class has ended.')
+    expect(rejectionOf(openQuestion(unwrap(closeClass(over)), question))).toEqual({ code: 'class-ended' })
     // Starting a round clears a question from the briefing.
     expect(
       unwrap(startRound(missions, unwrap(openQuestion(briefing, question)), recordingsFor(briefing), true, new Set()))
@@ -229,7 +228,7 @@ describe('ClassRecord', () => {
     expect(unwrap(openQuestion(round, question)).question).toEqual({ ...question, open: true })
     expect(
       rejectionOf(answerOutsideRound(unwrap(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 })),
-    ).toBe('This question is closed.')
+    ).toEqual({ code: 'question-closed' })
     let withQuestion = unwrap(openQuestion(over, question))
     for (const [student, option] of [
       ['s0', 0],
@@ -241,37 +240,40 @@ describe('ClassRecord', () => {
       s0: { option: 1, confidence: 75 },
       s1: { option: 1, confidence: 75 },
     })
-    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toBe(
-      'This question is closed.',
-    )
-    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toBe(
-      'There is no such answer.',
-    )
+    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toEqual({
+      code: 'question-closed',
+    })
+    expect(rejectionOf(answerOutsideRound(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toEqual({
+      code: 'answer-not-found',
+    })
     const closed = unwrap(closeQuestion(withQuestion))
-    expect(rejectionOf(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe(
-      'This question is closed.',
-    )
+    expect(rejectionOf(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toEqual({
+      code: 'question-closed',
+    })
     expect(unwrap(startBriefing(missions, closed, ['s0'])).question).toBeUndefined()
   })
 
   test('rejects invalid settings, names and students with a reason', () => {
     const record = createClass(2)
-    expect(rejectionOf(configureRound(missions, record, { missionId: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
-      'There is no such mission.',
-    )
+    expect(
+      rejectionOf(configureRound(missions, record, { missionId: '__proto__', level: 'L1', clusterSize: 5 })),
+    ).toEqual({ code: 'mission-not-found' })
     for (const clusterSize of [2, 8])
-      expect(rejectionOf(configureRound(missions, record, { missionId: 'election', level: 'L1', clusterSize }))).toBe(
-        'A cluster of this mission has 3 to 7 nodes.',
-      )
-    expect(rejectionOf(renameStudent(record, 's9', 'Ada'))).toBe('That student is not in this class.')
-    expect(rejectionOf(renameStudent(record, 's0', '\u200b'))).toBe('A name needs at least one letter.')
+      expect(
+        rejectionOf(configureRound(missions, record, { missionId: 'election', level: 'L1', clusterSize })),
+      ).toEqual({ code: 'cluster-size-out-of-range', min: 3, max: 7 })
+    expect(rejectionOf(renameStudent(record, 's9', 'Ada'))).toEqual({ code: 'student-not-found' })
+    expect(rejectionOf(renameStudent(record, 's0', '\u200b'))).toEqual({ code: 'name-empty' })
     expect(unwrap(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
     expect(unwrap(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
-    expect(rejectionOf(removeStudent(record, 's9'))).toBe('That student is not in this class.')
-    expect(rejectionOf(startBriefing(missions, createClass(40, 3), ids(createClass(40, 3))))).toBe(
-      '40 students do not fit into 12 clusters of 3. Choose larger clusters.',
-    )
-    expect(rejectionOf(joinClass(createClass(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
+    expect(rejectionOf(removeStudent(record, 's9'))).toEqual({ code: 'student-not-found' })
+    expect(rejectionOf(startBriefing(missions, createClass(40, 3), ids(createClass(40, 3))))).toEqual({
+      code: 'too-many-students',
+      students: 40,
+      clusters: 12,
+      clusterSize: 3,
+    })
+    expect(rejectionOf(joinClass(createClass(84, 7), 'x', 'X', 'hash'))).toEqual({ code: 'class-full' })
   })
 
   test('remembers only the latest 64 applied commands', () => {
@@ -285,15 +287,22 @@ describe('ClassRecord', () => {
   test('validates cluster parameters and passes them to the round', () => {
     const lobby = createClass(3)
     const store = { ...lobby.setup, missionId: 'quorum-store', clusterSize: 5 }
-    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { readQuorum: 6 } }))).toBe(
-      'readQuorum must be a whole number from 1 to 5.',
-    )
-    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { lease: 6 } }))).toBe(
-      'quorum-store has no lease to choose.',
-    )
-    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { wrongCosts: 9 } }))).toBe(
-      'quorum-store has no wrongCosts to choose.',
-    )
+    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { readQuorum: 6 } }))).toEqual({
+      code: 'parameter-out-of-range',
+      name: 'readQuorum',
+      min: 1,
+      max: 5,
+    })
+    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { lease: 6 } }))).toEqual({
+      code: 'parameter-not-found',
+      mission: 'quorum-store',
+      name: 'lease',
+    })
+    expect(rejectionOf(configureRound(missions, lobby, { ...store, chosen: { wrongCosts: 9 } }))).toEqual({
+      code: 'parameter-not-found',
+      mission: 'quorum-store',
+      name: 'wrongCosts',
+    })
     const briefing = unwrap(
       startBriefing(
         missions,
@@ -335,7 +344,7 @@ describe('ClassRecord', () => {
     expect([
       rejectionOf(setFaultPlan(playing, null)),
       rejectionOf(setFaultPlan(unwrap(closeClass(chosen)), null)),
-    ]).toEqual(Array(2).fill('The fault plan can be chosen only between rounds.'))
+    ]).toEqual([{ code: 'plan-locked' }, { code: 'plan-locked' }])
     const after = unwrap(setFaultPlan(unwrap(startDebrief(playing)), null))
     expect(after).not.toHaveProperty('plan')
     expect(after.playing?.plan).toEqual(plan)

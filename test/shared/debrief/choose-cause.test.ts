@@ -5,6 +5,8 @@ import { causeVoteCommand, isVoteOn } from '#shared/debrief/cause/vote.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as heartbeatTexts } from '#text/missions/heartbeat'
+import { texts as storeTexts } from '#text/missions/quorum-store'
 import { inLanguage } from '../../in-language.ts'
 import { sampledMissions } from '../../missions.ts'
 import { playPacedClass } from '../analysis/paced-class.ts'
@@ -32,7 +34,10 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [play(1, 'good'), early])).toMatchObject({
       source: 'class',
       origin: { recording: early.recording },
-      story: { mistake: 'Node A chose quorums that need not overlap', symptom: 'A client read an old value' },
+      story: {
+        mistake: storeTexts.mistakes.noOverlap.headline({ node: 'A' }),
+        symptom: storeTexts.play.cause.symptoms.staleRead.symptom,
+      },
     })
   })
 
@@ -92,7 +97,7 @@ describe('chooseCauseInSteps', () => {
     expect(choose(quorumStore, [lucky])).toMatchObject({
       source: 'future',
       origin: { recording: lucky.recording },
-      story: { mistake: 'Node A acknowledged a write too early' },
+      story: { mistake: storeTexts.mistakes.earlyAck.headline({ node: 'A' }) },
     })
   })
 
@@ -109,7 +114,7 @@ describe('chooseCauseInSteps', () => {
     test('explains a crash that nobody detected', () => {
       expect(choose(heartbeat, [playHeartbeat('trusting')])).toMatchObject({
         source: 'class',
-        story: { symptom: 'A crash went undetected' },
+        story: { symptom: heartbeatTexts.play.cause.missedCrash.symptom },
       })
     })
 

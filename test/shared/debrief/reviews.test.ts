@@ -7,6 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { texts } from '#text/student-debrief'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../missions/card-students.ts'
 import type { Strategy } from '../missions/card-students.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from './planted-mistake.ts'
@@ -159,7 +160,7 @@ describe('a retry', () => {
     const action = { kind: 'set-quorum-sizes', readQuorum: 3, writeQuorum: 3 }
     expect(await retry.link.request('act', { action })).toEqual({
       ok: false,
-      reason: 'You can choose when time stops.',
+      reason: texts.retry.tooEarly,
     })
     expect(retry.isSound.value).toBeNull()
     retry.game.close()

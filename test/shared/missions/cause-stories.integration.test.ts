@@ -3,6 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { TracedCause } from '#shared/sim/model/view/cause.ts'
+import { texts as kitTexts } from '#text/missions/kit'
+import { texts as leaseTexts } from '#text/missions/lease'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { answerCorrectly } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
@@ -77,7 +79,7 @@ describe('lease', () => {
     const sentences = explain('lease', causes.slice(0, 3)).map(
       ({ fault }) => fault && 'sentence' in fault && fault.sentence,
     )
-    expect(sentences).toContainEqual(expect.stringContaining('its leases overlapped'))
+    expect(sentences).toContainEqual(expect.stringContaining(leaseTexts.play.cause.alsoOverlapped({ lock: 'B' })))
   })
 })
 
@@ -116,9 +118,9 @@ describe('the headline of a leader without a majority', () => {
           fact.values['term'] === violation.values['term'],
       )
     const headlinesOf = (some: TracedCause[]) => new Set(explain('election', some).map(({ symptom }) => symptom))
-    expect(headlinesOf(causes.filter(hadRival))).toEqual(new Set(['One term had two leaders']))
+    expect(headlinesOf(causes.filter(hadRival))).toEqual(new Set([kitTexts.raft.symptoms.twoLeaders.symptom]))
     expect(headlinesOf(causes.filter(cause => !hadRival(cause)))).toEqual(
-      new Set(['One term could have had two leaders']),
+      new Set([kitTexts.raft.symptoms.riskOfTwoLeaders.symptom]),
     )
   })
 })

@@ -5,6 +5,9 @@ import { CAUSE_BOARD } from '#shared/debrief/cause/picture.ts'
 import { buildCauseStory } from '#shared/debrief/cause/story.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as capTexts } from '#text/missions/cap'
+import { texts as latencyTexts } from '#text/missions/latency-budget'
+import { texts as clockTexts } from '#text/missions/logical-clocks'
 import { playPacedClass } from '../analysis/paced-class.ts'
 import type { PacedClassOptions } from '../analysis/paced-class.ts'
 import { findBoardErrors } from './board-errors.ts'
@@ -25,7 +28,10 @@ function firstStory(mission: Mission, invariant: string, options: Partial<PacedC
 describe('explainCause', () => {
   test('pictures a client that timed out at an idle node', () => {
     const story = firstStory(missions['latency-budget']!, 'bounded-wait', { strategyOf: () => 'idle', minutes: 2 })
-    expect(story).toMatchObject({ mistake: `Node ${story.node} waited too long to reply`, errors: [] })
+    expect(story).toMatchObject({
+      mistake: latencyTexts.mistakes.unboundedWait.headline({ node: story.node }),
+      errors: [],
+    })
   })
 
   test('pictures a loan that the lender did not subtract', () => {
@@ -33,7 +39,7 @@ describe('explainCause', () => {
       level: 'L1',
       strategyOf: () => 'lends-and-keeps',
     })
-    expect(story).toMatchObject({ mistake: `Node ${story.node} lent money and kept it too`, errors: [] })
+    expect(story).toMatchObject({ mistake: capTexts.mistakes.undebitedLoan.headline({ node: story.node }), errors: [] })
   })
 
   test('pictures a vector that a student computed wrongly', () => {
@@ -54,6 +60,6 @@ describe('explainCause', () => {
       minutes: 2,
       strategyOf: seat => (seat === 0 ? 'no-merge' : 'good'),
     })
-    expect(story).toMatchObject({ mistake: 'Node A computed a wrong vector', errors: [] })
+    expect(story).toMatchObject({ mistake: clockTexts.mistakes.wrongVector.headline({ node: 'A' }), errors: [] })
   })
 })

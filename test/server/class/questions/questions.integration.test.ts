@@ -7,8 +7,9 @@ import {
   expectOk,
   joinAt,
   openClassAt,
-  startTestServer,
   startRound,
+  startTestServer,
+  textOf,
   until,
 } from '../../harness/classroom.ts'
 import type { TestServer, TestPage } from '../../harness/classroom.ts'
@@ -67,7 +68,7 @@ describe('class questions', () => {
     await until('the question everywhere', () => students.every(page => lastQuestion(page)?.open === true))
     expect(await instructor.command({ kind: 'ask', text: 'Another?', options: ['x', 'y'] })).toMatchObject({
       ok: false,
-      reason: 'A question is already open. Close it first.',
+      reason: textOf({ code: 'question-already-open' }),
     })
     const before = framesOf(cyd.room.sessionId).length
     expect(await answer(ann, 1, 1, 0, 95)).toEqual({ ok: true })
@@ -75,7 +76,7 @@ describe('class questions', () => {
     expect(await answer(ann, 2, 1, 2, 50)).toEqual({ ok: true })
     expect(await answer(bob, 1, 1, 1, 70)).toEqual({ ok: true })
     expect(await answer(bob, 2, 1, 7)).toMatchObject({ ok: false })
-    expect(await answer(bob, 3, 9, 1)).toEqual({ ok: false, reason: 'This question is closed.' })
+    expect(await answer(bob, 3, 9, 1)).toEqual({ ok: false, reason: textOf({ code: 'question-closed' }) })
     await until("the tally on the host's page", () => lastQuestion(instructor)?.answerCount === 2)
     expect(lastQuestion(instructor)).toMatchObject({
       participantCount: 3,
@@ -90,7 +91,7 @@ describe('class questions', () => {
     expect(framesOf(cyd.room.sessionId)).toHaveLength(before)
     await expectOk(instructor.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 2))
-    expect(await answer(cyd, 1, 1, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
+    expect(await answer(cyd, 1, 1, 0)).toEqual({ ok: false, reason: textOf({ code: 'question-closed' }) })
     await expectOk(instructor.command({ kind: 'resume' }))
     await until(
       'the question to be gone',
@@ -149,7 +150,7 @@ describe('class questions', () => {
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(instructor, 3)
     // A prediction is refused while the node is up.
-    expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
+    expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: textOf({ code: 'question-closed' }) })
     const crash = async (): Promise<void> => {
       const before = ann.all('crashed').length
       await expectOk(

@@ -5,7 +5,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { CORRECT_OPTIONS } from '#shared/lesson/survey/answer-key.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, joinAt, startTestServer, startRound, until } from '../../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  joinAt,
+  startRound,
+  startTestServer,
+  textOf,
+  until,
+} from '../../harness/classroom.ts'
 import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/played-class.ts'
@@ -114,7 +122,7 @@ test('counts each survey response once across a restart, discloses nothing early
   await Promise.all([...students, ann].map(page => expectOk(send(page, 'survey', before(CORRECT_OPTIONS)))))
   expect(await send(instructor, 'survey', before(CORRECT_OPTIONS))).toEqual({
     ok: false,
-    reason: 'Only students can answer.',
+    reason: textOf({ code: 'only-students-answer' }),
   })
   expect(instructor.all('sittings').map(item => item.before?.counts)).toEqual(Array(6).fill(null))
   expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({

@@ -93,8 +93,10 @@ describe('the debrief', () => {
     const request = a.addRequest({ kind: 'balance' }).n
     a.perform({ kind: 'query-peers', request })
     const { decision, truth, advice } = explain(nodes, { kind: 'reply-consistent', request })
-    expect(decision).toBe('You said “70, confirmed”.')
-    expect(truth.caption).toBe('The account held **45**. A partition separated you from C.')
+    expect(decision).toBe(texts.play.debrief.decision.confirmed({ amount: 70 }))
+    expect(truth.caption).toBe(
+      `${texts.play.debrief.truth.balance({ amount: 45 })} ${texts.play.debrief.truth.partition({ peers: ['C'] })}`,
+    )
     expect(advice.caption).toBe(texts.mistakes.unconfirmedBalance.advice({ nextStep: 'reply-marked' }))
   })
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { cap } from '#shared/missions/cap/index.ts'
+import { texts } from '#text/missions/cap'
 import { createNode, gossip } from './test-node.ts'
 import type { TestNode } from './test-node.ts'
 
@@ -20,7 +21,10 @@ test('describes a request for a loan by its amount, and quotes no share of a pee
   const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
   borrow(b, a, 35)
   borrow(c, a, 30)
-  expect(cardsOf(a)).toEqual(['B wants to borrow 15', 'C wants to borrow 10'])
+  expect(cardsOf(a)).toEqual([
+    texts.view.message['request-loan']({ peer: 'B', amount: 15 }),
+    texts.view.message['request-loan']({ peer: 'C', amount: 10 }),
+  ])
   gossip(a, b)
   expect(cardsOf(b).join(' ')).not.toMatch(/\d/)
 })

@@ -14,11 +14,11 @@ const REMOVED = remove(ADDED, 0)
 
 const value = (state: ItemState): Reply => ({ kind: 'value', item: 'milk', state })
 
-/** Returns the violations that these replies cause. They come from A, B and so on, and go to one client. */
-function violationsOf(invariant: string, ...replies: Reply[]): string[] {
+/** Returns the values of the violations that these replies cause. A, B and so on send them to one client. */
+function violationsOf(invariant: string, ...replies: Reply[]) {
   const harness = createInvariantHarness(mission, invariant)
   for (const [seat, reply] of replies.entries()) harness.reply(seat * 1_000, 'ABC'.charAt(seat), reply)
-  return harness.verdicts.map(({ sentence }) => sentence)
+  return harness.verdicts.map(({ values }) => values)
 }
 
 describe('add-wins', () => {
@@ -27,8 +27,8 @@ describe('add-wins', () => {
 
   test('reports a lost add, and an item that returned after its remove', () =>
     expect(violationsOf('add-wins', value({ ...ADDED, tags: [] }), value({ ...REMOVED, tags: [A1] }))).toEqual([
-      'A told a client that it had no milk, although no remove had seen the add A1.',
-      'B showed a client milk with tag A1, although it had received a remove of that add.',
+      { node: 'A', item: 'milk', tag: 'A1', isLost: true },
+      { node: 'B', item: 'milk', tag: 'A1', isLost: false },
     ]))
 })
 
@@ -50,9 +50,7 @@ test('convergence compares only replicas that have received the same updates', (
   store('B', REMOVED)
   expect(harness.verdicts).toEqual([])
   store('C', { ...REMOVED, tags: [A1] })
-  expect(harness.verdicts.map(({ sentence }) => sentence)).toEqual([
-    'C and B had received the same updates of milk, but only C held the tag A1.',
-  ])
+  expect(harness.verdicts.map(({ values }) => values)).toEqual([{ item: 'milk', tag: 'A1', holder: 'C', lacking: 'B' }])
 })
 
 describe('one-booking', () => {
@@ -60,8 +58,8 @@ describe('one-booking', () => {
 
   test('tells a sale without knowledge of the first from one in spite of it', () =>
     expect(violationsOf('one-booking', booked('A'), booked('B'), booked('C', { B: 1 }))).toEqual([
-      'B sold the last seat after A had sold it, without having seen that booking.',
-      'C sold the last seat after B had sold it, although it had seen that booking.',
+      { node: 'B', first: 'A', assumption: 'no-coordination' },
+      { node: 'C', first: 'B', assumption: null },
     ]))
 
   test('is the only invariant that a round does not list until it is exercised', () => {

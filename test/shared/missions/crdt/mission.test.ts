@@ -17,6 +17,7 @@ import { watchReplayInSteps } from '#shared/analysis/watch-replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+import { texts } from '#text/missions/crdt'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { samplePlay } from '../play-samples.ts'
@@ -159,16 +160,18 @@ describe('the card between decisions', () => {
   const factsAfter = (...steps: Step[][]) => mission.play.idleStatus?.(run(...steps).self).facts
 
   test('names the peers that have missed two gossips', () => {
-    expect(factsAfter([{ afterMs: 15_000 }])).toBe('You have nothing to merge.')
-    expect(factsAfter([{ afterMs: 20_000 }], receive('B', MILK))).toBe('You hear nothing from C, D and E.')
+    expect(factsAfter([{ afterMs: 15_000 }])).toBe(texts.play.idle.gossip.facts)
+    expect(factsAfter([{ afterMs: 20_000 }], receive('B', MILK))).toBe(
+      texts.play.idle.silent.facts({ peers: ['C', 'D', 'E'] }),
+    )
   })
 
   test('says why an item has left the list', () => {
     expect(factsAfter([{ request: { kind: 'remove', item: 'milk' } }, PAUSE])).toBe(
-      'A client removed milk at your replica.',
+      texts.play.idle.remove.facts(texts.play.items.milk),
     )
     expect(factsAfter(receive('C', remove(MILK, 60_000)), decide('drop', 'A', 1))).toBe(
-      'After the merge with C, you have no milk.',
+      texts.play.idle.merge.facts({ ...texts.play.items.milk, from: 'C', isPresent: false }),
     )
   })
 })
@@ -195,11 +198,11 @@ describe('the default plan', () => {
 
   test('exposes last-writer-wins through the partition that has just healed', () => {
     const [cause] = playRound({ rules: 'last-writer-wins' }).results.causes()
-    expect(describeChain(cause!, mission).map(({ sentence }) => sentence)).toEqual([
-      expect.stringMatching(/dropped .2, although .* had never seen/),
-      expect.stringContaining('partition'),
-      expect.stringContaining('milk'),
-    ])
+    expect(cause).toMatchObject({
+      decision: { mistake: { code: 'droppedNewTag', values: { tag: expect.stringMatching(/^.2$/) } } },
+      fault: { type: 'partition' },
+      effect: { values: { item: 'milk' } },
+    })
   })
 })
 
@@ -209,21 +212,21 @@ describe('the start position', () => {
   test('heal converges on the added milk, no bread and both adds of eggs', () =>
     expect(playRound({ ...options, position: 'heal' })).toMatchObject({
       contents: ['A2//B2,D2'],
-      outcome: { verdict: 'The replicas converged, with milk.', lostFrom: {} },
+      outcome: { verdict: texts.positions.heal.verdicts.converged, lostFrom: {} },
     }))
 
   test('heal loses the milk at A and B if one other node follows last-writer-wins', () =>
     expect(playRound({ ...options, position: 'heal', rules: 'last-writer-wins' }).outcome).toMatchObject({
-      verdict: 'A wrong Drop deleted the milk.',
-      story: expect.stringContaining('Node E dropped A2'),
+      verdict: texts.positions.heal.verdicts.dropped,
+      story: expect.stringContaining(texts.positions.heal.droppedBy({ node: 'E' })),
       lostFrom: { A: 2, B: 2 },
     }))
 
   test('last-seat converges on two bookings, and charges them to nobody', () => {
     const { contents, results, outcome } = playRound({ ...options, position: 'last-seat' })
     expect(contents).toEqual(['A1,C1'])
-    expect(outcome?.verdict).toBe('The seat was sold more than once.')
+    expect(outcome?.verdict).toBe(texts.positions.lastSeat.verdicts.oversold)
     expect(results.result()).toMatchObject({ stars: 3, safety: { violations: 0, brokenAssumption: 'no-coordination' } })
-    expect(describeChain(results.causes()[0]!, mission)[0].sentence).toContain('each replica can decide alone')
+    expect(describeChain(results.causes()[0]!, mission)[0].sentence).toContain(texts.assumptions['no-coordination'])
   })
 })

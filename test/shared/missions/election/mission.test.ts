@@ -131,9 +131,9 @@ describe('a button', () => {
         kind: 'start-election',
         durable: true,
       }),
-    ).toMatch(/^You heard a leader/)
-    expect(warn(nodeA(5, { memory: { restartedAtMs: 99_000 } }), { kind: 'start-election', durable: true })).toMatch(
-      /^You just restarted/,
+    ).toContain(texts.mistakes.earlyElection.warning({ after: 'heartbeat' }))
+    expect(warn(nodeA(5, { memory: { restartedAtMs: 99_000 } }), { kind: 'start-election', durable: true })).toContain(
+      texts.mistakes.earlyElection.warning({ after: 'restart' }),
     )
   })
 
@@ -168,7 +168,7 @@ describe('manual play', () => {
       seat: number,
       action: { kind: string; message?: string; [field: string]: string | number | boolean | undefined },
     ): void
-    violations(): string[]
+    violations(): Fact[]
   }
   /** Starts a round of three students at L0, with a constant latency of 2 s. */
   function startManualRound(): ManualRound {
@@ -183,10 +183,7 @@ describe('manual play', () => {
       sim,
       facts,
       click: (atMs, seat, action) => sim.submit({ kind: 'act', atMs, seat, action }),
-      violations: () =>
-        facts.flatMap(fact =>
-          fact.kind === 'violated' ? [mission.scoring.invariants[fact.invariant]?.sentence(fact.values) ?? ''] : [],
-        ),
+      violations: () => facts.filter(fact => fact.kind === 'violated'),
     }
   }
 
@@ -271,7 +268,9 @@ describe('manual play', () => {
     click(29_000, 0, { kind: 'become-leader' })
     expect(violations()).toEqual([])
     click(30_000, 0, { kind: 'heartbeat' })
-    expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. A majority is 2.'])
+    expect(violations()).toMatchObject([
+      { invariant: 'quorum-to-lead', values: { node: 'A', term: 1, count: 1, nodes: 3, majority: 2 } },
+    ])
   })
 
   test('lets a student vote twice, and reports the violation', () => {
@@ -281,7 +280,9 @@ describe('manual play', () => {
     click(24_000, 1, { kind: 'grant-vote', message: 'A>B ask-vote 1 #1' })
     click(25_000, 1, { kind: 'grant-vote', message: 'C>B ask-vote 1 #1' })
     click(30_000, 1, { kind: 'set-timeout', timeoutMs: 20_000 })
-    expect(violations()).toEqual(['B voted for A in term 1, and then for C in the same term.'])
+    expect(violations()).toMatchObject([
+      { invariant: 'one-vote', values: { node: 'B', term: 1, first: 'A', second: 'C' } },
+    ])
   })
 })
 

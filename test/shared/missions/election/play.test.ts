@@ -9,6 +9,7 @@ import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
+import { texts } from '#text/missions/election'
 import { textsOf } from '../board-errors.ts'
 import { measurePace } from '../pace.ts'
 import { nodeA } from './node.ts'
@@ -63,7 +64,9 @@ test('the board names the leaders that the node heard, and none for a term that 
 test('the lease on the board ends with the oldest acknowledgement of the newest majority', () => {
   const leader = (acks: Self['memory']['acks']): Self =>
     nodeA(5, { disk: { term: 1 }, memory: { role: 'leader', acks } })
-  expect(textsOf(boardOf(leader({ B: 98_000, C: 80_000, D: 89_000 })))).toContain('Lease ends in 3 s')
+  expect(textsOf(boardOf(leader({ B: 98_000, C: 80_000, D: 89_000 })))).toContain(
+    texts.play.board.leaseEndsIn({ ms: 3_000 }),
+  )
   expect(boardOf(leader({ B: 98_000, C: 80_000 })).marks.map(({ key }) => key)).not.toContain('lease')
 })
 
@@ -88,7 +91,9 @@ test('the debrief marks a mistake in the first two pictures, and a sound move in
     return [explanation.saw, explanation.truth, explanation.advice].map(({ board }) => board)
   }
   const hasFaultColor = (board: Board): boolean => JSON.stringify(board.marks).includes('"fault"')
-  expect(picturesOf('B').map(board => textsOf(board).includes('You sent the client to B'))).toEqual([true, true, false])
+  expect(
+    picturesOf('B').map(board => textsOf(board).includes(texts.play.pictures.move.redirected({ node: 'B' }))),
+  ).toEqual([true, true, false])
   expect(picturesOf('B').map(hasFaultColor)).toEqual([true, true, false])
   expect(picturesOf('C').map(hasFaultColor)).toEqual([false, false, false])
 })

@@ -20,7 +20,7 @@ describe('steps-down', () => {
       {
         atMs: 12_000,
         witness: [firstHeartbeat, higherTerm],
-        sentence: 'A had received term 4 from B, but still led term 3 10 s later.',
+        values: { node: 'A', term: 3, higherTerm: 4, from: 'B' },
       },
     ])
   })
@@ -45,7 +45,7 @@ describe('steps-down', () => {
     expect(history.verdicts).toMatchObject([
       {
         witness: [candidacy, higherTerm, firstHeartbeat],
-        sentence: 'A had received term 5 from B, but still led term 3 10 s later.',
+        values: { node: 'A', term: 3, higherTerm: 5, from: 'B' },
       },
     ])
   })

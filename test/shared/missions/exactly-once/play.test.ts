@@ -8,6 +8,7 @@ import type { Self } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+import { texts } from '#text/missions/exactly-once'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 import { textsOf } from '../board-errors.ts'
 
@@ -91,7 +92,10 @@ describe('a till', () => {
         {},
       )
     const harmful = explain({ invariant: 'no-double-charge' } as FactOf<'violated'>)
-    expect([harmful.decision, harmful.consequence]).toEqual(['You gave c2-1 a new key.', 'The customer paid twice.'])
+    expect([harmful.decision, harmful.consequence]).toEqual([
+      texts.play.debrief.decisions['charge-with-new-key']({ key: 'c2-1' }),
+      texts.play.debrief.consequences['no-double-charge'],
+    ])
     expect([harmful, explain(null)].map(({ truth }) => totalsOf(truth.board))).toEqual([['$80'], ['$40']])
   })
 })

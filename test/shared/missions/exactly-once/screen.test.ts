@@ -9,6 +9,7 @@ import { parseAction } from '#shared/seat/action.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
+import { texts } from '#text/missions/exactly-once'
 import { seedsUpTo } from '../../../sample-sizes.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
 
@@ -53,7 +54,7 @@ test('shows a till that has sent two keys both stories, and then the double char
   const { press, at } = till()
   press(2_000, 'charge-with-new-key')
   expect(at(9_000).summary).toMatch(/^Two stories fit.*pays \$\d+.*pays \$\d+/)
-  expect(at(12_000).summary).toContain('The customer paid twice.')
+  expect(at(12_000).summary).toContain(texts.play.board.paidTwice)
 })
 
 test('shows a double charge even after the client has left', () => {
@@ -61,7 +62,7 @@ test('shows a double charge even after the client has left', () => {
   press(2_000, 'charge-with-new-key')
   press(10_500, 'reply-paid')
   const { summary, cards } = at(11_200)
-  expect(summary).toContain('The customer paid twice.')
+  expect(summary).toContain(texts.play.board.paidTwice)
   expect(cards).toEqual(['A charged c1-1', 'Paid twice: A charged k1B2 too'])
 })
 
@@ -69,7 +70,7 @@ test('does not show two confirmations of the same key as a double charge', () =>
   const { press, at } = till()
   press(2_000, 'retry')
   const { summary, cards } = at(12_000)
-  expect(summary).toContain('One story fits.')
+  expect(summary).toContain(texts.play.board.oneStory)
   expect(cards).toEqual(['A charged c1-1', 'A charged c1-1'])
 })
 

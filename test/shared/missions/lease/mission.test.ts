@@ -23,6 +23,8 @@ import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
+import { texts } from '#text/missions/lease'
+import { texts as factTexts } from '#text/facts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { playWithStudents } from '../../debrief/students.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
@@ -157,7 +159,7 @@ describe('a paused holder', () => {
     const cluster = startWithPausedHolder()
     cluster.wait(46_000)
     expect(cluster.board('B').summary).toMatch(/token 1: 14\ss past expiry.*You were paused/)
-    expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), 'Get a new lease'])
+    expect(cluster.labels('B')).toEqual([expect.stringMatching(/^Write \d/), texts.play.cards.reacquire])
     expect(cluster.rightOptions('B')).toEqual([['acquire']])
   })
 
@@ -303,7 +305,7 @@ describe('clock faults', () => {
     const cluster = playUntilRegrant(({ fault }) => fault('clock-bump', { nodes: [node], byMs }, 1_000))
     expect([cluster.violated(), cluster.result().safety.violations]).toEqual([['one-holder'], 0])
     expect(cluster.chain()).toEqual([
-      'Nobody made a mistake that caused this. Broken assumption: bounded clock drift.',
+      factTexts.chain.assumption({ name: texts.assumptions['bounded-drift'] }),
       expect.stringContaining(`At ${node}, the clock jumps`),
       expect.stringContaining(`assume bounded clock drift, but ${reason}`),
     ])
@@ -360,7 +362,7 @@ describe('the lock service', () => {
     cluster.fault('latency', { from: ['B'], to: ['A'], ...slow }, 3_000)
     cluster.press('B', 'acquire')
     cluster.press('A', 'grant')
-    cluster.until(() => cluster.labels('B').includes('Get a new lease'))
+    cluster.until(() => cluster.labels('B').includes(texts.play.cards.reacquire))
     cluster.press('B', 'acquire')
     cluster.press('A', 'grant')
     cluster.press('A', 'grant')

@@ -12,6 +12,7 @@ import { missions } from '#shared/missions/index.ts'
 import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
+import { texts } from '#text/refusals'
 import { replay } from '../../../recordings.ts'
 
 const mission = missions['logical-clocks'] as Mission
@@ -25,7 +26,7 @@ const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
 }))
 const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', missionId: null, seed: null, steps }
 const refusal = { code: 'lost-writes' }
-const refusalText = 'In this mission writes cannot be lost: its algorithm assumes that nodes keep their state.'
+const refusalText = texts.reasons['lost-writes']
 
 test('refuses power failures, because they make correct bots violate clock-condition', () => {
   const violated = new Set<string>()

@@ -5,6 +5,7 @@ import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'
 import type { AcceptorState, Action, Self } from '#shared/missions/paxos/state.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { texts } from '#text/missions/paxos'
 import { flight, judge, proposer } from './proposer.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 
@@ -114,20 +115,20 @@ describe('the debrief', () => {
   }
 
   test.each([
-    ['ABD', 'South was chosen already.'],
-    ['A', 'The highest report was south.'],
+    ['ABD', texts.play.debrief.consequences.alreadyChosen({ value: 'south' })],
+    ['A', texts.play.debrief.consequences.ignoredReport({ value: 'south' })],
   ])('of an ignored report, if %s had accepted it, says "%s"', (holders, consequence) => {
     expect(explain(withMajority().self, { kind: 'propose', request: 1, value: 'north' }, holders)).toMatchObject({
       decision: 'You proposed north.',
       consequence,
-      advice: { caption: expect.stringContaining('Propose south') },
+      advice: { caption: texts.mistakes.ignoredReport.advice({ reported: 'south' }) },
     })
   })
 
   test('does not call an early retry unsafe', () => {
     expect(explain(proposer().self, { kind: 'retry' }, '')).toMatchObject({
       consequence: expect.stringMatching(/^That was safe/),
-      advice: { caption: expect.stringContaining('Wait until your backoff ends') },
+      advice: { caption: texts.play.debrief.advice.backOff },
     })
   })
 })

@@ -109,9 +109,9 @@ describe('the board', () => {
     a.self.clockMs += 60_000
     expect(textsOf(boardOf(a.self))).toContain(`No reply from ${a.self.peers.join(', ')}`)
     a.deliver('B', appendEntries(9, [1, 1]))
-    expect(textsOf(boardOf(a.self))).toContain('A newer term ended your lead')
+    expect(textsOf(boardOf(a.self))).toContain(texts.play.board.steppedDown)
     a.self.clockMs += 21_000
-    expect(textsOf(boardOf(a.self))).not.toContain('A newer term ended your lead')
+    expect(textsOf(boardOf(a.self))).not.toContain(texts.play.board.steppedDown)
   })
 
   test('fits seven nodes and shows the conflict, wherever it is in a log of twelve entries', () => {
@@ -144,9 +144,9 @@ describe('the debrief of a decision', () => {
       {},
     )
     expect(explanation).toMatchObject({
-      decision: 'You committed entry 2 of term 2.',
+      decision: texts.play.debrief.committed({ index: 2, term: 2 }),
       consequence: texts.mistakes.oldTermCommit.consequence,
-      truth: { caption: 'Entry 2 was on **3 of 5** nodes.' },
+      truth: { caption: texts.play.debrief.truth.replicas({ index: 2, count: 3, nodes: 5 }) },
       advice: { caption: texts.mistakes.oldTermCommit.advice },
     })
   })

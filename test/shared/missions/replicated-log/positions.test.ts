@@ -183,7 +183,7 @@ describe('figure 8', () => {
   test('reports an undecided outcome if the round ends early', () => {
     expect(playBots('figure-8', { durationMs: 10_000 })).toMatchObject({
       verdict: verdicts.undecided,
-      story: 'In the end 3 of 5 disks had it.',
+      story: texts.positions.figure8.finalReplicas({ replicas: 3 }),
     })
   })
 })

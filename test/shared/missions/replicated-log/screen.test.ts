@@ -4,6 +4,7 @@ import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import type { Action } from '#shared/missions/replicated-log/state.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import { texts } from '#text/missions/replicated-log'
 import { findBoardErrors } from '../board-errors.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 
@@ -63,7 +64,7 @@ describe('what a student is offered', () => {
       const labels = board.marks.flatMap(({ shapes }) =>
         shapes.flatMap(shape => (shape.kind === 'text' ? [shape.text] : [])),
       )
-      expect(labels.includes('You confirmed “put x=59”. It is lost.')).toBe(isLost)
+      expect(labels.includes(texts.play.board.writeLost({ key: 'x', value: 59 }))).toBe(isLost)
       expect(findBoardErrors(board, size)).toEqual([])
     }
   })

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeChain, describeFact } from '#shared/describe/facts.ts'
 import { texts } from '#text/missions/sharding'
+import { texts as factTexts } from '#text/facts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { B, E, sharding, startCluster } from './students.ts'
 
@@ -17,11 +18,11 @@ describe('the root cause of a lost shard', () => {
     expect([cause?.violations.length, others]).toEqual([2, []])
     expect(describeChain(cause!, sharding).map(({ sentence }) => sentence)).toEqual([
       texts.mistakes.earlyDelete.sentence({ node: 'B', shardId: 3, peer: 'E' }),
-      'No fault was involved.',
-      'Clients lost access to shard 3: 30 s after B deleted its copy, no other node had taken it over.',
+      factTexts.chain.noFault,
+      texts.invariants['no-lost-range'].sentence({ node: 'B', shardId: 3, lostShardGraceMs: 30_000 }),
     ])
     expect(cause!.effect.because.map(n => describeFact(facts[n]!, sharding, cause!.effect))).toEqual([
-      'B’s disk no longer holds any copy of shard 3.',
+      texts.evidence.lacks({ node: 'B', shard: 3 }),
     ])
   })
 

@@ -16,8 +16,8 @@ const read = (timestamp: number, value: number, versionTimestamp: number, isCurr
   isCurrent,
 })
 
-/** Returns the sentences of the violations in a history of replies, each with its start and end in seconds. */
-function violationsOf(id: string, ...history: [from: number, to: number, reply: Reply][]): string[] {
+/** Returns the values of the violations in a history of replies, each with its start and end in seconds. */
+function violationsOf(id: string, ...history: [from: number, to: number, reply: Reply][]) {
   const harness = createInvariantHarness(missions['truetime']!, id)
   for (const [client, [from, to, reply]] of history.entries())
     harness.emit(to * 1_000, {
@@ -31,7 +31,7 @@ function violationsOf(id: string, ...history: [from: number, to: number, reply: 
       before: [],
       because: [],
     })
-  return harness.verdicts.map(({ sentence }) => sentence)
+  return harness.verdicts.map(({ values }) => values)
 }
 
 describe('external-consistency', () => {
@@ -39,7 +39,7 @@ describe('external-consistency', () => {
 
   test('reports a later request with the same timestamp', () =>
     expect(check([0, 5, committed(3, 110)], [6, 9, read(110, 3, 110)])).toEqual([
-      'Node A acknowledged a write with timestamp 110. A request that began later got 110 at node B.',
+      { writer: 'A', writeTimestamp: 110, node: 'B', timestamp: 110 },
     ]))
 
   test('accepts a lower timestamp for a concurrent request, or one that the client chose', () =>
@@ -53,7 +53,7 @@ describe('external-consistency', () => {
         [30, 44, committed(7, 140)],
         [6, 45, read(109, 2, 88)],
       ),
-    ).toEqual([expect.stringContaining('timestamp 110')]))
+    ).toEqual([{ writer: 'A', writeTimestamp: 110, node: 'B', timestamp: 109 }]))
 })
 
 describe('no-stale-read', () => {

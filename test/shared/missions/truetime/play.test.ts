@@ -7,6 +7,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
+import { texts } from '#text/missions/truetime'
 import { playWithStudents } from '../../debrief/students.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
 import { spanishMissions } from '../spanish-missions.ts'
@@ -30,13 +31,17 @@ describe('the board of truetime', () => {
   const committed = [...commitWait!.script, ...commitWait!.sequel]
 
   test('says for a while how long a commit took', () => {
-    expect(textsOf(boardAfter(...committed))).toContain('Commit took 10 s')
-    expect(textsOf(boardAfter(...committed, { afterMs: 7_000 }))).not.toContain('Commit took 10 s')
+    expect(textsOf(boardAfter(...committed))).toContain(texts.play.board.committedAfter({ seconds: 10 }))
+    expect(textsOf(boardAfter(...committed, { afterMs: 7_000 }))).not.toContain(
+      texts.play.board.committedAfter({ seconds: 10 }),
+    )
   })
 
   test('says whether a read or a write raised the last used timestamp', () => {
-    expect(textsOf(boardAfter(...committed))).toContain('last used 118 (write)')
-    expect(textsOf(boardAfter(...lastUsed!.script))).toContain('last used 120 (read)')
+    expect(textsOf(boardAfter(...committed))).toContain(texts.play.board.lastUsed({ timestamp: 118, isRead: false }))
+    expect(textsOf(boardAfter(...lastUsed!.script))).toContain(
+      texts.play.board.lastUsed({ timestamp: 120, isRead: true }),
+    )
   })
 
   test('offers a poll, but not while the last may still be answered', () => {
@@ -47,8 +52,8 @@ describe('the board of truetime', () => {
   })
 
   test('shows that a poll is under way', () => {
-    expect(textsOf(boardAfter(...committed))).not.toContain('Polling…')
-    expect(textsOf(boardAfter(...committed, { act: { kind: 'poll' } }))).toContain('Polling…')
+    expect(textsOf(boardAfter(...committed))).not.toContain(texts.play.board.polling)
+    expect(textsOf(boardAfter(...committed, { act: { kind: 'poll' } }))).toContain(texts.play.board.polling)
   })
 })
 
@@ -76,7 +81,7 @@ describe('the debrief of truetime', () => {
     const { mistake } = judgeUnprompted(mission, self, action)
     const explanation = play.explain({ self, situation: null, action, mistake, violation: null, truth }, {})
     expect(explanation.truth.caption).toMatch(caption)
-    expect(textsOf(explanation.truth.board)).toContain('Clients see B’s write before yours')
+    expect(textsOf(explanation.truth.board)).toContain(texts.play.pictures.risk.outcome({ node: 'B' }))
   })
 
   test('opens on the bad clock if its student was only late', () => {
@@ -92,7 +97,7 @@ describe('the debrief of truetime', () => {
     const { decision } = reviews[0]!
     const { writeTimestamp, timestamp } = decision.violation!.values
     expect(play.explain(decision, {})).toMatchObject({
-      decision: 'You could not see that true time had left your interval.',
+      decision: texts.play.debrief.badClock.leftOwnInterval,
       consequence: expect.stringMatching(`committed at ${writeTimestamp}, .* got ${timestamp}`),
     })
     const panels = [mission, spanishMissions['truetime']!].flatMap(language => {

@@ -9,6 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
 import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
+import type { ActionRefusal } from '#shared/sim/model/refusals.ts'
 import { createHarness, probe } from '../probe.ts'
 
 const mission = probe as unknown as Mission
@@ -57,35 +58,43 @@ describe('time', () => {
 })
 
 describe('a student action', () => {
-  test.each<[string, { [name: string]: Json }, string]>([
-    ['of an unknown kind', { kind: 'fly' }, 'There is no such action.'],
-    ['named after an Object.prototype property', { kind: 'hasOwnProperty' }, 'There is no such action.'],
-    ['on a message that no longer exists', { kind: 'answer', message: 'B>A note x #1' }, 'That message is gone.'],
-    ['on a request that no longer exists', { kind: 'serve', request: 'c0/1' }, 'That request is gone.'],
-    ['without a message id', { kind: 'answer' }, 'That message is gone.'],
-    ['addressed to its own node', { kind: 'say', to: 'A', text: 'x' }, 'to must be one of B, C.'],
+  test.each<[string, { [name: string]: Json }, ActionRefusal]>([
+    ['of an unknown kind', { kind: 'fly' }, { code: 'unknown-action' }],
+    ['named after an Object.prototype property', { kind: 'hasOwnProperty' }, { code: 'unknown-action' }],
+    ['on a message that no longer exists', { kind: 'answer', message: 'B>A note x #1' }, { code: 'message-gone' }],
+    ['on a request that no longer exists', { kind: 'serve', request: 'c0/1' }, { code: 'request-gone' }],
+    ['without a message id', { kind: 'answer' }, { code: 'message-gone' }],
+    [
+      'addressed to its own node',
+      { kind: 'say', to: 'A', text: 'x' },
+      { code: 'must-be', name: 'to', expected: { code: 'one-of', options: ['B', 'C'] } },
+    ],
     [
       'with a text outside the allowed values',
       { kind: 'say', to: 'B', text: '<b>' },
-      'text must be one of x, y, z, re.',
+      { code: 'must-be', name: 'text', expected: { code: 'one-of', options: ['x', 'y', 'z', 're'] } },
     ],
     [
       'with a number above the maximum',
       { kind: 'wind', inMs: 60_001 },
-      'inMs must be a whole number from 0 to 60000 ms.',
+      { code: 'must-be', name: 'inMs', expected: { code: 'whole', min: 0, max: 60_000, unit: 'ms' } },
     ],
-    ['with a fractional number', { kind: 'wind', inMs: 0.5 }, 'inMs must be a whole number from 0 to 60000 ms.'],
-    ['with an unknown field', { kind: 'mark', more: 1 }, 'This action has no field "more".'],
+    [
+      'with a fractional number',
+      { kind: 'wind', inMs: 0.5 },
+      { code: 'must-be', name: 'inMs', expected: { code: 'whole', min: 0, max: 60_000, unit: 'ms' } },
+    ],
+    ['with an unknown field', { kind: 'mark', more: 1 }, { code: 'unknown-field', name: 'more' }],
     [
       'with a string for a boolean field',
       { kind: 'write', value: 1, to: 'B', durable: 'yes' },
-      'durable must be true or false.',
+      { code: 'must-be', name: 'durable', expected: { code: 'boolean' } },
     ],
-  ])('%s is refused with an error message', (_what, action, reason) => {
+  ])('%s is refused with a reason', (_what, action, reason) => {
     const { act, factsOfKind, sim } = createHarness()
     const before = JSON.stringify(sim.world.nodes.map(node => node.self.memory))
     act(1_000, 0, { ...action, kind: String(action['kind']) })
-    expect(factsOfKind('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual([reason])
+    expect(factsOfKind('refused').map(fact => fact.reason)).toEqual([reason])
     expect(factsOfKind('acted')).toEqual([])
     expect(JSON.stringify(sim.world.nodes.map(node => node.self.memory))).toBe(before)
   })
