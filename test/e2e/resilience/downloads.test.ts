@@ -33,7 +33,8 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
     ['the first script', 'stalled', /\/boot-/],
     ['an import of the page', 'cut', /\/student-.{8}\.js/],
     ['a style sheet of the page', '503', /\/student-.{8}\.css/],
-    ['a Spanish text', '503', /\/join-.{8}\.js/],
+    ['a Spanish text', '503', /\/text\.es\.first-/],
+    ['the text of a mission', 'cut', /\/text\.es\.paxos-/],
     ['a lazy style sheet', 'cut', /\/debrief-.{8}\.css/],
     ['the recording', 'stalled', /\/api\/recordings\/[^/]+$/],
   ] as const)('a student reaches the debrief although %s is %s', async (_name, fault, pattern) => {
