@@ -1,5 +1,5 @@
 // Why a move is wrong. A mission's `judge` is the only code that decides this. Warnings, the debrief, root causes, the
-// projector and reports all read its result. A mistake is never part of a fact, so no digest depends on it.
+// projector and reports all read its result. The simulation never calls it, so a new branch changes no digest.
 
 import type { Json } from './types.ts'
 

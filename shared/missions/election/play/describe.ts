@@ -124,7 +124,7 @@ export function describeBotAction(
     case 'become-leader':
       return {
         text: t.becomeLeader({ votes: memory.votes.length, nodes: self.peers.length + 1 }),
-        isClue: mistake === 'noMajority',
+        isClue: mistake !== undefined,
       }
     case 'start-election':
       return {
