@@ -11,6 +11,9 @@ import { playPacedClass } from '../analysis/paced-class.ts'
 import { answerCarelessly, playDecisionCards } from './card-students.ts'
 import type { Strategy } from './card-students.ts'
 
+/** What fits on the projector, in characters. */
+export const LENGTH_MAX = { symptom: 50, mistake: 54, invariant: 95, advice: 95, legend: 62, title: 34 }
+
 /** The percentage of cards on which a careless student takes a random action. */
 const CARELESS_PERCENT = 40
 const CARD_ROUND_MS = 240_000

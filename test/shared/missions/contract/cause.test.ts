@@ -8,12 +8,10 @@ import type { TracedCause } from '#shared/sim/model/view/cause.ts'
 import { inLanguage } from '../../../in-language.ts'
 import { fastSample, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors } from '../board-errors.ts'
-import { sampleCauses } from '../cause-samples.ts'
+import { LENGTH_MAX, sampleCauses } from '../cause-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { sampledMissions } from '../../../missions.ts'
 
-/** What fits on the projector, in characters. */
-const LENGTH_MAX = { symptom: 50, mistake: 54, invariant: 95, advice: 95, legend: 62, title: 34 }
 const EXPLAINED_SHARE_MIN = 0.8
 
 const unique = (errors: readonly string[]): string[] => [...new Set(errors)].slice(0, 10)

@@ -7,6 +7,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import { sampledMissions } from '../../../missions.ts'
 import { answerCarelessly, playDecisionCards } from '../card-students.ts'
+import { LENGTH_MAX } from '../cause-samples.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 
 /** Returns the distinct mistakes among all options of the cards in a round of careless students. */
@@ -55,6 +56,15 @@ describe.each(Object.entries(sampledMissions))('the mistakes of %s', (id, missio
   test('each has all the values that its text needs', () => {
     const texts = descriptions().flatMap(description => Object.values(description))
     expect(texts.filter(text => /undefined|null|NaN|Infinity|\[object/.test(text))).toEqual([])
+  })
+
+  test('the headline and the advice of each fit the projector', () => {
+    const tooLong = descriptions().filter(
+      ({ headline, advice = '' }) =>
+        headline !== undefined &&
+        (headline.length > LENGTH_MAX.mistake || advice.replaceAll('**', '').length > LENGTH_MAX.advice),
+    )
+    expect(tooLong.slice(0, 3)).toEqual([])
   })
 
   test('the sentence of each names the node, and fits below a picture', () => {
