@@ -52,7 +52,7 @@ export const fakeNames: Attack = {
       }
       // Connected fake names look like students. The instructor is notified and removes them with one command.
       if (staysConnected) {
-        await instructor.first('notice', notice => textOf(notice).startsWith('The roster of this class is full.'))
+        await instructor.first('notice', notice => textOf(notice) === textOf({ code: 'roster-full' }))
         const first = [...instructor.lobby.clusters]
           .flatMap(({ seats }) => [...seats])
           .find(({ name }) => name === 'Nobody 1')

@@ -31,7 +31,7 @@ export const floods: Attack = {
     } = await createTestClass(url, 1)
     await startRound(instructor, 3)
     for (let n = 1; n <= MESSAGES_UNTIL_WARNING; n++) clumsy!.room.send('ping', { n })
-    await clumsy!.first('nack', nack => textOf(nack) === 'Too many messages at once. Slow down.')
+    await clumsy!.first('nack', nack => textOf(nack) === textOf({ code: 'too-many-messages' }))
     assertBlocked(clumsy!.closed === null, 'the first message too many closed the line, without a warning')
     for (let n = 1; n <= MESSAGES_UNTIL_WARNING * 5; n++) clumsy!.room.send('ping', { n })
     assertBlocked(

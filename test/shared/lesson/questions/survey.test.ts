@@ -14,7 +14,6 @@ import {
   studentSurveyView,
   withdrawBallot,
 } from '#shared/lesson/survey/lifecycle.ts'
-import { formatServerReason } from '#shared/wire/error-text.ts'
 import { firstMission } from '#shared/missions/index.ts'
 import { texts as surveyText } from '#text/lesson/survey'
 
@@ -22,7 +21,7 @@ function unwrap(change: ClassChange): ClassRecord {
   if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
-const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : formatServerReason(change.reason))
+const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : change.reason.code)
 
 const allUnknown = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
 /** All correct except the first, which is "B has crashed". */
@@ -73,10 +72,10 @@ describe('survey', () => {
     const closed = unwrap(closeSurvey(open, 'before'))
     expect(unwrap(answerSurvey(open, 'before', 'r0', allUnknown))).toBe(open)
     expect(unwrap(answerSurvey(closed, 'before', 'r0', oneWrong))).toBe(closed)
-    expect(rejectionOf(answerSurvey(closed, 'before', 'new', oneWrong))).toBe('This survey is not open.')
-    expect(rejectionOf(answerSurvey(open, 'after', 'new', oneWrong))).toBe('This survey is not open.')
+    expect(rejectionOf(answerSurvey(closed, 'before', 'new', oneWrong))).toBe('survey-not-open')
+    expect(rejectionOf(answerSurvey(open, 'after', 'new', oneWrong))).toBe('survey-not-open')
     for (const bad of [[], oneWrong.slice(1), [...oneWrong, 0], oneWrong.with(3, DO_NOT_KNOW + 1)])
-      expect(rejectionOf(answerSurvey(open, 'before', 'new', bad))).toBe('Choose one answer for each question.')
+      expect(rejectionOf(answerSurvey(open, 'before', 'new', bad))).toBe('survey-incomplete')
   })
 
   test('withdraws a ballot once, and never after the counts were shown', () => {
@@ -104,7 +103,7 @@ describe('survey', () => {
     expect(summarizeSurveys(four).before).toEqual({ open: false, responseCount: 4, counts: null })
     expect(summarizeSurveys(closedWithFive).before?.counts?.[0]).toEqual([5, 0, 0, 0, 0])
     expect(summarizeSurveys({ ...five, phase: 'closed' })).toEqual(summarizeSurveys(closedWithFive))
-    expect(rejectionOf(openSurvey(closedWithFive, 'before'))).toBe('This survey is permanently closed.')
+    expect(rejectionOf(openSurvey(closedWithFive, 'before'))).toBe('survey-finished')
     expect(summarizeSurveys(unwrap(openSurvey(four, 'before'))).before).toMatchObject({ open: true, responseCount: 4 })
   })
 
@@ -112,7 +111,7 @@ describe('survey', () => {
     const first = completed(empty, 'before', [oneWrong])
     const second = answered(first, 'after', [oneWrong])
     const over = unwrap(closeSurvey(second, 'after'))
-    expect(rejectionOf(openSurvey(answered(empty, 'before', []), 'after'))).toMatch(/still open/)
+    expect(rejectionOf(openSurvey(answered(empty, 'before', []), 'after'))).toBe('first-survey-open')
     expect([first, second, over].map(record => studentSurveyView(record, () => 'r0'))).toEqual([
       null,
       { stage: 'open', time: 'after', hasAnswered: true },

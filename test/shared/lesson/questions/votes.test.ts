@@ -13,14 +13,13 @@ import { missionAnswers } from '#shared/lesson/questions/answers.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
-import { formatServerReason } from '#shared/wire/error-text.ts'
 import { textsIn } from '#text/lesson/answers'
 
 function unwrap(change: ClassChange): ClassRecord {
   if (!change.ok) throw new Error(change.reason.code)
   return change.record
 }
-const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : formatServerReason(change.reason))
+const rejectionOf = (change: ClassChange): string | null => (change.ok ? null : change.reason.code)
 
 describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
@@ -30,11 +29,11 @@ describe('a question with a correct answer', () => {
 
   test('requires the correct answer to be an option, and to be set before disclosure', () => {
     const wrong = { option: 2, why: '' }
-    expect(rejectionOf(openQuestion(createClassRecord(firstMission, 'Class'), { ...question, right: wrong }))).toMatch(
-      /one of the answers/,
+    expect(rejectionOf(openQuestion(createClassRecord(firstMission, 'Class'), { ...question, right: wrong }))).toBe(
+      'invalid-correct-answer',
     )
-    expect(rejectionOf(setCorrectAnswer(withQuestion, wrong))).toMatch(/one of the answers/)
-    expect(rejectionOf(closeQuestion(withQuestion, 'answer'))).toBe('Mark the right answer first.')
+    expect(rejectionOf(setCorrectAnswer(withQuestion, wrong))).toBe('invalid-correct-answer')
+    expect(rejectionOf(closeQuestion(withQuestion, 'answer'))).toBe('correct-answer-required')
   })
 
   test('never hides what was disclosed, but needs a new disclosure after the answer is cleared', () => {
@@ -43,7 +42,7 @@ describe('a question with a correct answer', () => {
     expect(unwrap(setCorrectAnswer(unwrap(setCorrectAnswer(disclosed, null)), correctAnswer)).question?.shows).toBe(
       'votes',
     )
-    expect(rejectionOf(voteAgain(disclosed, {}))).toMatch(/has seen the answer/)
+    expect(rejectionOf(voteAgain(disclosed, {}))).toBe('answer-already-shown')
   })
 
   test('allows one second vote, which starts empty and rejects late answers to the first', () => {
@@ -53,8 +52,8 @@ describe('a question with a correct answer', () => {
     )
     expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
     expect(second.questions).toBe(2)
-    expect(rejectionOf(answerOutsideRound(second, 'bob', 1, answer))).toBe('This question is closed.')
-    expect(rejectionOf(voteAgain(second, {}))).toMatch(/voted twice/)
+    expect(rejectionOf(answerOutsideRound(second, 'bob', 1, answer))).toBe('question-closed')
+    expect(rejectionOf(voteAgain(second, {}))).toBe('already-voted-twice')
   })
 
   test.each([

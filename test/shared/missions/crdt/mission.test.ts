@@ -7,6 +7,7 @@ import { crdt } from '#shared/missions/crdt/index.ts'
 import { contentOf } from '#shared/missions/crdt/metrics.ts'
 import { add, nextTag, remove, tagName } from '#shared/missions/crdt/or-set.ts'
 import type { ItemState, Verdict } from '#shared/missions/crdt/or-set.ts'
+import { openQuestion } from '#shared/missions/crdt/protocol.ts'
 import { stateOf } from '#shared/missions/crdt/state.ts'
 import type { CrdtFactTypes, CrdtTypes, Self } from '#shared/missions/crdt/state.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -39,12 +40,12 @@ const decide = (verdict: Verdict, origin: string, count: number): Step[] => [
   PAUSE,
 ]
 
-/** Runs node A, and returns its tags of milk and the facts of its cards. */
+/** Runs node A, and returns its tags of milk, its cards and the question that they ask. */
 function run(...steps: Step[][]) {
   const { self } = runScript(mission, INITIAL, steps.flat())
   const situations = situationsOf(mission, 'L2', self)
   const tags = stateOf((self as Self).disk, 'milk').tags.map(tagName)
-  return { self: self as Self, situations, tags, cards: situations.map(({ facts }) => facts) }
+  return { self: self as Self, situations, tags, question: openQuestion(self as Self) }
 }
 
 function playRound(options: Partial<HeadlessOptions>) {
@@ -67,16 +68,21 @@ function playRound(options: Partial<HeadlessOptions>) {
 }
 
 describe('a merge', () => {
+  const asking = (from: string, origin: string, count: number, holder: string) => ({
+    situations: [{ group: 'merge' }],
+    question: { from, tag: { origin, count }, holder },
+  })
+
   test('changes the replica only after the last verdict', () => {
     const halfway = [receive('C', addedAt('C')), decide('drop', 'A', 1)]
-    expect(run(...halfway)).toMatchObject({ tags: ['A1'], cards: ['C sent milk with tag C2. You lack C2.'] })
-    expect(run(...halfway, decide('keep', 'C', 2))).toMatchObject({ tags: ['C2'], cards: [] })
+    expect(run(...halfway)).toMatchObject({ tags: ['A1'], ...asking('C', 'C', 2, 'other') })
+    expect(run(...halfway, decide('keep', 'C', 2))).toMatchObject({ tags: ['C2'], situations: [] })
   })
 
   test('asks about a stale state once, however often it arrives', () => {
     const removed = [receive('C', remove(MILK, 60_000)), decide('drop', 'A', 1), receive('B', MILK)]
-    expect(run(...removed).cards).toEqual(['B sent milk with tag A1. You have no milk.'])
-    expect(run(...removed, decide('drop', 'A', 1), receive('D', MILK))).toMatchObject({ tags: [], cards: [] })
+    expect(run(...removed)).toMatchObject(asking('B', 'A', 1, 'other'))
+    expect(run(...removed, decide('drop', 'A', 1), receive('D', MILK))).toMatchObject({ tags: [], situations: [] })
   })
 
   test('asks again when a remove with a later timestamp lacks a tag that the node has kept before', () => {
@@ -85,16 +91,14 @@ describe('a merge', () => {
       receive('C', add(MILK, nextTag(MILK, 'C'), 200_000)),
     ]
     const settled = [...kept, decide('keep', 'C', 2), receive('B', remove(MILK, 150_000)), decide('keep', 'C', 2)]
-    expect(run(...settled).cards).toEqual([])
-    expect(run(...settled, receive('D', remove(MILK, 250_000))).cards).toEqual([
-      'You have milk with tag C2. D has no milk.',
-    ])
+    expect(run(...settled).situations).toEqual([])
+    expect(run(...settled, receive('D', remove(MILK, 250_000)))).toMatchObject(asking('D', 'C', 2, 'own'))
   })
 
   test('refuses a verdict on a tag that is not in question', () =>
     expect(run(receive('C', remove(MILK, 60_000)), decide('drop', 'A', 2))).toMatchObject({
       tags: ['A1'],
-      cards: [expect.any(String)],
+      situations: [{ group: 'merge' }],
     }))
 
   test('lets an update through while a question is open, and drops the question that it settles', () =>
