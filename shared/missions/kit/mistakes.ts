@@ -27,7 +27,10 @@ export type MistakeTable<M extends Mistake> = {
 
 type WithOptional<T, Key extends keyof T> = Omit<T, Key> & { [K in Key]?: T[K] | undefined }
 
-/** A mission's part of a decision's debrief. The mistake's text takes precedence, except about a violation. */
+/**
+ * A mission's part of a decision's debrief. The mistake's catalogue entry overrides its advice, and also its
+ * consequence if no invariant was violated.
+ */
 export interface DecisionPictures extends WithOptional<Omit<DecisionExplanation, 'advice'>, 'consequence'> {
   advice: WithOptional<DebriefPanel, 'caption'>
   /** Replaces the blamed mistake, if the pictures show another one that the node made. */

@@ -31,7 +31,7 @@ export interface MistakeDescription {
   advice?: string
   /** What the student's debrief says followed. After a violation, the mission's own account takes precedence. */
   consequence?: string
-  /** Takes the place of `consequence` if it is true whether or not an invariant was violated. */
+  /** What the move caused. Use it instead of `consequence` for a sentence that also holds after a violation. */
   harm?: string
   /** The heading of the move's picture on the projector, without a verdict, such as "Node A votes". */
   title?: string

@@ -25,7 +25,10 @@ import type { Self, TrueTimeTypes } from '../state.ts'
 
 type Card = Pick<Situation<TrueTimeTypes>, 'facts' | 'rule' | 'options'>
 
-/** Returns the version that a read falls on and a neighbour, the older first. So either place can be the right one. */
+/**
+ * Returns the version that is visible at a read's timestamp and an adjacent one, the older first, so that the correct
+ * option is not always in the same position.
+ */
 function candidatesFor(self: Self, { timestamp }: OpenRead): KnownVersion[] {
   const versions = versionsOf(self)
   const visible = versionAt(versions, timestamp)
