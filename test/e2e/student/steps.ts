@@ -12,13 +12,34 @@ export const decisionOption = (page: Page, id: string): Locator => page.locator(
 /** The board's text for screen readers. */
 export const boardSummary = (page: Page): Locator => page.locator('.live-board .sr-only')
 
+/**
+ * Presses an option once, and returns whether the card warns against it.
+ *
+ * The card ignores presses for a moment after its options change, which can happen between Playwright finding a button
+ * and clicking it. So Playwright only checks that the button can be clicked, and the page presses it in the same task
+ * in which it finds the card ready.
+ */
+export async function pressOption(page: Page, id: string): Promise<{ isWarned: boolean }> {
+  for (;;) {
+    await decisionOption(page, id).click({ trial: true })
+    const result = await page.evaluate(async selector => {
+      const button = document.querySelector<HTMLElement>(`[data-ready] ${selector}`)
+      if (button === null) return null
+      button.click()
+      // Preact renders in a microtask.
+      await Promise.resolve()
+      return { isWarned: button.classList.contains('is-warned') }
+    }, optionSelector(id))
+    if (result !== null) return result
+  }
+}
+
 /** Presses an option, and presses it again if the card warns against it. */
 export async function chooseOption(page: Page, id: string): Promise<void> {
-  await decisionOption(page, id).click()
-  const warned = page.locator(`.is-warned${optionSelector(id)}`)
-  if (!(await warned.isVisible())) return
+  const { isWarned } = await pressOption(page, id)
+  if (!isWarned) return
   await page.waitForTimeout(CONFIRM_MS_MIN)
-  await warned.click()
+  await pressOption(page, id)
 }
 
 export const waitForRound = (page: Page): Promise<void> => page.locator('.round-timer').waitFor()

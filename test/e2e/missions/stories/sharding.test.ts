@@ -2,7 +2,7 @@ import { describe, test } from 'vitest'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import { isMissing } from '../../../needs.ts'
 import { expectLayoutFits, SHORT_VIEWPORT, setUpApp } from '../../browser.ts'
-import { decisionOption, openDetails, waitForBoard } from '../../student/steps.ts'
+import { openDetails, pressOption, waitForBoard } from '../../student/steps.ts'
 import { briefStory } from './story.ts'
 
 describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
@@ -13,7 +13,7 @@ describe.skipIf(isMissing('chromium'))('sharding in a class', () => {
     const { a, b } = story
     await story.start()
     await story.runToOption(b, 'move-hottest')
-    await decisionOption(b, 'move-hottest').click()
+    await pressOption(b, 'move-hottest')
     await story.choose(b, 'A')
     const move: PartialAction | undefined = story.moves().at(-1)?.action
     const shard = `shard ${Number(move?.['shardId'])}`

@@ -8,9 +8,9 @@ import { drawPartition, setUpApp } from '../../browser.ts'
 import {
   advanceToOption,
   boardSummary,
-  decisionOption,
   chooseOption,
   openDetails,
+  pressOption,
   waitForBoard,
 } from '../../student/steps.ts'
 import { beginMission, endMission } from './mission-class.ts'
@@ -72,7 +72,7 @@ describe.skipIf(isMissing('chromium'))('missions played through the UI', () => {
     await drawPartition(instructor)
     await advanceToOption(ada, 'suspect')
     await setSpeed(instructor, 0.25)
-    await decisionOption(ada, 'suspect').click()
+    await pressOption(ada, 'suspect')
     await ada.locator('.decision-rule.is-alert').waitFor()
     await ada.waitForTimeout(CONFIRM_MS_MIN)
     await ada.locator('.is-warned[data-option="suspect"]').click()
