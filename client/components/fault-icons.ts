@@ -15,6 +15,7 @@ const icons: { readonly [type: string]: IconName } = {
   corrupt: 'corrupt',
   rate: 'funnel',
   hold: 'hold',
+  adversary: 'eye',
   crash: 'crash',
   'power-cut': 'power',
   restart: 'again',

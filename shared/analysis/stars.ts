@@ -101,6 +101,7 @@ export function watchService(
       objective?.metric.fold(objective.state, fact)
       if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
       if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
+      if (fact.kind === 'complained' && fact.wasServed) availability.served--
     },
     result: () => ({
       availability,

@@ -1,9 +1,9 @@
-// Adapts a mission's default fault plan to one round: fits it to the round's length and randomizes its times.
+// Selects one of a mission's fault plans for a round, fits it to the round's length and randomizes its times.
 
 import { drawBetween } from '../sim/engine/random.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { Seed, SimMs } from '../sim/model/types.ts'
+import type { Seed, SimMs, Stage } from '../sim/model/types.ts'
 import { repeatPerLap } from './repeat-plan.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 
@@ -13,15 +13,33 @@ const REACTION_MS = 20_000
 /** Returns whether the round leaves enough time to react to a step at `atMs`. A step at time 0 always fits. */
 export const fitsRound = (atMs: SimMs, durationMs: SimMs): boolean => atMs === 0 || atMs + REACTION_MS <= durationMs
 
-type HasFaultPlan = Pick<Mission, 'faults' | 'setup'>
+type HasFaultPlan = Pick<Mission, 'faults' | 'setup' | 'stages'>
+
+/** The settings that decide which of a mission's fault plans a round has. */
+interface PlanChoice {
+  position?: string | undefined
+  stage?: Stage | undefined
+}
+
+/** Returns one of the stage's plans, or else the mission's default. Consecutive seeds give different plans. */
+function selectPlan({ stages, faults }: HasFaultPlan, stage: Stage | undefined, seed: Seed): readonly MissionStep[] {
+  const plans = stage === undefined ? [] : stages[stage].plans
+  return plans[seed % plans.length] ?? faults.plan
+}
 
 /**
  * Returns the steps for a round of this length, each at its earliest time. A start position's own plan is returned
  * unchanged and does not repeat.
  */
-export const fitStepsToRound = (mission: HasFaultPlan, durationMs: SimMs, position?: string): readonly MissionStep[] =>
+export const fitStepsToRound = (
+  mission: HasFaultPlan,
+  durationMs: SimMs,
+  { position, stage, seed = 0 }: PlanChoice & { seed?: Seed } = {},
+): readonly MissionStep[] =>
   findStartPosition(mission, position)?.faultPlan ??
-  repeatPerLap(durationMs, () => mission.faults.plan).filter(({ atMs }) => fitsRound(atMs, durationMs))
+  repeatPerLap(durationMs, lap => selectPlan(mission, stage, seed + lap)).filter(({ atMs }) =>
+    fitsRound(atMs, durationMs),
+  )
 
 /**
  * Delays each step by a random whole number of seconds, up to its `jitterMs`, so that a class cannot predict a round
@@ -34,5 +52,9 @@ export const jitterSteps = (steps: readonly MissionStep[], seed: Seed): PlanStep
   }))
 
 /** Returns the mission's fault plan for the round with this seed and length. */
-export const missionSteps = (mission: HasFaultPlan, seed: Seed, durationMs: SimMs, position?: string): PlanStep[] =>
-  jitterSteps(fitStepsToRound(mission, durationMs, position), seed)
+export const missionSteps = (
+  mission: HasFaultPlan,
+  seed: Seed,
+  durationMs: SimMs,
+  { position, stage }: PlanChoice = {},
+): PlanStep[] => jitterSteps(fitStepsToRound(mission, durationMs, { position, stage, seed }), seed)

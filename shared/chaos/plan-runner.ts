@@ -25,6 +25,8 @@ export interface PlanContext {
   leader: NodeId | null
   /** The last node to acquire the lock; absent or null if there is none. */
   holder?: LockHolder | null
+  /** The nodes that students played when the round began. */
+  students?: readonly NodeId[]
   /** Absent if the mission has no roles. */
   roles?: Roles | undefined
   /** Absent if the mission has no bot-only nodes. */
@@ -55,7 +57,7 @@ function nodeInTurnAt(atMs: SimMs, ids: readonly NodeId[], seed: Seed): NodeId |
 export function toFaultInput(
   planned: PlannedFault,
   id: string,
-  { world, ids, leader, holder, roles, botOnlyNodes }: PlanContext,
+  { world, ids, leader, holder, students, roles, botOnlyNodes }: PlanContext,
   seed: Seed = world.seed,
 ): FaultInput {
   const fault = faultRegistry[planned.type]
@@ -69,6 +71,7 @@ export function toFaultInput(
           leader: leader ?? ids[0] ?? '',
           holder: holder?.node,
           nodeInTurn: nodeInTurnAt(planned.atMs, ids, seed),
+          students,
           roles,
           botOnlyNodes,
           pick,

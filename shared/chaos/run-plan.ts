@@ -10,6 +10,7 @@ export const planContextOf = (sim: Simulation, leaders: LeaderWatcher): PlanCont
   ids: sim.ids,
   leader: leaders.current()[0] ?? null,
   holder: leaders.holder(),
+  students: sim.ids.filter((_, seat) => sim.world.settings.playedBy[seat] === 'student'),
   roles: sim.world.nodes[0]?.self.roles,
   botOnlyNodes: sim.botOnlyNodes,
   hasReached: milestone => sim.hasReached(milestone),

@@ -14,6 +14,8 @@ export interface SelectorContext {
   holder?: NodeId | undefined
   /** The node whose turn it is at the time of a plan's step. Absent outside a plan. */
   nodeInTurn?: NodeId | undefined
+  /** The nodes that students play, if that is known. */
+  students?: readonly NodeId[] | undefined
   /** Absent if the mission has no roles, or before they are assigned. */
   roles?: Roles | undefined
   /** The number of the mission's bot-only nodes. Absent if it has none. */
@@ -45,6 +47,14 @@ function nodesWithRole({ ids, leader, roles = {} }: SelectorContext, role: strin
   return matching.length === 0 ? [leader] : matching
 }
 
+/** Returns a node that a student plays, or else any node, followed by `peerCount` others. */
+function studentWithPeers(context: SelectorContext, peerCount: number): NodeId[] {
+  const { ids, students = [] } = context
+  const student = sampleNodes(context, 'student', students.length > 0 ? students : ids, 1)
+  const peers = ids.filter(id => !student.includes(id))
+  return [...student, ...sampleNodes(context, 'with the student', peers, peerCount)]
+}
+
 /** The node selectors. `minority` is the largest minority: two nodes in a cluster of five. */
 export const NODE_SELECTORS = {
   leader: ({ leader }) => [leader],
@@ -74,6 +84,10 @@ export const NODE_SELECTORS = {
           context.ids.length - minoritySize(context) - 1,
         ).includes(id),
     ),
+  student: context => studentWithPeers(context, 0),
+  'students-peer': context => studentWithPeers(context, 1).slice(1),
+  'students-minority': context => studentWithPeers(context, minoritySize(context) - 1),
+  'students-majority': context => studentWithPeers(context, context.ids.length - minoritySize(context) - 1),
   'bot-only': ({ ids, botOnlyNodes = 1 }) => ids.slice(-botOnlyNodes),
   bank: context => nodesWithRole(context, 'bank'),
   'any-till': context => sampleNodes(context, 'any till', nodesWithRole(context, 'till'), 1),

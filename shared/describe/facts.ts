@@ -104,6 +104,10 @@ function describeGeneric(fact: Fact, mission: Mission): string {
       return t.redirects({ node: fact.node, client: clientNumber(fact), to: fact.to })
     case 'expired':
       return t.givesUp({ client: clientNumber(fact), node: fact.node })
+    case 'complained':
+      return t.complains({ client: clientNumber(fact), complaint: mission.view.describeComplaint(fact.complaint) })
+    case 'complaint-received':
+      return t.receivesComplaint({ node: fact.node, complaint: mission.view.describeComplaint(fact.complaint) })
     case 'held':
       return t.held[fact.why](fact)
     case 'caught':

@@ -1,4 +1,5 @@
 import type { FaultRegistry } from '../sim/model/fault.ts'
+import { adversary } from './network/adversary.ts'
 import { bridge } from './network/bridge.ts'
 import { burstLoss } from './network/burst-loss.ts'
 import { clockBump } from './clock/clock-bump.ts'
@@ -36,6 +37,7 @@ export const faults = {
   corrupt,
   rate,
   hold,
+  adversary,
   crash,
   'power-cut': powerCut,
   restart,

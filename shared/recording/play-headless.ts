@@ -1,5 +1,5 @@
 import { drawBetween } from '../sim/engine/random.ts'
-import type { Level, RoundStart, Seed, Settings } from '../sim/model/types.ts'
+import type { Level, RoundStart, Seed, Settings, Stage } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -36,6 +36,8 @@ export interface HeadlessOptions {
    */
   chaos: 'none' | 'default' | 'random' | FaultPlan
   level?: Level
+  /** The stage whose clients the round has. Its fault plans then become the `default`. */
+  stage?: Stage
   /** A start position of the mission. Its fault plan then becomes the `default`. */
   position?: string
   /** Cluster-wide parameters that differ from their defaults. */
@@ -91,6 +93,7 @@ export function headlessRoundSettings(mission: Mission, options: HeadlessOptions
   )
   return {
     ...settings,
+    ...(options.stage && { stage: options.stage }),
     ...(position === undefined ? {} : { position }),
     ...(parameters === undefined ? {} : { chosen: parameters }),
   }
@@ -99,10 +102,10 @@ export function headlessRoundSettings(mission: Mission, options: HeadlessOptions
 /** Resolves the `chaos` option to the steps of a fault plan. */
 export function faultStepsOf(
   mission: Mission,
-  { chaos, seed, nodes, durationMs, position }: HeadlessOptions,
+  { chaos, seed, nodes, durationMs, position, stage }: HeadlessOptions,
 ): readonly PlanStep[] {
   if (chaos === 'none') return []
-  if (chaos === 'default') return missionSteps(mission, seed, durationMs, position)
+  if (chaos === 'default') return missionSteps(mission, seed, durationMs, { position, stage })
   return chaos === 'random' ? randomStepsForRound(mission, seed, nodes, durationMs) : chaos.steps
 }
 

@@ -3,11 +3,14 @@ import { minutesToSimulatedMs } from '../classroom/round-length.ts'
 import { nodeIds } from '../sim/create-world.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
+import type { Level, PlayedBy, Seed, Settings, Stage } from '../sim/model/types.ts'
+import { levelOfStage } from '../sim/model/stages.ts'
+import { findStartPosition } from '../sim/model/start-position.ts'
 import { createSettings } from './header.ts'
 
 /** Options for a solo round, in which one student plays with bots. `minutes` is wall-clock time. */
 export interface SoloRoundOptions {
+  stage?: Stage | undefined
   level: Level
   nodes: number
   minutes: number
@@ -18,10 +21,29 @@ export interface SoloRoundOptions {
   position?: string | undefined
 }
 
-/** Returns the settings of a solo round with the student at `seat`, and the mission's default fault plan for it. */
+/** The length of a solo round without a start position, in wall-clock minutes. */
+const SOLO_MINUTES = 3
+
+/** Returns the options with which a student plays a stage alone, and the student's seat. */
+export function soloOptionsOfStage(mission: Mission, stage: Stage): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
+  const { position, role, seat } = mission.stages[stage]
+  const start = findStartPosition(mission, position)
+  const nodes = start?.nodes ?? mission.setup.nodes.defaultCount
+  return {
+    stage,
+    level: levelOfStage(mission, stage),
+    nodes,
+    minutes: start?.minutes ?? SOLO_MINUTES,
+    role,
+    position,
+    seat: seat ?? nodeIds(nodes).indexOf(start?.seats[0] ?? 'A'),
+  }
+}
+
+/** Returns the settings of a solo round with the student at `seat`, and the mission's fault plan for it. */
 export function setUpSoloRound(
   mission: Mission,
-  { level, nodes, minutes, seed, role, position }: SoloRoundOptions,
+  { stage, level, nodes, minutes, seed, role, position }: SoloRoundOptions,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
   const ids = nodeIds(nodes)
@@ -30,12 +52,15 @@ export function setUpSoloRound(
   const specialSeat = ids.findIndex(
     (_, index) => role !== undefined && mission.setup.assignRoles?.(ids, index)['A'] === role,
   )
+  const setup = stage && mission.stages[stage]
   return {
     settings: {
-      ...createSettings(mission, seed, nodes, durationMs, level, playedBy),
+      ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, setup?.parameters),
+      ...(stage && { stage }),
+      ...(setup && mission.setup.giveHeadStart && { turn: setup.favoursPeer ? (seat + 1) % nodes : seat }),
       ...(specialSeat < 0 ? {} : { turn: specialSeat }),
       ...(position === undefined ? {} : { position }),
     },
-    steps: missionSteps(mission, seed, durationMs, position),
+    steps: missionSteps(mission, seed, durationMs, { position, stage }),
   }
 }

@@ -11,7 +11,7 @@ import { nodeIds, validateSettings, seatCountOf } from '../sim/create-world.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
-import { SEAT_REASONS } from '../sim/model/types.ts'
+import { SEAT_REASONS, STAGES } from '../sim/model/types.ts'
 import { betFieldSchemas } from '../seat/bet-schema.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { findMission } from '../sim/model/missions-by-id.ts'
@@ -52,6 +52,7 @@ const latency = z.discriminatedUnion('shape', [
 const settings = z.strictObject({
   nodes: z.int().min(1).max(NODES_MAX),
   level,
+  stage: z.enum(STAGES).exactOptional(),
   clockOffsetsMs: z.array(z.int()).max(NODES_MAX),
   latency,
   syncMs: ms,

@@ -1,20 +1,29 @@
 import type { Mission } from '../sim/model/mission.ts'
+import type { Complaint } from '../sim/model/clients.ts'
+import type { ClockMs } from '../sim/model/types.ts'
 import type { VisibleFact } from './visibility.ts'
 
 /**
  * How many clients of one node have been served, have given up, or were refused or redirected. A wrong answer counts as
- * served, because the node cannot know that it was wrong. A routine redirect is not counted.
+ * served until its client complains, because the node cannot know that it was wrong. A routine redirect is not
+ * counted.
  */
 export interface ClientTally {
   readonly served: number
   readonly gaveUp: number
   readonly declined: number
+  /** How many complaints the node has received, and the latest with its time on the node's clock. Absent if none. */
+  readonly complaints?: { count: number; latest: Complaint; atMs: ClockMs }
 }
 
 export const EMPTY_TALLY: ClientTally = { served: 0, gaveUp: 0, declined: 0 }
 
-/** Returns the tally after a fact. It is the same object unless the fact ends a request. */
+/** Returns the tally after a fact. It is the same object unless the fact is about how a request ended. */
 export function addToTally({ workload }: Mission, tally: ClientTally, fact: VisibleFact): ClientTally {
+  if (fact.kind === 'complaint-received') {
+    const complaints = { count: (tally.complaints?.count ?? 0) + 1, latest: fact.complaint, atMs: fact.atMs }
+    return { ...tally, served: tally.served - Number(fact.wasServedHere), complaints }
+  }
   if (fact.kind === 'expired') return { ...tally, gaveUp: tally.gaveUp + 1 }
   if (fact.kind === 'redirected' && workload.redirectsAreRoutine === true) return tally
   if (fact.kind !== 'replied' && fact.kind !== 'redirected') return tally

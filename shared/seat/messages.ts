@@ -1,5 +1,5 @@
 import type { Operation } from 'fast-json-patch'
-import type { Level, Self, MissionTypes } from '../sim/model/types.ts'
+import type { Level, Self, Stage, MissionTypes } from '../sim/model/types.ts'
 import type { ClientTally } from './client-tally.ts'
 import type { VisibleFact } from './visibility.ts'
 
@@ -7,6 +7,7 @@ export interface SelfSnapshot {
   round: number
   mission: string
   level: Level
+  stage?: Stage
   self: Self
   /** The most recent facts at this node, oldest first. */
   visibleFacts: VisibleFact[]

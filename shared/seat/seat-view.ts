@@ -158,6 +158,7 @@ export class SeatView {
       round: header.round,
       mission: header.missionId,
       level: node.level,
+      ...(sim.world.settings.stage && { stage: sim.world.settings.stage }),
       self: this.#selfNow(),
       visibleFacts: this.#visibleFacts.slice(-RECENT_FACTS_MAX),
       tally: this.#tally,

@@ -21,6 +21,7 @@ export type VisibleFact = { atMs: ClockMs } & (
   | { kind: 'replied'; request: PendingRequest['n']; reply: MissionTypes['reply'] }
   | { kind: 'redirected'; request: PendingRequest['n']; to: NodeId }
   | { kind: 'expired'; request: PendingRequest['n'] }
+  | ({ kind: 'complaint-received' } & Pick<FactOf<'complaint-received'>, 'complaint' | 'wasServedHere'>)
   | { kind: 'crashed' }
   | { kind: 'restarted' }
   | { kind: 'resumed'; pausedMs: number; heldCount: number }
@@ -90,6 +91,8 @@ function localFactOf(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): 
       return { kind: 'redirected', atMs, request: fact.local, to: fact.to }
     case 'expired':
       return fact.local === null ? null : { kind: 'expired', atMs, request: fact.local }
+    case 'complaint-received':
+      return { kind: 'complaint-received', atMs, complaint: fact.complaint, wasServedHere: fact.wasServedHere }
     case 'crashed':
       return { kind: 'crashed', atMs }
     case 'restarted':

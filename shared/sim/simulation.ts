@@ -8,6 +8,7 @@ import { checkStudentAction } from './node/student-action.ts'
 import { clockAt } from './engine/clock.ts'
 import { deliverRequest, startRequest, expireRequest } from './node/clients.ts'
 import { scheduleNextRequest } from './node/client-replies.ts'
+import { deliverComplaint } from './node/complaints.ts'
 import { digestHex } from './engine/digest.ts'
 import type { Seed, Json, NodeId, Self, Settings, SimMs } from './model/types.ts'
 import type { Input, RecordedAction } from './model/inputs.ts'
@@ -17,7 +18,7 @@ import { departNext } from './network/rate-limit.ts'
 import { emitRefusal, changeActiveRules, fireTimer } from './node/node.ts'
 import type { Refusal } from './model/refusals.ts'
 import { endAllFaults, healFault, processDueFaults, startFault } from './active-faults.ts'
-import { applyArrivalFaults, releaseOverdue } from './network/held-messages.ts'
+import { applyArrivalFaults, reconsiderHeld, releaseOverdue } from './network/held-messages.ts'
 import { resetClocks } from './node/clock-faults.ts'
 import { heapPop } from './engine/event-queue.ts'
 import { dispatchToNode, processNextItem } from './node/dispatch.ts'
@@ -162,8 +163,14 @@ function dispatch(run: Run, event: ScheduledEvent): void {
         dispatchToNode(run, event.seat, { kind: 'synced', restartCount: event.restartCount })
       return
     }
-    case 'start-script':
-      scheduleNextRequest(run, event.client, null)
+    case 'run-script':
+      scheduleNextRequest(run, event.client)
+      return
+    case 'complain':
+      deliverComplaint(run, event)
+      return
+    case 'reconsider':
+      reconsiderHeld(run, event.sentFact, event.copy)
       return
     case 'ask':
       startRequest(run, event.client, event.scripted)

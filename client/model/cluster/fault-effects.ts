@@ -141,6 +141,7 @@ function describeLinkEffect(fault: ObservedFault, stats: FaultStats): string | n
   if (effect?.partitioned === true) return lost === 0 ? null : texts.done.lost({ lost })
   if (effect?.hold === true) return texts.done.held({ heldCount: heldNow })
   if (sent === 0) return null
+  if (effect?.adversarial === true) return texts.done.aimed({ delayed: heldTotal, lost, sent })
   if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf({ lost, sent })
   if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf({ doubled: stats.duplicated, sent })
   // Undetected corruption produces no fact.

@@ -9,6 +9,7 @@ import { describeRefusal } from '#shared/describe/refusals.ts'
 import type { Json, Self } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
+import { isGuided } from '#shared/sim/model/stages.ts'
 import { WAIT_KIND } from '#shared/sim/model/wait.ts'
 import { texts } from '#text/play'
 import { includesFields } from './action-queue.ts'
@@ -152,7 +153,7 @@ export function createDecisionCardController({
     if (same !== undefined && !isWaitedOn(same)) return same
     const open = situations.filter(situation => !isWaitedOn(situation))
     const related = open.find(({ group }) => group !== undefined && group === current?.group)
-    return related ?? open[0] ?? same ?? situations[0] ?? null
+    return open.find(({ unblocks }) => unblocks) ?? related ?? open[0] ?? same ?? situations[0] ?? null
   }
 
   /** Returns the card that was pressed last, if it is settled but should still be seen. */
@@ -170,7 +171,7 @@ export function createDecisionCardController({
   }
 
   function warningOf(action: PartialAction): string | null {
-    if (seat === null || seat.level === 'L0') return null
+    if (seat === null || seat.level === 'L0' || !isGuided(seat.stage)) return null
     const { mission, self } = seat
     const option = current?.options.find(one => actionsOf([one]).some(offered => includesFields(action, offered)))
     return option?.warning ?? warningFor(mission, self, completeAction(mission, self, action), option && current?.event)

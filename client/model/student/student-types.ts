@@ -4,7 +4,7 @@ import type { QualitySummary } from '#shared/analysis/public-results.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
+import type { ClockMs, Level, Self, Stage, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
@@ -14,6 +14,7 @@ export interface SeatState {
   round: number
   mission: Mission
   level: Level
+  stage?: Stage | undefined
   self: Self
 }
 /** How a client request ended. `key` is unique. */

@@ -157,7 +157,13 @@ export function createStudentModel(
     outcomes.value = []
     tally.value = snapshot.tally
     onActionOutcome(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
-    const current: SeatState = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
+    const current: SeatState = {
+      round: snapshot.round,
+      mission,
+      level: snapshot.level,
+      stage: snapshot.stage,
+      self: snapshot.self,
+    }
     for (const item of snapshot.visibleFacts)
       applyFact({ ...current, self: selfAt.get(item) ?? current.self }, item, false)
     for (const item of snapshot.self.requests)

@@ -31,7 +31,7 @@ export function initialPlanOf({ chaos, plan, setup, durationMs }: RoundRecord): 
   const mission = missions[setup.missionId]
   if (!chaos || mission === undefined) return NO_FAULT_PLAN
   return plan === undefined
-    ? { steps: fitStepsToRound(mission, durationMs, setup.position), name: '', seed: null }
+    ? { steps: fitStepsToRound(mission, durationMs, setup), name: '', seed: null }
     : {
         steps: expandChosenPlan(plan, mission, nodeCountOf(mission, setup.clusterSize), durationMs),
         name: CUSTOM_PLAN_PREFIX,

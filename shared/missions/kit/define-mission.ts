@@ -19,6 +19,7 @@ import type {
   Scoring,
   MissionSetup,
 } from '../../sim/model/mission.ts'
+import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type {
   InboxMessage,
@@ -56,6 +57,9 @@ interface MissionText<S extends MissionTypes, M extends Mistake> {
   }
   refusals: TextTable<S['refusal'], 'code'>
   mistakes: MistakeTable<M>
+  /** What harmed clients say, by the code of the anomaly. */
+  complaints?: ById<TextMessage<never>>
+  challenge?: ChallengeText
   /** The summaries of a node's badge, by code. */
   badges: ById<TextMessage<never>>
   rules: ById<TimedText<TimingsOf<S>>>
@@ -86,7 +90,7 @@ export interface ProtocolDefinition<S extends MissionTypes, M extends Mistake = 
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Omit<
   MissionView<S>,
-  'describeFact' | 'describeMistake' | 'describeBadge'
+  'describeFact' | 'describeMistake' | 'describeComplaint' | 'describeBadge'
 > {
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
   invariants: ById<InvariantEntry>
@@ -99,6 +103,7 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
   'id' | 'version' | 'workload' | 'faults' | 'debrief'
 > {
   lesson: LessonPlan
+  stages?: StagesDefinition<S>
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
   play: PlayDefinition<S, M>
@@ -122,13 +127,30 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
   const describeMistake = createMistakeDescriber(text.mistakes, kit)
   const glossary = Object.values(text.lesson.glossary).map(({ term, definition }) => [term, definition])
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
+  const plans = [parts.faults.plan]
+  const {
+    stages = {
+      guided: { plans },
+      unguided: { plans },
+      challenge: { plans, level: 'L3', goal: {}, solution: {} },
+      isCentralDecision: () => true,
+    },
+  } = parts
   return {
     ...parts,
+    stages: {
+      ...stages,
+      challenge: {
+        ...stages.challenge,
+        ...(text.challenge ?? { title: text.title, brief: text.title, explanation: text.title }),
+      },
+    },
     title: text.title,
     lesson: { ...text.lesson, ...lesson, glossary: Object.fromEntries(glossary) },
     view: {
       ...view,
       describeMistake,
+      describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints ?? {}, code))(values),
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
     play: withMistakeText<S>(play, describeMistake, kit),

@@ -11,6 +11,7 @@ import type {
   MissionTypes,
   SimMs,
 } from './types.ts'
+import type { Complaint } from './clients.ts'
 import type { InterceptMode } from './inputs.ts'
 import type { FaultRefusal, Refusal } from './refusals.ts'
 import type { HoldReason } from './world.ts'
@@ -35,7 +36,7 @@ interface FactBase {
  * Why a message was lost. `corrupted`: a checksum detected corruption. `rate`: a rate limit dropped it. `overflow`: a
  * node's backlog or a link's hold buffer was full. `caught`: it was dropped manually.
  */
-type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught'
+type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught' | 'adversary'
 
 /** A fact. With a mission's types as `S`, its messages, actions, operations, replies and disk are typed. */
 export type Fact<S extends MissionTypes = MissionTypes> =
@@ -96,7 +97,7 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       copy: number
       reason: LossReason
     })
-  /** A message is held on its link by a hold fault, a rate limit or reordering. */
+  /** A message is held on its link by a hold fault, the adversary, a rate limit or reordering. */
   | (FactBase & {
       kind: 'held'
       node: null
@@ -154,6 +155,22 @@ export type Fact<S extends MissionTypes = MissionTypes> =
   | (FactBase & { kind: 'redirected'; node: NodeId; request: RequestId; client: number; local: number; to: NodeId })
   /** A request timed out. `node` is the running node at which it was pending, or null. */
   | (FactBase & { kind: 'expired'; request: RequestId; client: number; local: number | null })
+  /**
+   * A client found an anomaly in its own history, and complains to `nodes`. `request` is the one that went
+   * wrong. If it `wasServed`, it no longer counts as served. `invariant` is as in `Anomaly`.
+   */
+  | (FactBase & {
+      kind: 'complained'
+      node: null
+      request: RequestId
+      client: number
+      complaint: Complaint
+      invariant: string | null
+      nodes: readonly NodeId[]
+      wasServed: boolean
+    })
+  /** A complaint reached a node. `wasServedHere`: this node had counted the request that went wrong as served. */
+  | (FactBase & { kind: 'complaint-received'; node: NodeId; complaint: Complaint; wasServedHere: boolean })
   /** `lostWrite` marks a power failure, which also loses unsynced writes. */
   | (FactBase & { kind: 'crashed'; node: NodeId; lostWrite: boolean })
   | (FactBase & { kind: 'restarted'; node: NodeId })
@@ -234,5 +251,7 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
   'secret-roles': 0,
   violated: 0,
   ended: 0,
+  complained: 0,
+  'complaint-received': 0,
 } satisfies { [K in FactKind]: 0 }) as FactKind[]
 export type FactOf<K extends FactKind, S extends MissionTypes = MissionTypes> = Extract<Fact<S>, { kind: K }>

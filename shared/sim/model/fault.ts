@@ -3,7 +3,7 @@ import type { Json, LatencyDistribution, NodeId } from './types.ts'
 /**
  * The effect of an active fault on one directed link. Effects compose in a fixed order, regardless of when the faults
  * began. On sending: partition, loss, duplication, corruption, rate limit, latency. On arrival: partition again, hold,
- * reordering. Effects of the same kind apply in the order of their fault ids.
+ * adversary, reordering. Effects of the same kind apply in the order of their fault ids.
  */
 export interface LinkEffect {
   /** Drops all messages. A message already in flight is lost if the partition is in place when it arrives. */
@@ -31,6 +31,8 @@ export interface LinkEffect {
   correlationPpm?: number
   /** Holds arriving messages until no hold affects the link, then delivers them all at once, in order. */
   hold?: boolean
+  /** Lets the mission's adversary deliver, hold or drop each arriving message. */
+  adversarial?: boolean
   /** Reordering: with probability `ppm`, a message waits on arrival until `gap` later messages have overtaken it. */
   reorder?: { ppm: number; gap: number }
 }

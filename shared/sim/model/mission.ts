@@ -4,6 +4,9 @@
 // docs/contributors/writing-a-mission.md.
 
 import type { NodeBadge, Bet, BotLogLine, Lesson, StudentView, TimedText } from './view/screen.ts'
+import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from './adversary.ts'
+import type { Anomaly, Complaint, FinishedRequest } from './clients.ts'
+import type { Stages } from './stages.ts'
 import type { MissionStep } from './plan.ts'
 import type { StartPosition } from './start-position.ts'
 import type { Chart } from './view/chart.ts'
@@ -25,6 +28,7 @@ import type {
   PendingRequest,
   Self,
   SimMs,
+  Stage,
   MissionTypes,
   Timings,
   TimingsOf,
@@ -214,15 +218,6 @@ export interface ScriptedRequest<S extends MissionTypes = MissionTypes> {
   operation: S['operation']
 }
 
-/** A request that has ended. */
-export interface FinishedRequest<S extends MissionTypes = MissionTypes> {
-  /** The node that the client contacted last. */
-  node: NodeId
-  operation: S['operation']
-  /** Null if the request timed out or the node was unreachable. */
-  reply: S['reply'] | null
-}
-
 /** What a script may read when it chooses a client's next request. */
 export interface ScriptContext<S extends MissionTypes = MissionTypes> {
   client: number
@@ -231,8 +226,15 @@ export interface ScriptContext<S extends MissionTypes = MissionTypes> {
   nowMs: SimMs
   /** Null before the client's first request. */
   previous: FinishedRequest<S> | null
+  /** The client's latest requests, oldest first. The last is `previous`. */
+  history: readonly FinishedRequest<S>[]
   nodes: readonly NodeId[]
+  /** For aiming a request at the node or the moment at which a mistake would show. Never copy it into a request. */
+  cluster: ObservedCluster<S>
+  /** The round's timings, with the current cluster-wide parameters. */
+  timings: TimingsOf<S>
   level: Level
+  stage: Stage | undefined
   /** The id of the round's start position, if it has one. */
   position: string | undefined
   rng: Rng
@@ -249,14 +251,19 @@ export interface ScriptContext<S extends MissionTypes = MissionTypes> {
 interface ScriptedClients<S extends MissionTypes> {
   /**
    * Returns a client's next request, or null if it sends no more. Called at time 0 and whenever a request of the client
-   * ends.
+   * ends. A script that returns `decideAtMs` is called again then, so that it can aim at the state of that moment.
    */
-  script(context: ScriptContext<S>): ScriptedRequest<S> | null
+  script(context: ScriptContext<S>): ScriptedRequest<S> | { decideAtMs: SimMs } | null
 }
 
 interface WorkloadBase<S extends MissionTypes> {
   /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
-  clientCount(nodes: number, level: Level): number
+  clientCount(nodes: number, level: Level, stage?: Stage): number
+  /**
+   * Returns what a client's latest request shows to have gone wrong, or null. `history` holds that client's latest
+   * requests, oldest first. The client then complains to the nodes involved.
+   */
+  findAnomaly?(history: readonly FinishedRequest<S>[]): Anomaly<S> | null
   deadlineMs: number
   /** Returns the nodes that clients contact, given the roles. Default: all nodes in turn. */
   contactNodes?(roles: Roles): readonly NodeId[]
@@ -451,9 +458,14 @@ export interface Protocol<S extends MissionTypes = MissionTypes> {
 }
 
 /** The faults that a mission injects and allows, and how fault plans find their targets. */
-interface MissionFaults {
-  /** The default fault plan. */
+interface MissionFaults<S extends MissionTypes> {
+  /** The fault plan of a run without a stage. It exercises every invariant. */
   plan: readonly MissionStep[]
+  /**
+   * Decides what the fault `adversary` does with a message that is about to arrive. It is asked again every second
+   * while it holds the message, for at most `ADVERSARY_HOLD_MS_MAX`.
+   */
+  adversary?(message: AdversaryContext<S>): AdversaryVerdict
   /** Bounds random plans. If it omits power failures, they are not allowed in this mission at all. */
   randomLimits: RandomFaultLimits
   /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
@@ -519,6 +531,8 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
   describeFact?(fact: Fact, violation?: FactOf<'violated'>): string | null
   /** Formats the catalogue entry of a mistake that `node` has made or is about to make. */
   describeMistake(node: NodeId, mistake: Mistake): MistakeDescription
+  /** Formats a complaint in the client's words, such as "A confirmed 7, then D gave me 5." */
+  describeComplaint(complaint: Complaint): string
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
   describeBadge(summary: NodeBadge['summary']): string
 }
@@ -548,7 +562,8 @@ export interface Mission<S extends MissionTypes = MissionTypes> {
   setup: MissionSetup<S>
   protocol: Protocol<S>
   workload: Workload<S>
-  faults: MissionFaults
+  faults: MissionFaults<S>
+  stages: Stages<S>
   scoring: Scoring<S>
   view: MissionView<S>
   play: MissionPlay<S>

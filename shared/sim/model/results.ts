@@ -75,3 +75,11 @@ export interface RootCause {
   /** All violations with this cause, in order. */
   violations: readonly FactOf<'violated'>[]
 }
+
+/** How a round stands against the goal of its challenge. A metric without a value has not met its objective. */
+export interface ChallengeOutcome {
+  objectives: readonly { metric: string; value: number | null; isMet: boolean }[]
+  /** The violations of safety, except those that follow from a broken assumption. */
+  violations: number
+  isMet: boolean
+}

@@ -36,6 +36,7 @@ export interface LinkFaultEffects {
     channel: Channel
   }[]
   hold: FactNo | null
+  adversary: { rng: Rng; fact: FactNo } | null
   reorderings: { ppm: number; gap: number; purpose: number; fault: string; fact: FactNo }[]
 }
 

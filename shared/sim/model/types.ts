@@ -22,6 +22,9 @@ export type RequestId = string
 /** A help level: how much of a student's node is automated, from nothing (L0) to everything (L3). */
 export type Level = 'L0' | 'L1' | 'L2' | 'L3'
 export const LEVELS: readonly Level[] = ['L0', 'L1', 'L2', 'L3']
+/** The stages of a mission, in the order in which they are played. See `stages.ts`. */
+export const STAGES = ['guided', 'unguided', 'challenge'] as const
+export type Stage = (typeof STAGES)[number]
 /** The kind of player at a seat. */
 export type PlayedBy = 'student' | 'bot'
 /** Reasons for a change of player that affect scoring: the student is idle or absent, or another student takes over. */
@@ -129,6 +132,8 @@ export type TailDistribution = 'normal' | 'exponential' | 'log-normal' | 'pareto
 export interface Settings {
   nodes: number
   level: Level
+  /** Absent in a run of bots under the mission's default fault plan. */
+  stage?: Stage
   /** The initial offset of each node's clock, by seat. */
   clockOffsetsMs: readonly number[]
   /** The one-way latency of every link in the absence of faults. */
@@ -161,5 +166,5 @@ export type Seed = number
 /** The values that determine a cluster's initial roles and timings. A recording's header satisfies this type. */
 export interface RoundStart {
   seed: Seed
-  settings: Pick<Settings, 'nodes' | 'level' | 'chosen' | 'turn'>
+  settings: Pick<Settings, 'nodes' | 'level' | 'stage' | 'chosen' | 'turn'>
 }

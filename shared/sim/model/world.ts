@@ -12,6 +12,7 @@ import type {
   MissionTypes,
   SimMs,
 } from './types.ts'
+import type { Complaint, FinishedRequest } from './clients.ts'
 import type { FaultParams } from './fault.ts'
 import type { RecordedAction } from './inputs.ts'
 
@@ -126,6 +127,8 @@ export interface Packet {
   corrupted?: { detected: boolean; because: FactNo }
   /** Set if the copy was duplicated manually. */
   isDuplicated?: true
+  /** Set once the adversary has decided on the copy, so that it does not hold it again after releasing it. */
+  hasMetAdversary?: true
   /** Set if the copy is to be reordered. Removed once that takes effect. */
   reorder?: Reordering
 }
@@ -140,10 +143,11 @@ export interface Reordering {
 /**
  * A message that is held on a link, and why. `hold` lasts while a hold fault affects the link, `rate` until the rate
  * limit admits the message, and `overtaken` until `gap` messages have passed it. `overtakenBy` lists the `sentFact` of
- * each message that has passed it so far.
+ * each message that has passed it so far. `adversary` lasts until the adversary decides otherwise or its fault ends.
  */
 export type HeldMessage = { packet: Packet } & (
   | { why: 'hold' }
+  | { why: 'adversary'; sinceMs: SimMs }
   | { why: 'rate'; latencyMs: number }
   | { why: 'overtaken'; fault: string; gap: number; overtakenBy: FactNo[] }
 )
@@ -170,8 +174,12 @@ export type ScheduledEvent =
   | { kind: 'deliver'; packet: Packet }
   | { kind: 'start'; seat: number }
   | { kind: 'synced'; seat: number; restartCount: number }
-  /** A scripted client chooses its first request. */
-  | { kind: 'start-script'; client: number }
+  /** A scripted client chooses a request: its first, or one that it had put off. */
+  | { kind: 'run-script'; client: number }
+  /** A complaint is due to reach a node. `fact` is its `complained` fact. */
+  | { kind: 'complain'; seat: number; complaint: Complaint; wasServedHere: boolean; fact: FactNo }
+  /** The adversary decides again on a message that it holds. */
+  | { kind: 'reconsider'; sentFact: FactNo; copy: number }
   /** A client sends its next request, which is `scripted` or else drawn now. */
   | { kind: 'ask'; client: number; scripted?: NextRequest }
   | { kind: 'arrive'; client: number; n: number; seat: number }
@@ -219,6 +227,8 @@ export interface SimulatedClient {
    * client returns to `preferredSeat`.
    */
   roundRobinIndex: number
+  /** Its latest requests that have ended, oldest first. */
+  history: FinishedRequest[]
   /** State retained from earlier replies. Only present if the workload defines `sessionFrom`. */
   session?: Json
   pending: null | {

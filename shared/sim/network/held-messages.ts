@@ -1,7 +1,11 @@
 // The receiving end of a link. A message that is due is dropped, held on the link, or passed to its node. Held messages
-// are released when their fault ends or, if they are being reordered, when enough later ones have passed.
+// are released when their fault ends, when the adversary lets them pass or, if they are being reordered, when enough
+// later ones have passed.
 
-import { BACKLOG_MAX, REORDER_WAIT_MS_MAX, LINK_BUFFER_MAX } from '../model/limits.ts'
+import type { AdversaryVerdict } from '../model/adversary.ts'
+import type { Rng } from '../model/mission.ts'
+import { ADVERSARY_HOLD_MS_MAX, BACKLOG_MAX, REORDER_WAIT_MS_MAX, LINK_BUFFER_MAX } from '../model/limits.ts'
+import { fail } from '../model/assert.ts'
 import { linkAt } from './links.ts'
 import { emit, nodeAt, schedule } from '../engine/context.ts'
 import type { Run } from '../model/run.ts'
@@ -77,7 +81,50 @@ function scheduleRelease(run: Run, { packet }: HeldMessage, inMs: number): void 
 const countHeldOnLink = (run: Run, { from, to }: Packet): number =>
   run.world.heldMessages.filter(({ packet }) => packet.from === from && packet.to === to).length
 
-/** Applies a hold, or else reordering, to a message that is due. Returns true if it was held, or lost to overflow. */
+/** How often the adversary decides again on a message that it holds. */
+const RECONSIDER_MS = 1_000
+
+function consultAdversary(run: Run, { from, to, body, copy }: Packet, heldMs: number, rng: Rng): AdversaryVerdict {
+  const { world, ids, mission } = run
+  if (heldMs >= ADVERSARY_HOLD_MS_MAX) return 'deliver'
+  const message = { from: ids[from] as NodeId, to: ids[to] as NodeId, body, copy, heldMs }
+  const context = { ...message, nowMs: world.nowMs, stage: world.settings.stage, cluster: world, rng }
+  return mission.faults.adversary?.(context) ?? 'deliver'
+}
+
+const scheduleReconsideration = (run: Run, { sentFact, copy }: Packet): void =>
+  schedule(run, run.world.nowMs + RECONSIDER_MS, { kind: 'reconsider', sentFact, copy })
+
+/** Lets the adversary decide on a message that is due. Returns true if it held or dropped the message. */
+function tryAdversary(run: Run, packet: Packet, { rng, fact }: { rng: Rng; fact: FactNo }): boolean {
+  packet.hasMetAdversary = true
+  const verdict = consultAdversary(run, packet, 0, rng)
+  if (verdict === 'deliver') return false
+  if (verdict === 'drop') dropPacket(run, packet, 'adversary', [fact])
+  else if (countHeldOnLink(run, packet) >= LINK_BUFFER_MAX) dropPacket(run, packet, 'overflow', [fact])
+  else {
+    holdMessage(run, { why: 'adversary', packet, sinceMs: run.world.nowMs }, fact)
+    scheduleReconsideration(run, packet)
+  }
+  return true
+}
+
+/** Lets the adversary decide again on a message. Does nothing if it no longer holds the message. */
+export function reconsiderHeld(run: Run, sentFact: FactNo, copy: number): void {
+  const { world } = run
+  const held = world.heldMessages.find(({ packet }) => packet.sentFact === sentFact && packet.copy === copy)
+  if (held?.why !== 'adversary') return
+  const { packet, sinceMs } = held
+  const { rng, fact } =
+    linkAt(run.links, run.ids.length, packet.from, packet.to)?.adversary ?? fail('an adversary outlasted its fault')
+  const verdict = consultAdversary(run, packet, world.nowMs - sinceMs, rng)
+  if (verdict === 'hold') return scheduleReconsideration(run, packet)
+  if (verdict === 'deliver') return releaseMessage(run, held, 0)
+  world.heldMessages = world.heldMessages.filter(other => other !== held)
+  dropPacket(run, packet, 'adversary', [fact])
+}
+
+/** Applies a hold, the adversary or else reordering to a message that is due. Returns true if it was held or lost. */
 function tryHold(run: Run, packet: Packet): boolean {
   const link = linkAt(run.links, run.ids.length, packet.from, packet.to)
   if (link !== null && link.hold !== null) {
@@ -85,6 +132,7 @@ function tryHold(run: Run, packet: Packet): boolean {
     else holdMessage(run, { why: 'hold', packet }, link.hold)
     return true
   }
+  if (link?.adversary && !packet.hasMetAdversary && tryAdversary(run, packet, link.adversary)) return true
   const { reorder } = packet
   if (reorder === undefined) return false
   delete packet.reorder
@@ -162,6 +210,8 @@ function isReleasable(run: Run, held: HeldMessage): boolean {
   switch (held.why) {
     case 'hold':
       return link === null || link.hold === null
+    case 'adversary':
+      return link === null || link.adversary === null
     case 'rate':
       return link === null || link.rate === null
     case 'overtaken':

@@ -3,6 +3,7 @@
 // change the draws of the others.
 
 import { drawHashed } from '../engine/random.ts'
+import { createRng } from '../engine/rng.ts'
 import type { BurstLoss, FaultRegistry, LinkEffect } from '../model/fault.ts'
 import { hashOneOffText, hashText } from '../engine/hash.ts'
 import { COPIES_MAX } from '../model/limits.ts'
@@ -75,6 +76,7 @@ function addEffect(
   })
   if (effect.partitioned === true) link.partition ??= fact
   if (effect.hold === true) link.hold ??= fact
+  if (effect.adversarial === true) link.adversary ??= { rng: createRng(world.seed, 'adversary'), fact }
   if (effect.lossPpm !== undefined) link.losses.push({ ppm: effect.lossPpm, purpose: purpose('loss'), fact })
   if (effect.burst !== undefined)
     link.bursts.push({ burst: effect.burst, channel: channel('spell'), purpose: purpose('burst'), fact })
@@ -122,6 +124,7 @@ function buildLink(
       rate: null,
       latencies: [],
       hold: null,
+      adversary: null,
       reorderings: [],
     }
     addEffect(link, effect, active, world, from * ids.length + to)

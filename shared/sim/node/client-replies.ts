@@ -1,16 +1,16 @@
-import { REDIRECTS_MAX } from '../model/limits.ts'
+import { requestIdOf } from '../model/clients.ts'
+import { complainIfHarmed } from './complaints.ts'
+import { CLIENT_HISTORY_MAX, REDIRECTS_MAX } from '../model/limits.ts'
 import { schedule, nodeAt, predecessorsOf, emitAtNode, emit } from '../engine/context.ts'
 import { createRng } from '../engine/rng.ts'
 import { assert, fail } from '../model/assert.ts'
-import type { FinishedRequest, RandomClients, Rng } from '../model/mission.ts'
+import type { RandomClients, Rng } from '../model/mission.ts'
 import type { SimulatedClient, OutgoingMessage } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { MissionTypes, RequestId, NodeId, SimMs } from '../model/types.ts'
 import { linkAt } from '../network/links.ts'
 
 const DEFAULT_REDIRECT_MS = 500
-
-export const requestIdOf = (client: number, n: number): RequestId => `c${client}/${n}`
 
 const clientOf = (request: RequestId): number => Number(request.slice(1, request.indexOf('/')))
 
@@ -43,18 +43,22 @@ function reachableFrom(run: Run, node: NodeId): NodeId[] {
 }
 
 /** Schedules the client's next request, unless its script has ended. */
-export function scheduleNextRequest(run: Run, client: number, previous: FinishedRequest | null): void {
+export function scheduleNextRequest(run: Run, client: number): void {
   const { workload } = run.mission
   const { nowMs, settings, clients } = run.world
-  const { n } = clients[client] as SimulatedClient
+  const { n, history } = clients[client] as SimulatedClient
   if (workload.script === undefined)
     return schedule(run, nextRequestAtMs(run, workload, client, n), { kind: 'ask', client })
   const request = workload.script({
     client,
     n: n + 1,
     nowMs,
-    previous,
+    previous: history.at(-1) ?? null,
+    history,
     nodes: run.ids,
+    cluster: run.world,
+    timings: nodeAt(run, 0).self.timings,
+    stage: settings.stage,
     level: settings.level,
     position: settings.position,
     rng: clientRng(run, client),
@@ -62,6 +66,8 @@ export function scheduleNextRequest(run: Run, client: number, previous: Finished
     reachableFrom: node => reachableFrom(run, node),
   })
   if (request === null) return
+  if ('decideAtMs' in request)
+    return schedule(run, Math.max(request.decideAtMs, nowMs + 1), { kind: 'run-script', client })
   const { atMs, ...scripted } = request
   assert(run.seatById.has(scripted.node), `client ${client} has a request for the unknown node ${scripted.node}`)
   // Time must pass, or a client that retries at a crashed node would never let the round advance.
@@ -71,9 +77,12 @@ export function scheduleNextRequest(run: Run, client: number, previous: Finished
 /** Closes the client's request, with the reply if it got one, and schedules its next request. */
 export function finishRequest(run: Run, client: number, reply: MissionTypes['reply'] | null = null): void {
   const state = run.world.clients[client] as SimulatedClient
-  const { contacted, operation } = state.pending ?? fail(`client ${client} has no request to finish`)
+  const { n, contacted, operation, startedMs } = state.pending ?? fail(`client ${client} has no request to finish`)
   state.pending = null
-  scheduleNextRequest(run, client, { node: contacted, operation, reply })
+  state.history.push({ n, node: contacted, operation, reply, startedMs, endedMs: run.world.nowMs })
+  if (state.history.length > CLIENT_HISTORY_MAX) state.history.shift()
+  complainIfHarmed(run, client, state)
+  scheduleNextRequest(run, client)
 }
 
 /** Passes a reply or a redirect to the client. Does nothing if the request has timed out. */

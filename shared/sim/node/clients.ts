@@ -4,7 +4,8 @@
 // notice a stale leader, and a random choice would leave some nodes without a request for minutes. A
 // mission may instead script every request; see `ScriptedClients`.
 
-import { finishRequest, clientRng, requestIdOf, findPendingRequest, sharedClientRng } from './client-replies.ts'
+import { requestIdOf } from '../model/clients.ts'
+import { finishRequest, clientRng, findPendingRequest, sharedClientRng } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
 import { assert } from '../model/assert.ts'
 import { BACKLOG_MAX, PENDING_REQUESTS_MAX } from '../model/limits.ts'

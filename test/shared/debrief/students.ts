@@ -112,7 +112,7 @@ export function playWithStudents(
     ...(turn === undefined ? {} : { turn }),
   }
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, position))
+  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, { position }))
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,

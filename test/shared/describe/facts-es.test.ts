@@ -16,7 +16,7 @@ import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
 function withGenericText(mission: Mission): Mission {
   const { describeFact: _describeFact, describeOperation: _describeOperation, ...view } = mission.view
-  return { ...mission, view: { ...view, describeReply: () => 'x 7' } }
+  return { ...mission, view: { ...view, describeComplaint: () => 'x', describeReply: () => 'x 7' } }
 }
 const english = withGenericText(missions['election']!)
 const spanish = withGenericText(spanishMissions['election']!)
@@ -29,6 +29,7 @@ type OwnFields<K extends FactKind> = K extends FactKind
   : never
 const request = { request: 'r', client: 2, operation: { kind: 'x', id: 1004 }, deadlineAtMs: 9 }
 const packet = { message: 'm', from: 'C', to: 'D', copy: 0 }
+const complaint = { code: 'x', values: {} }
 const act = { action: { kind: 'x' }, message: null, request: null, rule: null }
 const lossy = { fault: 'f', type: 'loss', nodes: [], links: [], params: { from: ['B'], to: ['C', 'D'], share: 35 } }
 
@@ -46,8 +47,13 @@ const samples = {
     { message: 'm', from: 'C', body: { kind: 'BEAT' }, inboxNumber: 1, copy: 0 },
     { message: 'm', from: 'C', body: { kind: 'BEAT' }, inboxNumber: 1, copy: 1 },
   ],
-  lost: (['loss', 'cut', 'crashed', 'corrupted', 'rate', 'overflow'] as const).map(reason => ({ ...packet, reason })),
-  held: (['hold', 'rate', 'overtaken'] as const).map(why => ({ ...packet, why })),
+  lost: (['loss', 'cut', 'crashed', 'corrupted', 'rate', 'overflow', 'adversary'] as const).map(reason => ({
+    ...packet,
+    reason,
+  })),
+  held: (['hold', 'rate', 'overtaken', 'adversary'] as const).map(why => ({ ...packet, why })),
+  complained: [{ request: 'r', client: 2, complaint, invariant: null, nodes: ['B'], wasServed: true }],
+  'complaint-received': [{ complaint, wasServedHere: true }],
   released: [{ ...packet, inMs: 5 }],
   caught: INTERCEPT_MODES.map(how => ({ ...packet, how, inMs: 5 })),
   acted: [act],

@@ -10,7 +10,7 @@ import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
-import { EMPTY_PLAY } from '../missions/empty-play.ts'
+import { EMPTY_PLAY, EMPTY_STAGES } from '../missions/empty-play.ts'
 
 /** All facts of a run, and its cluster. */
 export interface RunFacts {
@@ -186,10 +186,12 @@ function scriptedMission(
       describeRequest: () => '',
       describeReply: () => '',
       badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
+      describeComplaint: ({ code }) => code,
       describeBadge: () => '',
       describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
     },
     play: EMPTY_PLAY,
+    stages: EMPTY_STAGES,
     faults: {
       allowsClockFaults: true,
       plan: [],

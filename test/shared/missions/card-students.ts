@@ -1,6 +1,17 @@
-// Scripted students who play from the decision cards, as people do. Each looks at one card at a time, thinks for a few
-// seconds, and answers on what the node knows at that moment. A card that they wait on returns with its next revision.
+// Scripted students who press the decision cards through the page's own controller, as people do. Each looks at one
+// card at a time, thinks for a few seconds, also before Wait, and answers on what the node knows at that moment.
 
+import { signal } from '@preact/signals'
+import { createDecisionCardController } from '#client/model/student/card-controller.ts'
+import type { DecisionCardController, DecisionCardView } from '#client/model/student/card-controller.ts'
+import { includesFields } from '#client/model/student/action-queue.ts'
+import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
+import { levelOfStage } from '#shared/sim/model/stages.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { pendingActions } from '#shared/analysis/decisions/pending-rules.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import {
@@ -8,7 +19,6 @@ import {
   agreesWith,
   completeAction,
   isSameMove,
-  situationsOf,
   waitActionFor,
 } from '#shared/analysis/decisions/situations.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
@@ -24,20 +34,20 @@ import { nodeIds, nodeCountOf, seatCountOf } from '#shared/sim/create-world.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
+import type { Level, Self, Settings, SimMs, Stage } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
-import type { Situation } from '#shared/sim/model/view/play.ts'
+import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
-/** How often a student looks at the screen, in simulated time. */
+/** How often a student looks at the screen: in simulated time, or on the wall clock if that is slower. */
 export const LOOK_INTERVAL_MS = 500
 /** The range of the time for one card, on the wall clock. */
 const THINK_MS = [2_000, 5_000] as const
 
 /** A card at the moment when the student answers it. */
-interface Turn {
+export interface Turn {
   mission: Mission
   level: Level
   self: Self
@@ -65,7 +75,19 @@ export interface Look {
 
 export interface DecisionCardRoundOptions {
   seed: number
-  /** Default: the mission's default level. */
+  /** Default: none, so that the round has the mission's default fault plan. */
+  stage?: Stage
+  /** Plays the stage as solo practice sets it up: one student among bots. */
+  isSolo?: boolean
+  /** The seat that gets the special role or the head start. See `Settings.turn`. */
+  turn?: number
+  /** The mean time for one card on the wall clock. A card takes 0.5 to 1.5 times as long. Default: `THINK_MS`. */
+  paceMs?: number
+  /** Ends the round early, without changing its fault plan. */
+  untilMs?: SimMs
+  /** Returns the actions with which a student sets the sliders, a few seconds after each start of their node. */
+  settings?: ((self: Self) => readonly PartialAction[]) | undefined
+  /** Default: the stage's level, or else the mission's. */
   level?: Level
   nodes?: number
   /** The students' seats. Default: all. */
@@ -74,13 +96,7 @@ export interface DecisionCardRoundOptions {
   /** Default: `answerCorrectly`. */
   strategy?: Strategy
   onLook?(look: Look): void
-}
-
-interface Student {
-  seat: number
-  card: { key: string; answerAtMs: SimMs } | null
-  /** The revision at which the student passed over each situation, by key. */
-  passed: Map<string, string>
+  onFact?(fact: Fact, sim: Simulation): void
 }
 
 /** Chooses what a bot would do. Failing that, waits if that is allowed, and refuses only if nothing else is. */
@@ -121,28 +137,192 @@ export const answerCarelessly =
     return actions[turn.draw(Math.max(1, actions.length))] ?? null
   }
 
-/** Returns the student's queue. A new card never replaces the one that is shown. */
-function queueOf(student: Student, situations: readonly Situation[]): Situation[] {
-  for (const [key, revision] of student.passed)
-    if (!situations.some(other => other.key === key && other.revision === revision)) student.passed.delete(key)
-  const isShown = ({ key }: Situation): number => Number(key === student.card?.key)
-  return situations.filter(({ key }) => !student.passed.has(key)).toSorted((a, b) => isShown(b) - isShown(a))
+/** Returns the answers to which an option leads: one, or several if it opens further options. */
+export const answersOf = (situation: Situation, option: DecisionOption): PartialAction[] =>
+  option.choice === 'wait' ? [waitActionFor(situation)] : actionsOf([option])
+
+/** Returns the answers to an option that the node would not refuse, each with its mistake or null. */
+export function judgeOption(
+  { mission, self, situation }: Pick<Turn, 'mission' | 'self' | 'situation'>,
+  option: DecisionOption,
+): { answer: PartialAction; mistake: Mistake | null }[] {
+  const { protocol } = mission
+  return answersOf(situation, option).flatMap(answer => {
+    const action = isWait(answer) ? 'nothing' : completeAction(mission, self, answer)
+    const isRefused = action !== 'nothing' && Boolean(protocol.actions[action.kind]?.refusal?.(self, action))
+    return isRefused ? [] : [{ answer, mistake: protocol.judge(self, situation.event, action) }]
+  })
 }
 
-/** Plays one round under the mission's fault plan. */
-export function playDecisionCards(mission: Mission, options: DecisionCardRoundOptions): Recording {
+/** Returns the ids of the options to press for an answer, outermost first. Empty if the card does not offer it. */
+function pathTo(options: readonly DecisionOption[], answer: PartialAction): string[] {
+  for (const { id, choice } of options) {
+    if (choice === 'wait' ? isWait(answer) : 'kind' in choice && includesFields(answer, choice)) return [id]
+    const rest = choice === 'wait' || 'kind' in choice ? [] : pathTo(choice.options, answer)
+    if (rest.length > 0) return [id, ...rest]
+  }
+  return []
+}
+
+/** The round in which a student plays. */
+interface Round {
+  mission: Mission
+  sim: Simulation
+  options: DecisionCardRoundOptions
+  submit(input: Input): void
+  drawBetween(min: number, max: number): number
+}
+
+/** How long a student takes to set the sliders, on the wall clock. */
+const SETTING_MS = 10_000
+
+class Student {
+  readonly #round: Round
+  readonly #seat: number
+  readonly #speed: number
+  readonly #cards: DecisionCardController
+  /** The revision at which the student waited on each situation or left it unanswered, by key. */
+  readonly #passed = new Map<string, string>()
+  #thought: { key: string; answerAtMs: SimMs } | null = null
+  /** The time spent on confirming warnings. It passes on the page only, so that the state stays the one judged. */
+  #confirmingMs = 0
+  #hasSetSliders = false
+
+  constructor(round: Round, seat: number) {
+    this.#round = round
+    this.#seat = seat
+    this.#speed = round.mission.setup.speed(round.sim.world.settings.level)
+    this.#cards = createDecisionCardController({
+      now: () => round.sim.world.nowMs / this.#speed + this.#confirmingMs,
+      actions: { perform: (_id, action) => this.#send(action), queuedActions: () => [], queued: signal(new Set()) },
+      onActivity: () => undefined,
+    })
+  }
+
+  /** Looks at the screen, and answers the card if the student has thought about it for long enough. */
+  look(atMs: SimMs): void {
+    const { sim, options } = this.#round
+    const seat = this.#seat
+    const node = sim.world.nodes[seat]
+    if (node?.isUp !== true || node.pausedAtMs !== null) {
+      this.#thought = null
+      this.#hasSetSliders &&= node?.isUp === true
+      return options.onLook?.({ sim, seat, atMs, self: null, situations: [], queue: [] })
+    }
+    if (atMs - node.runningSinceMs >= SETTING_MS * this.#speed) this.#setSliders()
+    const self = sim.self(seat)
+    const { boardSituation: shown, queue: others } = this.#view()
+    const situations = shown === null ? [...others] : [shown, ...others]
+    for (const [key, revision] of this.#passed)
+      if (!situations.some(other => other.key === key && other.revision === revision)) this.#passed.delete(key)
+    const queue = situations.filter(({ key }) => !this.#passed.has(key))
+    options.onLook?.({ sim, seat, atMs, self, situations, queue })
+    if (shown === null || shown !== queue[0]) {
+      this.#thought = null
+      if (shown !== null && queue.length > 0) this.#cards.showNext()
+    } else if (shown.key !== this.#thought?.key) this.#thought = { key: shown.key, answerAtMs: atMs + this.#thinkMs() }
+    // The page disables a button until a slow node has performed its action.
+    else if (atMs >= this.#thought.answerAtMs && node.backlog.every(({ kind }) => kind !== 'act'))
+      this.#answer(self, shown, atMs)
+  }
+
+  #thinkMs(): number {
+    const { paceMs } = this.#round.options
+    const [min, max] = paceMs === undefined ? THINK_MS : [paceMs / 2, (3 * paceMs) / 2]
+    return this.#round.drawBetween(min, max) * this.#speed
+  }
+
+  #view(): DecisionCardView {
+    const { mission, sim } = this.#round
+    const { level, stage } = sim.world.settings
+    return this.#cards.update({ round: 1, mission, level, stage, self: sim.self(this.#seat) })
+  }
+
+  #send(action: PartialAction): void {
+    const { mission, sim } = this.#round
+    const seat = this.#seat
+    const parsed = parseAction({ mission, sim }, seat, action)
+    if (parsed.ok) this.#round.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
+  }
+
+  #setSliders(): void {
+    if (this.#hasSetSliders) return
+    this.#hasSetSliders = true
+    for (const action of this.#round.options.settings?.(this.#round.sim.self(this.#seat)) ?? []) this.#send(action)
+  }
+
+  #answer(self: Self, situation: Situation, atMs: SimMs): void {
+    const { mission, sim, options } = this.#round
+    const { strategy = answerCorrectly } = options
+    const draw = (count: number): number => this.#round.drawBetween(0, count - 1)
+    const answer = strategy({ mission, level: sim.world.settings.level, self, situation, atMs, draw })
+    this.#thought = null
+    if (answer === null || isWait(answer)) this.#passed.set(situation.key, situation.revision)
+    if (answer !== null) this.#press(pathTo(situation.options, answer), answer)
+  }
+
+  /** Presses the options of `path`, supplies any missing fields, and confirms a warning. */
+  #press(path: readonly string[], answer: PartialAction): void {
+    const { mission, sim } = this.#round
+    const cards = this.#cards
+    const complete = completeAction(mission, sim.self(this.#seat), answer)
+    for (const id of path) cards.press(id)
+    let view = this.#view()
+    const isOnCard = path.length > 0 && (view.prompt === null || view.feedback?.kind === 'alert')
+    if (!isOnCard) {
+      cards.act(complete)
+      view = this.#view()
+    }
+    if (view.feedback?.kind === 'alert') {
+      this.#confirmingMs += CONFIRM_MS_MIN
+      if (isOnCard) cards.press(path.at(-1) ?? '')
+      else cards.act(complete)
+    }
+    cards.cancel()
+  }
+}
+
+/** The length of a class's round, in wall-clock minutes. */
+const CLASS_MINUTES = 5
+
+function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settings {
+  const { seed, stage, turn } = options
+  if (options.isSolo) {
+    const solo = soloOptionsOfStage(mission, stage ?? 'guided')
+    return setUpSoloRound(mission, { ...solo, seed }, solo.seat).settings
+  }
+  const { position, parameters } = stage === undefined ? {} : mission.stages[stage]
+  const start = findStartPosition(mission, position)
   const {
-    seed,
-    level = mission.setup.defaultLevel ?? 'L2',
-    nodes = nodeCountOf(mission, 5),
-    durationMs = 300_000,
+    level = stage === undefined ? (mission.setup.defaultLevel ?? 'L2') : levelOfStage(mission, stage),
+    nodes = start?.nodes ?? nodeCountOf(mission, 5),
+    durationMs = minutesToSimulatedMs(mission, stage === undefined ? 'L2' : level, start?.minutes ?? CLASS_MINUTES),
+    seats = nodeIds(seatCountOf(mission, nodes)).map((_, seat) => seat),
   } = options
-  const { seats = nodeIds(seatCountOf(mission, nodes)).map((_, seat) => seat), strategy = answerCorrectly } = options
   const playedBy = nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? ('student' as const) : ('bot' as const)))
-  const settings = createSettings(mission, seed, nodes, durationMs, level, playedBy)
+  return {
+    ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, parameters),
+    ...(stage && { stage }),
+    ...(position && { position }),
+    ...(turn !== undefined && { turn }),
+  }
+}
+
+/** Plays one round under the fault plan of the stage, or else of the mission. */
+export function runDecisionCards(
+  mission: Mission,
+  options: DecisionCardRoundOptions,
+): { seed: number; settings: Settings; inputs: Input[] } {
+  const { seed } = options
+  const settings = settingsOf(mission, options)
+  const { untilMs = settings.durationMs } = options
   const leaders = watchLeaders(mission)
-  const plan = new RunningPlan(missionSteps(mission, seed, durationMs), { seed: null })
-  const sim = startSimulation({ mission, faults, sink: fact => leaders.onFact(fact) }, seed, settings)
+  const plan = new RunningPlan(missionSteps(mission, seed, settings.durationMs, settings), { seed: null })
+  const sink = (fact: Fact): void => {
+    leaders.onFact(fact)
+    options.onFact?.(fact, sim)
+  }
+  const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, settings)
   const rng = createRng(seed, 'card students')
   let drawCount = 0
   const drawBetween = (min: number, max: number): number => rng.between('student', String(drawCount++), min, max)
@@ -152,37 +332,20 @@ export function playDecisionCards(mission: Mission, options: DecisionCardRoundOp
     sim.submit(input)
     plan.markApplied(input)
   }
-
-  function answer(student: Student, self: Self, situation: Situation, atMs: SimMs): void {
-    const { seat } = student
-    const choice = strategy({ mission, level, self, situation, atMs, draw: count => drawBetween(0, count - 1) })
-    student.card = null
-    if (choice === null || isWait(choice)) student.passed.set(situation.key, situation.revision)
-    if (choice === null) return
-    const parsed = parseAction({ mission, sim }, seat, completeAction(mission, self, choice) as never)
-    if (parsed.ok) submit({ kind: 'act', atMs, seat, action: parsed.action })
-  }
-
-  function look(student: Student, atMs: SimMs): void {
-    const { seat } = student
-    const node = sim.world.nodes[seat]
-    const self = node?.isUp === true && node.pausedAtMs === null ? sim.self(seat) : null
-    const situations = self === null ? [] : situationsOf(mission, level, self)
-    const queue = queueOf(student, situations)
-    options.onLook?.({ sim, seat, atMs, self, situations, queue })
-    const [shown] = queue
-    if (self === null || shown === undefined) student.card = null
-    else if (shown.key !== student.card?.key)
-      student.card = { key: shown.key, answerAtMs: atMs + drawBetween(...THINK_MS) * mission.setup.speed(level) }
-    else if (atMs >= student.card.answerAtMs) answer(student, self, shown, atMs)
-  }
-
-  const students = seats.map((seat): Student => ({ seat, card: null, passed: new Map() }))
-  for (let atMs = LOOK_INTERVAL_MS; atMs < durationMs; atMs += LOOK_INTERVAL_MS) {
+  const round = { mission, sim, options, submit, drawBetween }
+  const students = settings.playedBy.flatMap((player, seat) => (player === 'student' ? new Student(round, seat) : []))
+  const intervalMs = LOOK_INTERVAL_MS * Math.max(1, mission.setup.speed(settings.level))
+  for (let atMs = intervalMs; atMs < untilMs; atMs += intervalMs) {
     runPlanUntil(sim, leaders, plan, atMs + 1, submit)
     sim.runUntil(atMs)
-    for (const student of students) look(student, atMs)
+    for (const student of students) student.look(atMs)
   }
-  submit({ kind: 'end', atMs: durationMs })
+  submit({ kind: 'end', atMs: untilMs })
+  return { seed, settings, inputs }
+}
+
+/** Like `runDecisionCards`, and returns the round's recording. */
+export function playDecisionCards(mission: Mission, options: DecisionCardRoundOptions): Recording {
+  const { seed, settings, inputs } = runDecisionCards(mission, options)
   return recordInputs(mission, seed, settings, inputs)
 }

@@ -10,3 +10,11 @@ export const EMPTY_PLAY = {
   explainCause: () => null,
   closing: { algorithm: '', origin: '', terms: [], exam: { question: '', answers: [], rightIndex: 0, reason: '' } },
 }
+
+/** The stages of such a mission. */
+export const EMPTY_STAGES = {
+  guided: { plans: [] },
+  unguided: { plans: [] },
+  challenge: { plans: [], goal: {}, solution: {}, title: '', brief: '', explanation: '' },
+  isCentralDecision: () => false,
+}

@@ -92,6 +92,10 @@ function formatFact(mission: Mission, fact: Fact): string {
       return 'restarts'
     case 'paused':
       return 'is paused'
+    case 'complained':
+      return `${fact.request} complains: ${fact.complaint.code} ${JSON.stringify(fact.complaint.values)}`
+    case 'complaint-received':
+      return `receives the complaint ${fact.complaint.code}`
     case 'resumed':
       return `wakes up after ${fact.pausedMs} ms; ${fact.heldCount} things had queued`
     case 'fault-started':

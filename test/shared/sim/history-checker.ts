@@ -81,6 +81,7 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
   const session = new Map<number, FactNo>()
   const queuedRequests = new Map<RequestId, FactOf<'asked'>>()
   const deadlines = new Map<RequestId, SimMs>()
+  const complaints = new Map<FactNo, FactOf<'complained'>>()
   let next = 0
   let nowMs = 0
   let ended = false
@@ -202,6 +203,13 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
           'the message was not intercepted',
         )
         return
+      case 'adversary':
+        ensure(
+          [...active.values()].some(({ type }) => type === 'adversary'),
+          fact,
+          'no adversary is active',
+        )
+        return
       case 'rate':
         ensure(
           planned !== undefined && fact.because.length === 1,
@@ -284,7 +292,18 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
       fact.kind === 'caught'
     )
       allowed.add(sent.get(fact.message)?.fact.n)
-    if (fact.kind === 'asked' || fact.kind === 'requested' || fact.kind === 'unreachable') {
+    if (fact.kind === 'complained') complaints.set(fact.n, fact)
+    if (fact.kind === 'complaint-received') {
+      const source = fact.before.find(n => complaints.get(n)?.nodes.includes(fact.node))
+      ensure(source !== undefined, fact, 'no client complained to this node')
+      allowed.add(source)
+    }
+    if (
+      fact.kind === 'asked' ||
+      fact.kind === 'requested' ||
+      fact.kind === 'unreachable' ||
+      fact.kind === 'complained'
+    ) {
       const last = session.get(fact.client)
       if (last !== undefined)
         ensure(fact.before.includes(last), fact, `the client's last fact, ${last}, is not among its causes`)

@@ -15,7 +15,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Rule, Mission, Workload } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { EMPTY_PLAY } from '../missions/empty-play.ts'
+import { EMPTY_PLAY, EMPTY_STAGES } from '../missions/empty-play.ts'
 
 /**
  * A minimal mission that exercises every mechanism of the simulation: messages, a number on disk, a timer and clients.
@@ -180,10 +180,12 @@ export const probe: Mission<Probe> = {
     describeRequest: () => '',
     describeReply: () => '',
     badge: () => ({ fill: 'empty', isLeader: false, label: '', summary: null }),
+    describeComplaint: ({ code }) => code,
     describeBadge: () => '',
     describeMistake: (node, { code }) => ({ sentence: `${node} ${code}` }),
   },
   play: EMPTY_PLAY,
+  stages: EMPTY_STAGES,
   faults: {
     allowsClockFaults: true,
     plan: [],

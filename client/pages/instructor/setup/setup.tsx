@@ -231,7 +231,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
     mission === null
       ? []
       : plan === null
-        ? fitStepsToRound(mission, durationMs, lobby.position)
+        ? fitStepsToRound(mission, durationMs, { position: lobby.position })
         : expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   if (count === 0) return t.ofNobody

@@ -51,7 +51,7 @@ export function SituationQueue({ mission, queue, onNext, onSkip }: SituationQueu
 }
 
 interface TallyLineProps {
-  name: keyof ClientTally
+  name: Exclude<keyof ClientTally, 'complaints'>
   count: number
   labels?: MissionPlay['tallyLabels']
   isAnimated: boolean

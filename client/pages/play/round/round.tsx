@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
+import { isGuided } from '#shared/sim/model/stages.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
@@ -159,7 +160,14 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
   const names = playerNames(game)
   const chart = level === 'L3' ? student.chart.value : undefined
   const draw = (size: BoardSize, explored: BoardContext['explored']): Board =>
-    mission.play.board(self, { size, situation: card.boardSituation, explored, names, chart })
+    mission.play.board(self, {
+      size,
+      situation: card.boardSituation,
+      explored,
+      names,
+      chart,
+      isUnguided: !isGuided(seat.stage),
+    })
 
   // A retry stops time at the decision, so there is no time left to show.
   const isTimeStopped = lobby.speed === 0

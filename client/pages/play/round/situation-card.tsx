@@ -1,3 +1,4 @@
+import { isGuided } from '#shared/sim/model/stages.ts'
 import { ActionFormView } from './action-form.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -52,14 +53,15 @@ export function SituationCard({ game, lobby, seat, card, hasKeys, offersBets, id
     situation === null || situation.deadlineMs === null
       ? null
       : { leftMs: situation.deadlineMs - seat.self.clockMs, totalMs: situation.deadlineMs - situation.sinceMs }
+  const subject = isGuided(seat.stage) ? undefined : situation?.subject
   const isPromptBelowFacts = situation !== null && prompt !== null
   return (
     <DecisionCard
       cardKey={situation?.key ?? 'shortcut'}
       glyph={situation && <EventGlyph mission={seat.mission} event={situation.event} />}
-      facts={situation?.facts ?? prompt ?? ''}
+      facts={subject ?? situation?.facts ?? prompt ?? ''}
       revision={situation?.revision}
-      rule={situation?.rule}
+      rule={isGuided(seat.stage) ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
       feedback={feedback ?? (isPromptBelowFacts && form === null ? { kind: 'remark', text: `**${prompt}**` } : null)}
       deadline={deadline}

@@ -38,6 +38,8 @@ export interface Situation<S extends MissionTypes = MissionTypes> {
   revision: string
   /** Situations of the same group are shown one after another, before any that are due earlier. */
   group?: string
+  /** Set if other cards cannot be answered well until this one is, as with "Become leader". It is shown first. */
+  unblocks?: boolean
   /** The event against which `Protocol.judge` evaluates the options. */
   event: NodeEvent<S>
   /** When the situation arose, on the node's clock. */
@@ -46,6 +48,11 @@ export interface Situation<S extends MissionTypes = MissionTypes> {
   deadlineMs: ClockMs | null
   /** What the node knows, in one or two short sentences. */
   facts: string
+  /**
+   * Replaces `facts` and `rule` after the guided stage. It names the subject, such as "A client reads x.", but none of
+   * the facts that decide the answer: those are on the board. Only a card with a single option may omit it.
+   */
+  subject?: string
   /** The one rule that applies. */
   rule: string
   /** Two to four, or one for a routine step. Waiting comes last. */
@@ -63,6 +70,8 @@ export interface BoardContext<S extends MissionTypes = MissionTypes> {
   size: BoardSize
   /** The situation on the decision card, if any. */
   situation: Situation<S> | null
+  /** Set after the guided stage. The board then shows the facts, but draws no conclusion from them. */
+  isUnguided?: boolean
   /** The values that the student has set by touching the board. They are reset when the card changes. */
   explored: { readonly [name: string]: number }
   /** The names of the students who play the nodes. Bots have none. */

@@ -1,0 +1,76 @@
+// Every mission is played in three stages. A stage is a preset of a round's other settings (help level, role, start
+// position and fault plan), and decides whether the screen prints the rules and how the round is scored.
+//
+//   guided      The card prints its rule, and an unsafe move warns.
+//   unguided    "On your own": no rule and no warning, and the facts are on the board. The role and the faults differ.
+//   challenge   One trade-off, scored by its outcome against a goal that the defaults miss.
+
+import type { Metric } from './metric.ts'
+import type { MissionStep } from './plan.ts'
+import type { Level, MissionTypes, Self, Settings, Stage } from './types.ts'
+import type { PartialAction } from './view/board.ts'
+import type { Situation } from './view/play.ts'
+
+/** How the rounds of one stage are set up. */
+export interface StageSetup {
+  /** Default: L2. */
+  level?: Level
+  /** The id of a start position. It brings its own cluster size, length and fault plan. */
+  position?: string
+  /**
+   * The fault plans, of which a round's seed selects one. There are at least two, so that the next round can have
+   * another plot, or none if the stage has a start position.
+   */
+  plans: readonly (readonly MissionStep[])[]
+  /** The role of a student who plays alone, in a mission with roles. */
+  role?: string
+  /** The seat of a student who plays alone. Default: the start position's first, or else 0. */
+  seat?: number
+  /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */
+  favoursPeer?: true
+  /** Cluster-wide parameters that differ from their defaults. */
+  parameters?: Settings['chosen']
+}
+
+/** A way to meet a challenge's goal. Scripted students play it, to show that the goal can be met. */
+interface ChallengeSolution<S extends MissionTypes> {
+  /** Returns the actions with which a student sets the sliders, early in the round and after each restart. */
+  settings?(self: Self<S>): readonly PartialAction<S>[]
+  /** Returns the id of the option to press. Absent or undefined: what a correct bot would do. */
+  choose?(self: Self<S>, situation: Situation<S>): string | undefined
+}
+
+/** The third stage, without its text. */
+export interface ChallengeSetup<S extends MissionTypes = MissionTypes> extends StageSetup {
+  /** The bounds that metrics must meet at the end of the round, by metric id. No safety invariant may be violated. */
+  goal: { readonly [metric: string]: NonNullable<Metric['objective']> }
+  solution: ChallengeSolution<S>
+}
+
+export interface ChallengeText {
+  /** The task as an imperative, in at most six words. */
+  title: string
+  /** The situation and the trade-off, in at most 50 words. It replaces the mission's briefing. */
+  brief: string
+  /** What meets the goal and why, in at most 40 words. Shown after the round. */
+  explanation: string
+}
+
+/** A mission's stages, without their text. */
+export interface StagesDefinition<S extends MissionTypes = MissionTypes> {
+  guided: StageSetup
+  unguided: StageSetup
+  challenge: ChallengeSetup<S>
+  /** Returns whether a card poses the decision that the mission is about, which every seat should meet in a lesson. */
+  isCentralDecision(self: Self<S>, situation: Situation<S>): boolean
+}
+
+export interface Stages<S extends MissionTypes = MissionTypes> extends StagesDefinition<S> {
+  challenge: ChallengeSetup<S> & ChallengeText
+}
+
+/** Returns whether the screen prints rules and warns of unsafe moves. So it does in a round without a stage. */
+export const isGuided = (stage: Stage | undefined): boolean => stage === undefined || stage === 'guided'
+
+/** Returns the help level of a stage. */
+export const levelOfStage = ({ stages }: { stages: Stages }, stage: Stage): Level => stages[stage].level ?? 'L2'

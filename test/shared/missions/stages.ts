@@ -1,0 +1,67 @@
+// Measures how a mission's stages play, with scripted students on the real cards.
+
+import { watchChallenge } from '#shared/analysis/challenge.ts'
+import { actionsOf } from '#shared/analysis/decisions/situations.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ChallengeOutcome } from '#shared/sim/model/results.ts'
+import { isAdversary } from '#shared/sim/model/secret-roles.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import { answerCorrectly, answersOf, judgeOption, runDecisionCards } from './card-students.ts'
+import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
+
+/** An answered card that had a wrong option. Cards are of one kind if they offer the same kinds of actions. */
+export interface AnsweredCard {
+  kind: string
+  /** The right options, each as `wait` or its position on the card. */
+  rightKeys: string[]
+}
+
+/** Plays a round without a mistake, and returns what its students met. */
+export function surveyCards(mission: Mission, options: DecisionCardRoundOptions) {
+  const cards: AnsweredCard[] = []
+  const centralNodes = new Set<NodeId>()
+  let firstDecisionMs = Infinity
+  runDecisionCards(mission, {
+    ...options,
+    onLook({ atMs, queue: [card] }) {
+      if (card !== undefined && card.options.length > 1) firstDecisionMs = Math.min(firstDecisionMs, atMs)
+    },
+    strategy(turn) {
+      const { self, situation } = turn
+      if (mission.stages.isCentralDecision(self, situation)) centralNodes.add(self.id)
+      const rightKeys = situation.options.flatMap((option, index) => {
+        const isRight = judgeOption(turn, option).some(({ mistake }) => mistake === null)
+        return isRight ? [option.choice === 'wait' ? 'wait' : `key ${index + 1}`] : []
+      })
+      const kind = [...new Set(actionsOf(situation.options).map(action => action.kind))].toSorted().join('/')
+      if (rightKeys.length < situation.options.length && !isAdversary(mission, self)) cards.push({ kind, rightKeys })
+      return answerCorrectly(turn)
+    },
+  })
+  return { cards, centralNodes, firstDecisionMs }
+}
+
+/** Plays the challenge, with its stored solution or without touching anything. */
+export function playChallenge(
+  mission: Mission,
+  options: DecisionCardRoundOptions,
+  how: 'solution' | 'untouched',
+): ChallengeOutcome {
+  const { settings, choose } = mission.stages.challenge.solution
+  const solve: Strategy = turn => {
+    const id = choose?.(turn.self, turn.situation)
+    const option = turn.situation.options.find(other => other.id === id)
+    return option === undefined ? answerCorrectly(turn) : (answersOf(turn.situation, option)[0] ?? null)
+  }
+  const facts: Fact[] = []
+  const round = runDecisionCards(mission, {
+    ...(how === 'solution' ? { strategy: solve, settings } : { strategy: () => null }),
+    ...options,
+    stage: 'challenge',
+    onFact: fact => facts.push(fact),
+  })
+  const watcher = watchChallenge(mission, round)
+  for (const fact of facts) watcher.onFact(fact)
+  return watcher.outcome()
+}
