@@ -9,6 +9,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId, RoundStart, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
+import { watchChallenge } from './challenge.ts'
 import { countMoves, isLate, isWrongMove, watchDecisionQuality } from './decisions/decision-quality.ts'
 import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
 import type { Decision } from './decisions/evaluate-decision.ts'
@@ -156,6 +157,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const finder = new RootCauseFinder(mission, NODE_IDS.slice(0, round.settings.nodes))
   const service = watchService(mission, round)
   const attendance = watchAttendance(getSim)
+  const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
   const causes = (): readonly RootCause[] =>
     finder.causes(() => [...quality.decisions(), ...quality.botMistakes(), ...quality.delayedMistakes()])
   return {
@@ -171,15 +173,18 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       finder.onFact(fact)
       service.onFact(fact)
       attendance.onFact(fact)
+      challenge?.onFact(fact)
     },
-    result: () =>
-      resultOf(mission, {
+    result: () => ({
+      ...(challenge && { challenge: challenge.outcome() }),
+      ...resultOf(mission, {
         ...service.result(),
         isMostlyAbsent: attendance.isMostlyAbsent(),
         decisions: quality.decisions(),
         causes: causes(),
         isExercised: coverage.isSafetyExercised(),
       }),
+    }),
   }
 }
 

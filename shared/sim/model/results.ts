@@ -42,6 +42,8 @@ export interface RoundResult {
   safety: { causes: number; violations: number; isExercised: boolean; brokenAssumption?: string }
   /** The moves of all students. Bots' moves never count. */
   moves: MoveCounts
+  /** Only in a challenge. */
+  challenge?: ChallengeOutcome
 }
 
 /**
