@@ -26,14 +26,14 @@ const SOLO_MINUTES = 3
 
 /** Returns the options with which a student plays a stage alone, and the student's seat. */
 export function soloOptionsOfStage(mission: Mission, stage: Stage): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
-  const { position, role, seat } = mission.stages[stage]
+  const { position, role, seat, minutes } = mission.stages[stage]
   const start = findStartPosition(mission, position)
   const nodes = start?.nodes ?? mission.setup.nodes.defaultCount
   return {
     stage,
     level: levelOfStage(mission, stage),
     nodes,
-    minutes: start?.minutes ?? SOLO_MINUTES,
+    minutes: minutes ?? start?.minutes ?? SOLO_MINUTES,
     role,
     position,
     seat: seat ?? nodeIds(nodes).indexOf(start?.seats[0] ?? 'A'),

@@ -11,6 +11,7 @@ import type { Mission } from './model/mission.ts'
 import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
+import { clientsOfStage } from './model/stages.ts'
 import { findStartPosition, validateStartPosition } from './model/start-position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {
@@ -213,15 +214,13 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'secret-roles', period: 1 } })
   for (let seat = 0; seat < settings.nodes; seat++)
     heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'start', seat } })
-  const clientCount = settings.hasClients
-    ? mission.workload.clientCount(settings.nodes, settings.level, settings.stage)
-    : 0
+  const workload = clientsOfStage(mission, settings.stage)
+  const clientCount = settings.hasClients ? workload.clientCount(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let client = 0; client < clientCount; client++) {
     // Clients start their round-robin evenly spread over the nodes, so that every node soon gets a request.
     const roundRobinIndex = firstSeat + Math.floor((client * settings.nodes) / clientCount)
     world.clients.push({ n: 0, lastFact: -1, preferredSeat: null, roundRobinIndex, history: [], pending: null })
-    const { workload } = mission
     if (workload.script !== undefined) {
       heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'run-script', client } })
       continue

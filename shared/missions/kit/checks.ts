@@ -66,6 +66,25 @@ export const countMetric = <S extends MissionTypes>(matches: (fact: Fact<S>) => 
     objective: null,
   })
 
+type ServiceCounts = { served: number; ended: number }
+
+/** Returns a metric for the share of requests that were served without a complaint. It has no objective. */
+export const servedShare = <S extends MissionTypes>(isServed: (reply: S['reply']) => boolean): MetricDefinition =>
+  defineMetric<ServiceCounts, S>({
+    unit: 'percent',
+    init: () => ({ served: 0, ended: 0 }),
+    fold(counts, fact) {
+      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') counts.ended++
+      if (fact.kind === 'replied' && isServed(fact.reply)) counts.served++
+      if (fact.kind === 'complained' && fact.wasServed) counts.served--
+    },
+    ...metricMembersFromTotals(
+      (counts: ServiceCounts) => ({ ...counts }),
+      ({ served, ended }) => (ended === 0 ? null : Math.max(0, Math.floor((100 * served) / ended))),
+    ),
+    objective: null,
+  })
+
 /** Returns a metric for the median latency of the requests that got a reply of the given kind. */
 export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
   defineMetric<Histogram>({

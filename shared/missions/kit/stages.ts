@@ -3,6 +3,8 @@
 import { ALL_LINKS } from '../../faults/common.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import { fail } from '../../sim/model/assert.ts'
+import type { ScriptContext } from '../../sim/model/mission.ts'
+import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { MissionTypes, NodeId, SimMs } from '../../sim/model/types.ts'
 
@@ -12,15 +14,24 @@ export const faultBetween = (
   toMs: SimMs,
   type: string,
   params: PlannedFault['params'],
-): MissionStep => ({ do: 'fault', atMs: fromMs, type, params, durationMs: toMs - fromMs })
+): PlannedFault => ({ do: 'fault', atMs: fromMs, type, params, durationMs: toMs - fromMs })
 
 /** Returns a plan step that gives all links to the adversary. */
 export const adversaryBetween = (fromMs: SimMs, toMs: SimMs): MissionStep =>
   faultBetween(fromMs, toMs, 'adversary', ALL_LINKS)
 
 /** Returns a plan step that partitions `side`, a node selector, from the other nodes. */
-export const partitionBetween = (fromMs: SimMs, toMs: SimMs, side: string): MissionStep =>
+export const partitionBetween = (fromMs: SimMs, toMs: SimMs, side: string): PlannedFault =>
   faultBetween(fromMs, toMs, 'partition', { side: [side] })
+
+/** Returns a plan of faults that follow one another, in which the adversary has the rest of the lap. */
+export function adversaryAround(...faults: readonly PlannedFault[]): MissionStep[] {
+  const gapStartsMs = [0, ...faults.map(({ atMs, durationMs }) => atMs + (durationMs ?? LAP_MS))]
+  return gapStartsMs.flatMap((fromMs, index) => {
+    const toMs = faults[index]?.atMs ?? LAP_MS
+    return [...(fromMs < toMs ? [adversaryBetween(fromMs, toMs)] : []), ...faults.slice(index, index + 1)]
+  })
+}
 
 /** Returns the verdict that delays a message by `delayMs`, rounded up to whole seconds. */
 export const delayBy = ({ heldMs }: Pick<AdversaryContext, 'heldMs'>, delayMs: number): AdversaryVerdict =>
@@ -29,3 +40,25 @@ export const delayBy = ({ heldMs }: Pick<AdversaryContext, 'heldMs'>, delayMs: n
 /** Returns the true state of a node. Throws if the cluster has no such node. */
 export const observeNode = <S extends MissionTypes>({ nodes }: ObservedCluster<S>, id: NodeId) =>
   nodes.find(({ self }) => self.id === id) ?? fail(`there is no node ${id}`)
+
+/** A student gets up to this many pending requests before a client prefers an idle bot. */
+const STUDENT_REQUESTS_MAX = 2
+
+/**
+ * Returns the candidate that a client should contact so that every student has work and none has too much: a student
+ * with few pending requests, or else the least busy node. Ties are drawn. Throws if there is no candidate.
+ */
+export function leastBusyOf<S extends MissionTypes>(
+  { cluster, rng, n }: Pick<ScriptContext<S>, 'cluster' | 'rng' | 'n'>,
+  candidates: readonly NodeId[],
+): NodeId {
+  const loadOf = (id: NodeId): number => {
+    const { self, playedBy, isUp } = observeNode(cluster, id)
+    const { length } = self.requests
+    if (!isUp) return Infinity
+    return playedBy === 'student' && length < STUDENT_REQUESTS_MAX ? length - STUDENT_REQUESTS_MAX : length
+  }
+  const lowest = Math.min(...candidates.map(loadOf))
+  const tied = candidates.filter(id => loadOf(id) === lowest)
+  return tied[rng.between('least busy', String(n), 0, tied.length - 1)] ?? fail('a client needs a node to contact')
+}

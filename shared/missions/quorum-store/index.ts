@@ -9,6 +9,7 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import { majorityOf } from '../../sim/model/types.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { adversary } from './adversary.ts'
 import { couldCause } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
@@ -19,6 +20,7 @@ import { createPlay } from './play/index.ts'
 import { createLesson } from './play/lesson.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
+import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
 import { workload } from './workload.ts'
@@ -63,7 +65,7 @@ const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: m
 export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes, Mistake>(t, kit, {
     id: 'quorum-store',
-    version: 9,
+    version: 10,
     setup: {
       nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
@@ -74,8 +76,9 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     },
     protocol,
     workload,
+    stages,
     // The safety of the correct protocol does not depend on clocks.
-    faults: { plan: faultPlan, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
+    faults: { plan: faultPlan, adversary, randomLimits: FAULT_LIMITS_WITH_CLOCKS, allowsClockFaults: true },
     scoring: {
       invariants,
       metrics,

@@ -248,7 +248,7 @@ export interface ScriptContext<S extends MissionTypes = MissionTypes> {
  * Clients whose every request the mission chooses. A script can follow a write with a read at another replica, or
  * arrange conflicting updates on the two sides of a partition.
  */
-interface ScriptedClients<S extends MissionTypes> {
+export interface ScriptedClients<S extends MissionTypes> {
   /**
    * Returns a client's next request, or null if it sends no more. Called at time 0 and whenever a request of the client
    * ends. A script that returns `decideAtMs` is called again then, so that it can aim at the state of that moment.
@@ -258,7 +258,7 @@ interface ScriptedClients<S extends MissionTypes> {
 
 interface WorkloadBase<S extends MissionTypes> {
   /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
-  clientCount(nodes: number, level: Level, stage?: Stage): number
+  clientCount(nodes: number, level: Level): number
   /**
    * Returns what a client's latest request shows to have gone wrong, or null. `history` holds that client's latest
    * requests, oldest first. The client then complains to the nodes involved.

@@ -6,13 +6,17 @@
 //   challenge   One trade-off, scored by its outcome against a goal that the defaults miss.
 
 import type { Metric } from './metric.ts'
+import type { Mission, ScriptedClients, Workload } from './mission.ts'
 import type { MissionStep } from './plan.ts'
 import type { Level, MissionTypes, Self, Settings, Stage } from './types.ts'
 import type { PartialAction } from './view/board.ts'
 import type { Situation } from './view/play.ts'
 
+/** The clients of a stage. The workload still says when they time out, and what they complain about. */
+export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCount'> & ScriptedClients<S>
+
 /** How the rounds of one stage are set up. */
-export interface StageSetup {
+export interface StageSetup<S extends MissionTypes = MissionTypes> {
   /** Default: L2. */
   level?: Level
   /** The id of a start position. It brings its own cluster size, length and fault plan. */
@@ -22,6 +26,10 @@ export interface StageSetup {
    * another plot, or none if the stage has a start position.
    */
   plans: readonly (readonly MissionStep[])[]
+  /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
+  clients?: StageClients<S>
+  /** The length of a round in wall-clock minutes, if the stage needs a particular one. */
+  minutes?: number
   /** The role of a student who plays alone, in a mission with roles. */
   role?: string
   /** The seat of a student who plays alone. Default: the start position's first, or else 0. */
@@ -41,7 +49,7 @@ interface ChallengeSolution<S extends MissionTypes> {
 }
 
 /** The third stage, without its text. */
-export interface ChallengeSetup<S extends MissionTypes = MissionTypes> extends StageSetup {
+export interface ChallengeSetup<S extends MissionTypes = MissionTypes> extends StageSetup<S> {
   /** The bounds that metrics must meet at the end of the round, by metric id. No safety invariant may be violated. */
   goal: { readonly [metric: string]: NonNullable<Metric['objective']> }
   solution: ChallengeSolution<S>
@@ -58,8 +66,8 @@ export interface ChallengeText {
 
 /** A mission's stages, without their text. */
 export interface StagesDefinition<S extends MissionTypes = MissionTypes> {
-  guided: StageSetup
-  unguided: StageSetup
+  guided: StageSetup<S>
+  unguided: StageSetup<S>
   challenge: ChallengeSetup<S>
   /** Returns whether a card poses the decision that the mission is about, which every seat should meet in a lesson. */
   isCentralDecision(self: Self<S>, situation: Situation<S>): boolean
@@ -71,6 +79,10 @@ export interface Stages<S extends MissionTypes = MissionTypes> extends StagesDef
 
 /** Returns whether the screen prints rules and warns of unsafe moves. So it does in a round without a stage. */
 export const isGuided = (stage: Stage | undefined): boolean => stage === undefined || stage === 'guided'
+
+/** Returns the clients that send the requests of a round. */
+export const clientsOfStage = ({ stages, workload }: Mission, stage: Stage | undefined) =>
+  (stage && stages[stage].clients) ?? workload
 
 /** Returns the help level of a stage. */
 export const levelOfStage = ({ stages }: { stages: Stages }, stage: Stage): Level => stages[stage].level ?? 'L2'

@@ -8,6 +8,7 @@ import type { RandomClients, Rng } from '../model/mission.ts'
 import type { SimulatedClient, OutgoingMessage } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { MissionTypes, RequestId, NodeId, SimMs } from '../model/types.ts'
+import { clientsOfStage } from '../model/stages.ts'
 import { linkAt } from '../network/links.ts'
 
 const DEFAULT_REDIRECT_MS = 500
@@ -44,8 +45,8 @@ function reachableFrom(run: Run, node: NodeId): NodeId[] {
 
 /** Schedules the client's next request, unless its script has ended. */
 export function scheduleNextRequest(run: Run, client: number): void {
-  const { workload } = run.mission
   const { nowMs, settings, clients } = run.world
+  const workload = clientsOfStage(run.mission, settings.stage)
   const { n, history } = clients[client] as SimulatedClient
   if (workload.script === undefined)
     return schedule(run, nextRequestAtMs(run, workload, client, n), { kind: 'ask', client })

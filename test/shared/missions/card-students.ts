@@ -291,12 +291,16 @@ function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settin
     const solo = soloOptionsOfStage(mission, stage ?? 'guided')
     return setUpSoloRound(mission, { ...solo, seed }, solo.seat).settings
   }
-  const { position, parameters } = stage === undefined ? {} : mission.stages[stage]
+  const { position, parameters, minutes } = stage === undefined ? {} : mission.stages[stage]
   const start = findStartPosition(mission, position)
   const {
     level = stage === undefined ? (mission.setup.defaultLevel ?? 'L2') : levelOfStage(mission, stage),
     nodes = start?.nodes ?? nodeCountOf(mission, 5),
-    durationMs = minutesToSimulatedMs(mission, stage === undefined ? 'L2' : level, start?.minutes ?? CLASS_MINUTES),
+    durationMs = minutesToSimulatedMs(
+      mission,
+      stage === undefined ? 'L2' : level,
+      minutes ?? start?.minutes ?? CLASS_MINUTES,
+    ),
     seats = nodeIds(seatCountOf(mission, nodes)).map((_, seat) => seat),
   } = options
   const playedBy = nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? ('student' as const) : ('bot' as const)))

@@ -18,7 +18,7 @@ import {
 import { quorumSizes } from '../state.ts'
 import type { Action, ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
 
-type Card = Pick<Situation<QuorumStoreTypes>, 'facts' | 'rule' | 'options'>
+type Card = Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>
 
 function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
   const { operation } = request
@@ -33,6 +33,7 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
   if (coordination.phase === 'store')
     return {
       facts: t.storing({ count: coordination.acks.length, key, value }),
+      subject: t.subject[operation.kind === 'read' ? 'writingBack' : 'storing']({ key, value }),
       rule: t.replyRule({ writeQuorum }),
       options: [
         operation.kind === 'read' ? option('reply-value', t.returnValue({ value })) : option('reply-ok', t.confirm),
@@ -43,6 +44,7 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
   return operation.kind === 'read'
     ? {
         facts: t.reading({ key, count: responseCount(coordination) }),
+        subject: t.subject.reading({ key }),
         rule: t.readRule({ readQuorum, writeQuorum }),
         options: [
           option('reply-value', t.returnValue({ value })),
@@ -52,12 +54,9 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
       }
     : {
         facts: t.writing({ value: operation.value, key, count: responseCount(coordination) }),
+        subject: t.subject.writing({ key, value: operation.value }),
         rule: t.writeRule({ readQuorum }),
-        options: [
-          option('store', t.storeNext({ counter, isShort: counter < 1_000 })),
-          option('store-with-timestamp', t.storeByClock),
-          ...lastOptions,
-        ],
+        options: [option('store', t.storeNext({ counter, isShort: counter < 1_000 })), ...lastOptions],
       }
 }
 
@@ -96,7 +95,7 @@ export const createButtons = (t: ButtonsText): ActionButtons<QuorumStoreTypes> =
   },
   'store-with-timestamp': {
     label: t.storeWithTimestamp,
-    isOffered: offeredFor('write', 'query'),
+    isNeverOffered: true,
   },
   'write-back': {
     label: t.writeBack,

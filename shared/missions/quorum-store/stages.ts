@@ -1,0 +1,58 @@
+// The stages of `quorum-store`. A partition has a stretch of its own, in which the adversary rests.
+
+import { LAP_MS } from '../../sim/model/plan.ts'
+import type { MissionStep } from '../../sim/model/plan.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { requestOnCard } from '../kit/play.ts'
+import { adversaryAround, adversaryBetween, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { probingClients as clients } from './adversary.ts'
+import { activeRequests, preconditions, replicaCount } from './protocol.ts'
+import type { QuorumStoreTypes } from './state.ts'
+
+/** One node after another is down, for `downMs` of every `periodMs`. */
+const rollingMaintenance = (downMs: number, periodMs: number): MissionStep[] => [
+  adversaryBetween(0, LAP_MS),
+  ...Array.from({ length: LAP_MS / periodMs }, (_, index) => {
+    const endMs = (index + 1) * periodMs
+    return faultBetween(endMs - downMs, endMs, 'crash', { nodes: ['students-peer'] })
+  }),
+]
+
+export const stages: StagesDefinition<QuorumStoreTypes> = {
+  guided: {
+    clients,
+    plans: [
+      adversaryAround(partitionBetween(115_000, 150_000, 'students-majority')),
+      adversaryAround(partitionBetween(130_000, 160_000, 'students-minority')),
+    ],
+  },
+  unguided: {
+    clients,
+    seat: 2,
+    plans: [
+      adversaryAround(partitionBetween(75_000, 105_000, 'students-minority')),
+      [
+        ...adversaryAround(partitionBetween(140_000, 170_000, 'student')),
+        faultBetween(50_000, 90_000, 'crash', { nodes: ['students-peer'] }),
+      ],
+      [
+        ...adversaryAround(partitionBetween(125_000, 155_000, 'students-minority')),
+        faultBetween(70_000, 74_000, 'power-cut', { nodes: ['all'] }),
+      ],
+    ],
+  },
+  // A third copy is slow, which calls for W = 2 at most. A node is often down, which rules out R = N.
+  challenge: {
+    clients,
+    level: 'L3',
+    minutes: 2,
+    plans: [rollingMaintenance(110_000, 150_000), rollingMaintenance(80_000, 100_000)],
+    goal: { 'write-time': { atMost: 18_000 }, served: { atLeast: 85 } },
+    solution: { settings: self => [{ kind: 'set-quorum-sizes', readQuorum: replicaCount(self) - 1, writeQuorum: 2 }] },
+  },
+  // A read has its quorum, but too few replicas hold the newest value.
+  isCentralDecision: (self, situation) =>
+    activeRequests(self).some(
+      active => active.request.n === requestOnCard(situation)?.n && preconditions['write-back'](active),
+    ),
+}
