@@ -1,8 +1,9 @@
 // Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
-import type { Level } from '#shared/sim/model/types.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
@@ -11,24 +12,27 @@ export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)
 export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MAX
 export const ROUND_LENGTHS_MINUTES: readonly number[] = [2, 3, 5, 10]
 
-/** Returns the settings that depend on the mission. None carries over from another mission. */
-export const defaultsForMission = (
-  mission: Mission,
-  level: Level = mission.setup.defaultLevel ?? 'L2',
-): Pick<SoloChoice, 'mission' | 'level' | 'nodes' | 'role' | 'position'> => ({
-  mission,
-  level,
-  nodes: mission.setup.nodes.defaultCount,
-  role: undefined,
-  position: undefined,
-})
+/** Returns the seed of the round after this one. Adjacent seeds select different fault plans. */
+export const nextSeed = (seed: number): number => (seed < SEED_MAX ? seed + 1 : seed - 1)
 
-/** Parses a query string such as `?mission=heartbeat&seed=7`. Omits missing and invalid values. */
+/** Returns the settings with which a stage is meant to be played. */
+export function presetOfStage(mission: Mission, stage: Stage): Omit<SoloChoice, 'seed'> {
+  const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage)
+  return { ...options, mission, chaos: true, hidden: false }
+}
+
+/**
+ * Parses a query string such as `?mission=heartbeat&stage=unguided&seed=7`. Omits missing and invalid values. Only the
+ * seed of a challenge can be chosen, because its goal depends on the other settings.
+ */
 export function parseSoloChoice(search: string, missions: { readonly [id: string]: Mission }): Partial<SoloChoice> {
   const params = new URLSearchParams(search)
   const id = params.get('mission') ?? ''
   const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
   const seed = Number(params.get('seed'))
+  const stage = STAGES.find(candidate => candidate === params.get('stage'))
+  if (mission !== undefined && stage === 'challenge')
+    return { ...presetOfStage(mission, stage), ...(isSeed(seed) ? { seed } : {}) }
   const nodes = Number(params.get('nodes'))
   const minutes = Number(params.get('minutes'))
   const role = Object.keys(mission?.lesson.roles ?? {}).find(candidate => candidate === params.get('role'))
@@ -39,6 +43,7 @@ export function parseSoloChoice(search: string, missions: { readonly [id: string
     params.has(name) ? { [name]: params.get(name) === 'yes' } : {}
   return {
     ...(mission === undefined ? {} : { mission }),
+    ...(stage === undefined ? {} : { stage }),
     ...(level === undefined ? {} : { level }),
     ...(role === undefined ? {} : { role }),
     ...(isSeed(seed) ? { seed } : {}),
@@ -61,6 +66,7 @@ export function parseSoloChoice(search: string, missions: { readonly [id: string
 
 export const formatSoloChoice = ({
   mission,
+  stage,
   level,
   nodes,
   minutes,
@@ -72,6 +78,7 @@ export const formatSoloChoice = ({
 }: SoloChoice): string =>
   `?${new URLSearchParams({
     mission: mission.id,
+    ...(stage === undefined ? {} : { stage }),
     level,
     nodes: String(nodes),
     minutes: String(minutes),

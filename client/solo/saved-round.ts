@@ -29,6 +29,7 @@ export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' |
     {
       ...choice,
       seed,
+      stage: settings.stage,
       level: settings.level,
       nodes: settings.nodes,
       position: settings.position,

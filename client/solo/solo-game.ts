@@ -6,12 +6,12 @@ import { createHeader } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { qualitySummaryForSeat } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { setUpSoloRound } from '#shared/recording/solo-round.ts'
+import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import { watchRound } from '#shared/debrief/debrief.ts'
 import type { RoundEvaluation } from '#shared/debrief/debrief.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { nodeIds } from '#shared/sim/create-world.ts'
+import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { QualitySummary } from '#shared/analysis/public-results.ts'
@@ -56,10 +56,11 @@ export interface SoloGame extends Readonly<LocalGame> {
 }
 
 /** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
-function chooseSeat({ mission, hidden, position, nodes }: SoloChoice): number {
-  const preferredNode = findStartPosition(mission, position)?.seats[0]
+function chooseSeat({ mission, stage = 'guided', hidden, position, nodes }: SoloChoice): number {
   if (hidden) return 0
-  return preferredNode === undefined ? (mission.setup.practiceSeat ?? 0) : nodeIds(nodes).indexOf(preferredNode)
+  const preset = soloOptionsOfStage(mission, stage)
+  if (position === preset.position) return Math.min(preset.seat, seatCountOf(mission, nodes) - 1)
+  return nodeIds(nodes).indexOf(findStartPosition(mission, position)?.seats[0] ?? 'A')
 }
 
 /** Builds the round for a choice, with bots at all other seats. */
@@ -67,8 +68,11 @@ export function createPracticeRound(choice: SoloChoice): PracticeRound {
   const { mission, seed, chaos } = choice
   const seat = chooseSeat(choice)
   const { settings, steps } = setUpSoloRound(mission, choice, seat)
-  // A bot can reveal a leader's misconception only if it gets to lead.
-  if (mission.setup.giveHeadStart !== undefined && !choice.hidden) settings.turn = seat
+  if (mission.setup.giveHeadStart !== undefined) {
+    // A bot can reveal a leader's misconception only if it gets to lead.
+    if (choice.hidden) delete settings.turn
+    else settings.turn ??= seat
+  }
   return { mission, seed, settings, steps: chaos ? steps : [] }
 }
 
@@ -86,6 +90,18 @@ export function findPlayableChoice(choice: SoloChoice): SoloChoice | null {
       candidate => chooseHiddenMisconception(createPracticeRound(candidate)) !== null,
     ) ?? null
   )
+}
+
+/** Returns the stars of a finished round, or null if it was ended early and so may not have reached its faults. */
+export function starsOfWholeRound(solo: SoloGame): RoundResult['stars'] | null {
+  const { nowMs, settings } = solo.link.sim.world
+  return nowMs >= settings.durationMs ? solo.result().stars : null
+}
+
+/** Returns whether a round's stars count for its stage: it has the stage's start and faults, and no more automation. */
+export function countsForStage({ mission, stage = 'guided', level, position, chaos }: SoloChoice): boolean {
+  const preset = soloOptionsOfStage(mission, stage)
+  return chaos && position === preset.position && level <= preset.level
 }
 
 /** Starts a round in this page, or resumes one from `played`. */

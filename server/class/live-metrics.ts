@@ -1,7 +1,6 @@
-import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
-import type { MetricsWatcher } from '#shared/analysis/recent-metrics.ts'
+import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import type { MetricsUpdate, MetricsWatcher } from '#shared/analysis/recent-metrics.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 
@@ -25,13 +24,10 @@ export class ClusterMetrics {
     this.#watch = watchMetrics(cluster.mission, cluster.header)
   }
 
-  /**
-   * Whether every node is at help level L3. Only then may students see live metrics, which reveal other nodes' state.
-   * They never see them in a mission with secret roles.
-   */
+  /** Whether every node's student may see the metrics during the round. */
   get areVisibleLive(): boolean {
     const { mission, sim } = this.#cluster
-    return mission.setup.secretRoles === undefined && sim.world.nodes.every(({ level }) => level === 'L3')
+    return sim.world.nodes.every(({ level }) => hasLiveMetrics(mission, { ...sim.world.settings, level }))
   }
 
   /** Updates the metrics with the unprocessed facts before index `end`. */
@@ -51,9 +47,8 @@ type MetricsSource = Pick<ClusterMetrics, 'areVisibleLive' | 'current'>
 type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'>
 
 /**
- * Sends students the mission's metrics for their own cluster. At help level L3 they see them live while tuning
- * parameters. At other levels they see them only after the round, because a metric reveals information that a node
- * could not have.
+ * Sends students the mission's metrics for their own cluster. They see them live at help level L3 and in a challenge,
+ * and otherwise only after the round, because a metric reveals information that a node could not have.
  */
 export class LiveMetrics {
   readonly #context: Dependencies

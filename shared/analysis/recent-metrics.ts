@@ -3,6 +3,9 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { MetricTotals } from '../sim/model/metric.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { createMetricFolds, metricValues, foldMissionMetrics } from './mission-metrics.ts'
+import { watchChallenge } from './challenge.ts'
+import { isUnsafe } from './root-cause.ts'
+import type { ChallengeOutcome } from '../sim/model/results.ts'
 
 /**
  * The window of recent metrics in simulated ms: twelve wall-clock seconds at help level L3, and long enough for an
@@ -12,7 +15,19 @@ export const RECENT_WINDOW_MS = 120_000
 /** The window's start advances in steps of this length. */
 const STEP_MS = 5_000
 
-type Values = ReturnType<typeof metricValues>
+/** What students see of their cluster's metrics. */
+export interface MetricsUpdate {
+  /** Values over the whole round so far. */
+  values: { readonly [metric: string]: number | null }
+  /** Values over the last `RECENT_WINDOW_MS`. */
+  recent: MetricsUpdate['values']
+  /** The violations of safety so far. */
+  violations: number
+  /** Data for the mission's chart, if it has one. */
+  chart?: Json
+  /** In a challenge, how the round stands against the goal. */
+  challenge?: ChallengeOutcome
+}
 
 export interface MetricsWatcher {
   onFact(fact: Fact): void
@@ -20,8 +35,15 @@ export interface MetricsWatcher {
    * Returns the values over the whole round and over the last `RECENT_WINDOW_MS`, and any chart data. All facts before
    * `nowMs` must have been passed to `onFact`.
    */
-  valuesAt(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
+  valuesAt(nowMs: SimMs): MetricsUpdate
 }
+
+/**
+ * Returns whether students see their cluster's metrics during a round, although no single node could know them. They do
+ * if they have sliders or a goal, but never in a mission with secret roles, which a metric could give away.
+ */
+export const hasLiveMetrics = (mission: Mission, { level, stage }: RoundStart['settings']): boolean =>
+  mission.setup.secretRoles === undefined && (level === 'L3' || stage === 'challenge')
 
 /** Returns by how much each of a metric's totals has grown since `before`. */
 export const subtractSums = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
@@ -39,6 +61,9 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
     view: { chart },
   } = mission
   const chartState = chart?.init() ?? {}
+  const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
+  let violations = 0
+  let hasEnded = false
   let nextMs = 0
   const checkpointUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
@@ -51,15 +76,22 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
       checkpointUntil(fact.atMs)
       foldMissionMetrics(folds, fact)
       chart?.fold(chartState, fact)
+      challenge?.onFact(fact)
+      if (fact.kind === 'violated' && isUnsafe(fact)) violations++
+      if (fact.kind === 'ended') hasEnded = true
     },
     valuesAt(nowMs) {
+      const standing = { violations, ...(challenge && { challenge: challenge.outcome() }) }
+      // A student who is answering cards learns no more about the other nodes than the goal requires.
+      if (challenge !== null && round.settings.level !== 'L3' && !hasEnded)
+        return { values: {}, recent: {}, ...standing }
       checkpointUntil(nowMs)
       const values = metricValues(folds, nowMs)
       const recent = { ...values }
       for (const [index, { id, metric, state }] of folds.entries())
         if (metric.totals !== undefined)
           recent[id] = metric.totals.value(subtractSums(metric.totals.at(state, nowMs), checkpoints[0]?.[index]))
-      return chart === undefined ? { values, recent } : { values, recent, chart: chart.data(chartState) }
+      return { values, recent, ...standing, ...(chart && { chart: chart.data(chartState) }) }
     },
   }
 }

@@ -50,7 +50,7 @@ export function setUpSoloRound(
   const durationMs = minutesToSimulatedMs(mission, level, minutes)
   const playedBy = ids.map((_, index): PlayedBy => (index === seat ? 'student' : 'bot'))
   const specialSeat = ids.findIndex(
-    (_, index) => role !== undefined && mission.setup.assignRoles?.(ids, index)['A'] === role,
+    (_, index) => role !== undefined && mission.setup.assignRoles?.(ids, index)[ids[seat] ?? ''] === role,
   )
   const setup = stage && mission.stages[stage]
   return {

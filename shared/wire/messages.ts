@@ -24,6 +24,7 @@ import type { SessionCommand, SessionUpdate } from './session/messages.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
+import type { MetricsUpdate } from '../analysis/recent-metrics.ts'
 
 /**
  * What to do if a typed name is that of an absent student. `ask` refuses, so that the page can ask whether the user is
@@ -293,16 +294,6 @@ export interface InstructorCluster extends ClusterSummary {
 }
 
 export const NOTICE_LENGTH_MAX = 160
-
-/** The values of a mission's metrics, by id. A value is null while there is no data for it. */
-export interface MetricsUpdate {
-  /** Values over the whole round so far. */
-  values: { readonly [metric: string]: number | null }
-  /** Values over the last `RECENT_WINDOW_MS`. */
-  recent: MetricsUpdate['values']
-  /** Data for the mission's chart, if it has one. */
-  chart?: Json
-}
 
 /**
  * A fault plan that is running in a cluster. Its step times are relative to `fromMs`. If `name` is not empty, its

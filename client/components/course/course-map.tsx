@@ -11,6 +11,8 @@ import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import { Stars } from '../stars.tsx'
 import { getMissionStatus, MissionIcon } from './mission-icon.tsx'
+import { STAGES } from '#shared/sim/model/types.ts'
+import { texts as stageTexts } from '#text/stages'
 import './course.css'
 
 const layout = layOutCourseMap(courseEntries)
@@ -101,9 +103,19 @@ function MapTile({
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
           {number > 0 && <i>{number}</i>}{' '}
-          {progress.bestStars !== undefined && <Stars stars={progress.bestStars.get(entry.id) ?? 0} />}
-          {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
-          {status === 'played' ? texts.played : minutesOf && texts.minutes({ minutes: minutesOf(entry) })}
+          {minutesOf === undefined ? (
+            STAGES.map(stage => (
+              <span key={stage} class="course-stage">
+                <span class="sr-only">{stageTexts.names[stage]}</span>
+                <Stars stars={progress.bestStars?.get(entry.id)?.[stage] ?? 0} />
+              </span>
+            ))
+          ) : (
+            <>
+              {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
+              {status === 'played' ? texts.played : texts.minutes({ minutes: minutesOf(entry) })}
+            </>
+          )}
         </small>{' '}
         <small class="course-unseen">
           {status === 'next' && texts.isNext} {texts.parts[entry.part]}. {describePrerequisites(entry, progress)}

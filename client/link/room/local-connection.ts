@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { faults } from '#shared/faults/index.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
-import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import type { Answer } from '#shared/classroom/questions/question.ts'
@@ -27,6 +27,7 @@ import { describeReason } from '../server-errors.ts'
 import type { RoomConnection, LobbyView } from './connection.ts'
 import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
 import { SLEEP_GAP_MS } from './wake-events.ts'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 
 /** A round that runs in the page, without a server. */
 export interface LocalRound {
@@ -225,10 +226,10 @@ export function createLocalConnection(
     if (closed) return
     run()
     view.flush(page)
-    // As in a class, metrics are sent continuously at help level L3, and at the end of the round at every level.
+    // As in a class, metrics that are not live are sent at the end of the round.
     if (
       sim.world.ended ||
-      (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
+      (hasLiveMetrics(mission, settings) && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
     ) {
       metricsSentAtMs = now()
       page.send('metrics', metrics.valuesAt(sim.world.nowMs))
@@ -317,7 +318,8 @@ export function createLocalConnection(
     publishLobby()
   }
 
-  if (round.played === undefined) clock.run(now())
+  if (script === undefined && isSliderChallenge(settings)) publishLobby()
+  else if (round.played === undefined) clock.run(now())
   // Defer the first message until the caller has the connection.
   queueMicrotask(() => {
     if (round.played !== undefined) replayProgress(round.played)

@@ -2,6 +2,8 @@
 
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { tryOr } from './safe-storage.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 
 const courseKey = 'netsplit-course'
 const practisedKey = 'netsplit-played'
@@ -12,24 +14,33 @@ export function saveCourse(course: string): void {
   tryOr(() => localStorage.setItem(courseKey, course), undefined)
 }
 
+/** The most stars in each stage of a mission. A stage is absent until one of its rounds has been played to the end. */
+export type StageStars = { [S in Stage]?: RoundResult['stars'] }
+
 /**
- * Returns the missions with a finished practice round in this browser: the most stars of each by id, or null if no
- * round was played to its end.
+ * Returns the missions with a finished practice round in this browser, by id. Each is stored as its id and the stars of
+ * its stages in order, such as `election:3::1`.
  */
-export function loadPractisedMissions(): Map<string, RoundResult['stars'] | null> {
+export function loadPractisedMissions(): Map<string, StageStars> {
   const entries = tryOr(() => localStorage.getItem(practisedKey), null)?.split(' ') ?? []
   return new Map(
     entries.map(entry => {
-      const [id = '', digit] = entry.split(':')
-      return [id, ([0, 1, 2, 3] as const).find(stars => String(stars) === digit) ?? null]
+      const [id = '', ...digits] = entry.split(':')
+      const best: StageStars = {}
+      for (const [index, stage] of STAGES.entries()) {
+        const stars = ([0, 1, 2, 3] as const).find(count => String(count) === digits[index])
+        if (stars !== undefined) best[stage] = stars
+      }
+      return [id, best]
     }),
   )
 }
 
 /** Records a finished practice round. `stars` replaces only a lower number. */
-export function addPractisedMission(id: string, stars: RoundResult['stars'] | null): void {
+export function addPractisedMission(id: string, stage: Stage, stars: RoundResult['stars'] | null): void {
   const practised = loadPractisedMissions()
-  if ((stars ?? -1) >= (practised.get(id) ?? -1)) practised.set(id, stars)
-  const entries = [...practised].map(([mission, best]) => (best === null ? mission : `${mission}:${best}`))
+  const before = practised.get(id) ?? {}
+  practised.set(id, stars !== null && stars >= (before[stage] ?? 0) ? { ...before, [stage]: stars } : before)
+  const entries = [...practised].map(([mission, best]) => [mission, ...STAGES.map(each => best[each] ?? '')].join(':'))
   tryOr(() => localStorage.setItem(practisedKey, entries.join(' ')), undefined)
 }

@@ -2,6 +2,9 @@ import type { RoundResult } from '#shared/sim/model/results.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
+import type { StageStars } from '../../link/storage/course.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
 export type Course = (typeof COURSES)[number]
@@ -17,7 +20,7 @@ export interface CourseProgress {
   course: Course
   played: ReadonlySet<string>
   /** The most stars in a whole practice round, by mission id. Absent for a class, whose clusters differ. */
-  bestStars?: ReadonlyMap<string, RoundResult['stars'] | null>
+  bestStars?: ReadonlyMap<string, StageStars>
 }
 
 export const missionsInCourse = (entries: readonly CourseEntry[], course: Course): CourseEntry[] =>
@@ -26,6 +29,13 @@ export const missionsInCourse = (entries: readonly CourseEntry[], course: Course
 /** Returns the course's first mission that has not been played, or null if all have. */
 export const nextMission = (entries: readonly CourseEntry[], { course, played }: CourseProgress): CourseEntry | null =>
   missionsInCourse(entries, course).find(entry => !played.has(entry.id)) ?? null
+
+/** Returns whether a round with these stars is good enough to move on to the next stage. */
+export const finishesStage = (stars: RoundResult['stars'] | null = null): boolean => stars !== null && stars >= 2
+
+/** Returns a mission's first unfinished stage, or the challenge if all are finished. */
+export const nextStage = (missionId: string, { bestStars }: CourseProgress): Stage =>
+  STAGES.find(stage => !finishesStage(bestStars?.get(missionId)?.[stage])) ?? 'challenge'
 
 /** Returns the duration of the session plan for a course entry. */
 export const classMinutes = (entry: CourseEntry): number => plannedMinutes(lessonOfClass(entry))

@@ -1,12 +1,12 @@
 import { plannedDurationMs } from '#shared/recording/format.ts'
 import { signal } from '@preact/signals'
-import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
-import type { MetricsWatcher } from '#shared/analysis/recent-metrics.ts'
+import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
+import type { MetricsUpdate, MetricsWatcher } from '#shared/analysis/recent-metrics.ts'
 import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { createReadOnlySession } from '../student/read-only-session.ts'
 import type { StudentSession } from '../student/student-session.ts'
@@ -29,7 +29,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
   const { nodes, settings } = header
   const durationMs = plannedDurationMs(round.replayed.recording)
   const replay = new SeatReplay(round.replayed, nodes.indexOf(node))
-  const metrics = settings.level === 'L3' ? new MetricsReplay(round) : null
+  const metrics = hasLiveMetrics(round.mission, settings) ? new MetricsReplay(round) : null
   let nowMs = 0
   const lobby = signal<LobbyView>({
     title: '',
@@ -104,7 +104,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
   }
 }
 
-/** Replays the mission metrics that a student at help level L3 watched. */
+/** Replays the mission metrics that a student watched during the round. */
 class MetricsReplay {
   readonly #facts: readonly Fact[]
   readonly #make: () => MetricsWatcher

@@ -3,7 +3,7 @@ import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
-import type { MetricsUpdate } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
@@ -128,6 +128,8 @@ export interface SliderController {
   valueOf(slider: Slider): number
   state(slider: Slider): 'still' | 'moving' | 'sending' | 'under way'
   move(slider: Slider, value: number): void
+  /** Sends the values of the sliders that have just moved, without waiting for them to settle. */
+  flush(): void
   /** Returns control of the value to the protocol rule that sets it automatically. */
   restoreRule(slider: Slider): void
   /** The metrics when a value was last sent, for comparison with the current ones. */
@@ -145,7 +147,7 @@ export interface SliderDependencies {
 export function createSliderController({ actions, isLive, warn, metrics }: SliderDependencies): SliderController {
   const localValues = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
   const metricsBeforeChange = signal<MetricsUpdate['values'] | null>(null)
-  const debounceTimers = new Map<string, ReturnType<typeof setTimeout>>()
+  const debounceTimers = new Map<string, { timer: ReturnType<typeof setTimeout>; action: PartialAction }>()
 
   const isPending = (group: string): boolean => actions.sending.value.has(group) || actions.queued.value.has(group)
   const localValuesOf = (group: string): { readonly [name: string]: number } => {
@@ -163,6 +165,7 @@ export function createSliderController({ actions, isLive, warn, metrics }: Slide
 
   const send = (group: string, action: PartialAction): void => {
     const values = localValuesOf(group)
+    clearTimeout(debounceTimers.get(group)?.timer)
     debounceTimers.delete(group)
     metricsBeforeChange.value = metrics()
     actions.perform(group, { ...action, ...pendingOf(action), ...values })
@@ -181,12 +184,12 @@ export function createSliderController({ actions, isLive, warn, metrics }: Slide
     move({ group, name, action }, value) {
       if (!isLive()) return warn(texts.goneShort)
       const values = { ...localValuesOf(group), [name]: value }
-      clearTimeout(debounceTimers.get(group))
-      debounceTimers.set(
-        group,
-        setTimeout(() => send(group, action), SLIDER_DEBOUNCE_MS),
-      )
+      clearTimeout(debounceTimers.get(group)?.timer)
+      debounceTimers.set(group, { timer: setTimeout(() => send(group, action), SLIDER_DEBOUNCE_MS), action })
       localValues.value = { ...localValues.value, [group]: values }
+    },
+    flush() {
+      for (const [group, { action }] of debounceTimers) send(group, action)
     },
     restoreRule({ group, restoreActions }) {
       metricsBeforeChange.value = metrics()

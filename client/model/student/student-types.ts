@@ -5,7 +5,8 @@ import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, Self, Stage, MissionTypes } from '#shared/sim/model/types.ts'
-import type { MetricsUpdate, MessagesToClient } from '#shared/wire/messages.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
@@ -72,6 +73,8 @@ export interface StudentModel {
   readonly metrics: ReadonlySignal<MetricsUpdate['values'] | null>
   /** The same metrics over the last few minutes, shown at help level L3. */
   readonly recentMetrics: ReadonlySignal<MetricsUpdate['recent'] | null>
+  /** The cluster's violations so far and, in a challenge, how it stands against the goal. */
+  readonly standing: ReadonlySignal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>
   /** Data for the mission's chart at help level L3. */
   readonly chart: ReadonlySignal<MetricsUpdate['chart']>
   /** The student's decision quality, after a round. */

@@ -9,7 +9,7 @@ import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
-import type { MetricsUpdate } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
@@ -57,6 +57,7 @@ export function createStudentModel(
   const metrics = signal<MetricsUpdate['values'] | null>(null)
   const chart = signal<MetricsUpdate['chart']>(undefined)
   const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
+  const standing = signal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>(null)
   const quality = signal<QualitySummary | null>(null)
   const clock = createNodeClock()
   /** Measures how long the node has been paused. */
@@ -148,7 +149,7 @@ export function createStudentModel(
     if (previous === null || previous.round !== snapshot.round || previous.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
-      result.value = metrics.value = recentMetrics.value = quality.value = null
+      result.value = metrics.value = recentMetrics.value = standing.value = quality.value = null
       chart.value = undefined
     }
     operations.clear()
@@ -243,6 +244,7 @@ export function createStudentModel(
       if (isPaused.value) return
       recentMetrics.value = message.recent
       chart.value = message.chart
+      standing.value = message
     },
   }
 
@@ -262,6 +264,7 @@ export function createStudentModel(
     result,
     metrics,
     recentMetrics,
+    standing,
     chart,
     quality,
     studentId,

@@ -1,36 +1,72 @@
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { courseEntries } from '../../localized/course.ts'
-import type { SoloChoice } from '../../solo/solo-game.ts'
+import { finishesStage, nextStage } from '../../model/course/built-in-courses.ts'
+import { presetOfStage } from '../../solo/choice-url.ts'
+import { starsOfWholeRound } from '../../solo/solo-game.ts'
+import type { SoloChoice, SoloGame } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
+import { texts as stageTexts } from '#text/stages'
+import { localProgress } from './load.ts'
 
 /** Links to the mission that follows `missionId` in the course. The first one follows the last. */
 function NextMissionLink({ missionId, isPrimary }: { missionId: string; isPrimary: boolean }) {
   const next = courseEntries[(courseEntries.findIndex(({ id }) => id === missionId) + 1) % courseEntries.length]
   if (next === undefined) return null
+  const path = pathTo(`/solo?mission=${next.id}&stage=${nextStage(next.id, localProgress())}`)
   return (
-    <a class={isPrimary ? 'button button-primary' : 'button'} href={pathTo(`/solo?mission=${next.id}`)}>
+    <a class={isPrimary ? 'button button-primary' : 'button'} href={path}>
       <span>{texts.nextMission({ name: missionHeading(next.id).name })}</span>
       <Icon name="right" />
     </a>
   )
 }
 
-/** Offers what follows a round: its mission's next start position, if one is left, and the next mission. */
-export function NextSteps({ choice, onPlay }: { choice: SoloChoice; onPlay: (choice: SoloChoice) => void }) {
-  const positions = Object.entries(choice.mission.setup.positions ?? {})
-  const next = positions[positions.findIndex(([id]) => id === choice.position) + 1]
-  const missionLink = <NextMissionLink missionId={choice.mission.id} isPrimary={next === undefined} />
-  if (next === undefined) return missionLink
+/** Returns what follows a round in its mission: the next stage, and then each start position that no stage uses. */
+function followingRound(played: SoloChoice): { label: string; choice: SoloChoice } | null {
+  const { mission, seed, stage = 'guided' } = played
+  const positions = Object.entries(mission.setup.positions ?? {}).filter(([id]) =>
+    STAGES.every(other => mission.stages[other].position !== id),
+  )
+  const positionIndex = positions.findIndex(([id]) => id === played.position)
+  const following = STAGES[STAGES.indexOf(stage) + 1]
+  if (positionIndex < 0 && following !== undefined)
+    return {
+      label: texts.nextStage({ name: stageTexts.names[following] }),
+      choice: { ...presetOfStage(mission, following), seed },
+    }
+  const next = positions[positionIndex + 1]
+  if (next === undefined) return null
   const [position, { title, nodes, minutes }] = next
+  return {
+    label: texts.nextPosition({ title }),
+    choice: { ...presetOfStage(mission, 'guided'), seed, position, nodes, minutes },
+  }
+}
+
+/** Offers to move on and to play a new round. Moving on is the main button once the round has finished its stage. */
+export function NextSteps({ solo, onPlay }: { solo: SoloGame; onPlay: (choice: SoloChoice) => void }) {
+  const { choice } = solo
+  const isFinished = finishesStage(starsOfWholeRound(solo))
+  const following = followingRound(choice)
+  const moveOn =
+    following === null ? (
+      <NextMissionLink missionId={choice.mission.id} isPrimary={isFinished} />
+    ) : (
+      <Button kind={isFinished ? 'primary' : 'plain'} iconAfter="right" onClick={() => onPlay(following.choice)}>
+        {following.label}
+      </Button>
+    )
   return (
     <>
-      <Button kind="primary" icon="play" onClick={() => onPlay({ ...choice, position, nodes, minutes, hidden: false })}>
-        {texts.nextPosition({ title })}
+      {isFinished && moveOn}
+      <Button kind={isFinished ? 'plain' : 'primary'} icon="again" onClick={() => onPlay(choice)}>
+        {texts.playAgain}
       </Button>
-      {missionLink}
+      {!isFinished && moveOn}
     </>
   )
 }

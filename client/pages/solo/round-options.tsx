@@ -12,13 +12,14 @@ import { texts as courseTexts } from '#text/course'
 import { texts as playTexts } from '#text/play'
 import { texts } from '#text/solo'
 import { seatCountOf } from '#shared/sim/create-world.ts'
+import { texts as stageTexts } from '#text/stages'
 
-type RoleSelection = Pick<SoloChoice, 'mission' | 'role'>
+type RoleSelection = Pick<SoloChoice, 'mission' | 'stage' | 'role'>
 
-/** Returns the selected role, or else the mission's default one. Undefined if the mission has no roles. */
-export function selectedRole({ mission, role }: RoleSelection): string | undefined {
+/** Returns the selected role, or else that of the stage. Undefined if the mission has no roles. */
+export function selectedRole({ mission, stage = 'guided', role }: RoleSelection): string | undefined {
   const roles = Object.keys(mission.lesson.roles ?? {})
-  return roles.find(candidate => candidate === role) ?? mission.setup.practiceRole ?? roles[0]
+  return roles.find(candidate => candidate === role) ?? mission.stages[stage].role ?? roles[0]
 }
 
 /** Selects the role to practise and describes it. */
@@ -48,15 +49,14 @@ interface RoundOptionsProps {
   onSeedInput: (text: string) => void
 }
 
-/** The settings of a solo round that most players never change. */
-export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundOptionsProps) {
+/** The settings that a stage presets. */
+function PresetFields({ choice, onChange }: Pick<RoundOptionsProps, 'choice' | 'onChange'>) {
   const { mission } = choice
   const position = findStartPosition(mission, choice.position)
   const { min, max } = mission.setup.nodes
   const sizes = Array.from({ length: max - min + 1 }, (_, index) => min + index)
-  const isSeedValid = isSeed(Number(seedText))
   return (
-    <div class="solo-dials">
+    <>
       <PositionField
         class="solo-short"
         mission={mission}
@@ -78,10 +78,7 @@ export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundO
           onChange={(level: Level) => onChange({ level })}
           options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
         />
-        <small>
-          {mission.setup.defaultLevel === choice.level && <b>{texts.recommendedLevel({ level: choice.level })} </b>}
-          {playTexts.levels[choice.level]}
-        </small>
+        <small>{playTexts.levels[choice.level]}</small>
       </div>
       <div class="solo-short">
         <span>{texts.size}</span>
@@ -125,6 +122,20 @@ export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundO
         <b>{texts.chaos}</b>
         <small>{texts.chaosNote}</small>
       </label>
+    </>
+  )
+}
+
+/** The settings of a solo round that most players never change. A challenge fixes those on which its goal depends. */
+export function RoundOptions({ choice, onChange, seedText, onSeedInput }: RoundOptionsProps) {
+  const isSeedValid = isSeed(Number(seedText))
+  return (
+    <div class="solo-dials">
+      {choice.stage === 'challenge' ? (
+        <small>{stageTexts.fixed}</small>
+      ) : (
+        <PresetFields choice={choice} onChange={onChange} />
+      )}
       <label class="solo-seed">
         <span>{texts.seed}</span>
         <input

@@ -2,7 +2,8 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { missionHeading } from '#shared/lesson/mission-heading.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Level } from '#shared/sim/model/types.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -12,26 +13,24 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { isStaticSite, pathTo } from '../../link/page/paths.ts'
 import { courseEntries, findCourseEntry } from '../../localized/course.ts'
 import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
-import { nextMission } from '../../model/course/built-in-courses.ts'
+import { nextMission, nextStage } from '../../model/course/built-in-courses.ts'
 import type { CourseProgress } from '../../model/course/built-in-courses.ts'
-import { defaultsForMission, isSeed, parseSoloChoice, randomSeed } from '../../solo/choice-url.ts'
+import { isSeed, parseSoloChoice, presetOfStage, randomSeed } from '../../solo/choice-url.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
 import { localProgress } from './load.ts'
 import { RolePicker, RoundOptions, selectedRole } from './round-options.tsx'
+import { Stars } from '../../components/stars.tsx'
+import { texts as stageTexts } from '#text/stages'
 import './setup.css'
 
-/** The help level that the player has chosen for each mission since the page loaded, by mission id. */
-const chosenLevels = new Map<string, Level>()
-
-const initialChoice = (mission: Mission): SoloChoice => ({
-  ...defaultsForMission(mission),
-  minutes: 3,
-  seed: randomSeed(),
-  chaos: true,
-  hidden: false,
-  ...parseSoloChoice(location.search, { [mission.id]: mission }),
-})
+/** Returns the round that the URL names, which is guided by default, or else the mission's next unfinished stage. */
+function initialChoice(mission: Mission, progress: CourseProgress): SoloChoice {
+  const requested = parseSoloChoice(location.search, { [mission.id]: mission })
+  const stage = requested.stage ?? (requested.mission === undefined ? nextStage(mission.id, progress) : 'guided')
+  const preset = presetOfStage(mission, stage)
+  return { ...preset, seed: randomSeed(), ...requested, ...(stage === 'challenge' && preset) }
+}
 
 /** Returns the few words above the selected mission's name, which say where it stands in the player's course. */
 function describeStanding(entry: CourseEntry, progress: CourseProgress): string {
@@ -39,8 +38,30 @@ function describeStanding(entry: CourseEntry, progress: CourseProgress): string 
   return texts.standing[status === 'next' && progress.played.size === 0 ? 'first' : status]
 }
 
-/** The selected mission and the button that starts it. */
-function SelectedMission({ choice, progress }: { choice: SoloChoice; progress: CourseProgress }) {
+interface SelectedMissionProps {
+  choice: SoloChoice
+  progress: CourseProgress
+  onSelectStage: (stage: Stage) => void
+}
+
+/** The stages of the selected mission, each with its best stars. */
+function StagePicker({ choice: { mission, stage: selected }, progress, onSelectStage }: SelectedMissionProps) {
+  return (
+    <div class="solo-stages" role="radiogroup" aria-label={stageTexts.label}>
+      {STAGES.map(stage => (
+        <label key={stage} class={stage === selected ? 'is-chosen' : undefined}>
+          <input type="radio" name="stage" checked={stage === selected} onChange={() => onSelectStage(stage)} />
+          <b>{stageTexts.names[stage]}</b> <Stars stars={progress.bestStars?.get(mission.id)?.[stage] ?? 0} />{' '}
+          <small>{stage === 'challenge' ? mission.stages.challenge.title : stageTexts.notes[stage]}</small>
+        </label>
+      ))}
+    </div>
+  )
+}
+
+/** The selected mission, its stages and the button that starts one. */
+function SelectedMission(props: SelectedMissionProps) {
+  const { choice, progress } = props
   const entry = findCourseEntry(choice.mission.id)
   if (entry === undefined) return null
   const { name, question } = missionHeading(entry.id)
@@ -52,6 +73,7 @@ function SelectedMission({ choice, progress }: { choice: SoloChoice; progress: C
         <h2>{name}</h2>
       </div>
       <p>{findStartPosition(choice.mission, choice.position)?.title ?? question}</p>
+      <StagePicker {...props} />
       <Button kind="primary" type="submit" icon="play">
         {texts.start}
       </Button>
@@ -70,24 +92,20 @@ interface SoloSetupProps {
 /** The mission map with the player's stars, one button to start, and the settings folded away. */
 export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart }: SoloSetupProps) {
   const progress = localProgress()
-  const [choice, setChoice] = useState(() => previousChoice ?? initialChoice(defaultMission))
+  const [choice, setChoice] = useState(() => previousChoice ?? initialChoice(defaultMission, progress))
   const [seedText, setSeedText] = useState(String(choice.seed))
   const [areOptionsOpen, setOptionsOpen] = useState(false)
   const requestedId = useRef(choice.mission.id)
-  const change = (next: Partial<SoloChoice>): void => {
-    if (next.level !== undefined) chosenLevels.set(choice.mission.id, next.level)
-    setChoice({ ...choice, ...next })
-  }
+  const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const selectMission = async (id: string): Promise<void> => {
     requestedId.current = id
     await waitForMission(id)
     const mission = getMissionIfLoaded(id)
     if (mission === null || requestedId.current !== id) return
-    setChoice(current => ({ ...current, ...defaultsForMission(mission, chosenLevels.get(id)) }))
+    setChoice(current => ({ ...current, ...presetOfStage(mission, nextStage(id, progress)) }))
   }
   useEffect(() => {
-    const next = selectsNext ? nextMission(courseEntries, progress) : null
-    if (next !== null) void selectMission(next.id)
+    if (selectsNext) void selectMission((nextMission(courseEntries, progress) ?? choice.mission).id)
   }, [])
   const start = (event: Event): void => {
     event.preventDefault()
@@ -117,7 +135,11 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
       </header>
       <main>
         <form class="solo-choice" onSubmit={start}>
-          <SelectedMission choice={choice} progress={progress} />
+          <SelectedMission
+            choice={choice}
+            progress={progress}
+            onSelectStage={stage => change(presetOfStage(choice.mission, stage))}
+          />
           <section class="solo-course" aria-label={texts.mission}>
             <CourseMap
               progress={progress}
@@ -126,7 +148,7 @@ export function SoloSetup({ defaultMission, previousChoice, selectsNext, onStart
             />
           </section>
           <section class="solo-options">
-            <RolePicker choice={choice} onChange={role => change({ role })} />
+            {choice.stage !== 'challenge' && <RolePicker choice={choice} onChange={role => change({ role })} />}
             <details open={areOptionsOpen} onToggle={event => setOptionsOpen(event.currentTarget.open)}>
               <summary>{texts.options}</summary>
               <RoundOptions choice={choice} onChange={change} seedText={seedText} onSeedInput={setSeedText} />

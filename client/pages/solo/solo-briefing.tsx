@@ -5,7 +5,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { clusterInfoOf } from '#shared/sim/create-world.ts'
-import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { BoardPicture } from '../../components/stage/board-picture.tsx'
@@ -18,6 +17,9 @@ import { texts as coachTexts } from '#text/coach'
 import { texts as playTexts } from '#text/play'
 import { texts } from '#text/solo'
 import { useCoach } from '../play/coach/use-coach.tsx'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+import { texts as stageTexts } from '#text/stages'
 import './solo-briefing.css'
 
 const CLEARINGS = [{ x: 0.5, y: 0.5, radius: 1.1, clearFraction: 0.6 }] as const
@@ -56,16 +58,16 @@ interface SoloBriefingProps {
 
 /**
  * The screen before a solo or homework round: the goal, the brief, the student's role and an offer of sound. Before a
- * student's first round of a mission, Go leads through the coach.
+ * student's first round in a mission and role, Go leads through the coach, unless it is a challenge without cards.
  */
 export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
-  const { mission, level, hidden } = choice
-  const position = findStartPosition(mission, choice.position)
+  const { mission, stage, level, hidden } = choice
   const { node, role } = studentPlaceOf(choice)
-  const { title } = position ?? mission
+  const { title, brief } = briefingOf(mission, choice)
+  const isChallenge = stage === 'challenge'
   const goButton = useRef<HTMLButtonElement>(null)
   const [isReady, setReady] = useState(false)
-  const coach = useCoach(mission, role, isReady ? 'first-time' : 'on-request')
+  const coach = useCoach(mission, role, isReady && !isSliderChallenge(choice) ? 'first-time' : 'on-request')
   const isCoaching = coach.screen !== null
   useEffect(() => {
     if (isCoaching) return
@@ -81,9 +83,13 @@ export function SoloBriefing({ choice, onGo, onBack }: SoloBriefingProps) {
           <button type="button" class="link" onClick={onBack}>
             {texts.briefing.back}
           </button>
-          <p class="solo-briefing-mission">{title}</p>
-          <h1>{mission.play.goal}</h1>
-          <p id="solo-briefing-text">{(position ?? mission.lesson).brief}</p>
+          <p class="solo-briefing-mission">
+            {isChallenge ? mission.title : title}
+            {stage !== undefined && ` · ${stageTexts.names[stage]}`}
+          </p>
+          <h1>{isChallenge ? title : mission.play.goal}</h1>
+          <p id="solo-briefing-text">{brief}</p>
+          <StageBriefing mission={mission} round={choice} />
           <SampleBoard mission={mission} role={role} />
           <div class="solo-briefing-role">
             <NodeGlyph glyph={node} isOwn sizePx={72} />

@@ -22,7 +22,8 @@ import { MisconceptionHunt } from './misconception-hunt.tsx'
 
 export interface SoloDebriefProps {
   solo: SoloGame
-  onAgain: (choice: SoloChoice) => void
+  /** If set, the last screen offers to repeat the round with the same seed. */
+  onAgain?: (choice: SoloChoice) => void
   /** The main button of the last screen. */
   nextButton: ComponentChildren
   /** Buttons in the top bar that lead away from this round. */
@@ -75,9 +76,11 @@ export function SoloDebrief({ solo, onAgain, nextButton, navButtons, offersSheet
         nextSteps={
           <>
             {nextButton}
-            <Button icon="again" onClick={() => onAgain({ ...choice, previousStars: solo.result().stars })}>
-              {texts.playAgain}
-            </Button>
+            {onAgain !== undefined && (
+              <Button icon="again" onClick={() => onAgain({ ...choice, previousStars: solo.result().stars })}>
+                {texts.playAgain}
+              </Button>
+            )}
           </>
         }
         extras={

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button } from '../../components/controls.tsx'
-import { randomSeed, formatSoloChoice } from '../../solo/choice-url.ts'
-import { findPlayableChoice, startSolo } from '../../solo/solo-game.ts'
+import { formatSoloChoice, nextSeed } from '../../solo/choice-url.ts'
+import { countsForStage, findPlayableChoice, starsOfWholeRound, startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
 import { NextSteps } from './next-steps.tsx'
@@ -32,26 +32,28 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
   const finished = screen.kind === 'solo' && screen.solo.isOver.value ? screen.solo : null
   useEffect(() => {
     if (finished === null) return
-    // A round that was ended early may not have reached its faults, so its stars are not kept.
-    const { nowMs, settings } = finished.link.sim.world
-    addPractisedMission(finished.choice.mission.id, nowMs >= settings.durationMs ? finished.result().stars : null)
+    const { mission, stage = 'guided' } = finished.choice
+    addPractisedMission(mission.id, stage, countsForStage(finished.choice) ? starsOfWholeRound(finished) : null)
   }, [finished])
-  /** Opens the briefing, or starts the round at once if the player has just played from the same start. */
+  /** Opens the briefing, or starts the round at once if the player has just played the same stage and start. */
   const play = (requested: SoloChoice): void => {
     if (module === null) return setScreen({ kind: 'choose', pendingChoice: requested })
     const next = findPlayableChoice(requested)
     setChoice(next ?? requested)
     if (next === null) return setScreen({ kind: 'choose', hasSetupFailed: true })
     replaceUrl(location.pathname + formatSoloChoice(next))
-    const isBriefed = screen.kind === 'solo' && screen.solo.choice.position === next.position
+    const isBriefed =
+      finished !== null && finished.choice.stage === next.stage && finished.choice.position === next.position
     setScreen(isBriefed ? { kind: 'solo', solo: startSolo(next) } : { kind: 'briefing', choice: next })
   }
   useEffect(() => {
     if (module !== null && screen.kind === 'choose' && screen.pendingChoice !== undefined) play(screen.pendingChoice)
   }, [module, screen])
   const playAnother = (previous: SoloChoice): void =>
-    play({ ...previous, previousStars: undefined, seed: randomSeed() })
-  const showSetup = (): void => {
+    play({ ...previous, previousStars: undefined, seed: nextSeed(previous.seed) })
+  const playSame = (solo: SoloGame): void => play({ ...solo.choice, previousStars: solo.result().stars })
+  const showSetup = (previous: SoloChoice): void => {
+    setChoice({ ...previous, seed: nextSeed(previous.seed) })
     module?.deleteSavedRound()
     setScreen({ kind: 'choose', selectsNext: true })
   }
@@ -84,12 +86,11 @@ export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
       return module === null ? null : (
         <module.SoloRound
           solo={screen.solo}
-          onAgain={play}
-          nextButton={<NextSteps choice={screen.solo.choice} onPlay={playAnother} />}
+          nextButton={<NextSteps solo={screen.solo} onPlay={playAnother} />}
           navButtons={
             <>
-              <Button onClick={() => playAnother(screen.solo.choice)}>{texts.other}</Button>
-              <Button onClick={showSetup}>{texts.choices}</Button>
+              <Button onClick={() => playSame(screen.solo)}>{texts.sameRound}</Button>
+              <Button onClick={() => showSetup(screen.solo.choice)}>{texts.choices}</Button>
             </>
           }
         />

@@ -84,5 +84,9 @@ export const isGuided = (stage: Stage | undefined): boolean => stage === undefin
 export const clientsOfStage = ({ stages, workload }: Mission, stage: Stage | undefined) =>
   (stage && stages[stage].clients) ?? workload
 
+/** Returns whether a round is a challenge that is played with sliders, and so waits at its start until they are set. */
+export const isSliderChallenge = ({ stage, level }: { stage?: Stage | undefined; level: Level }): boolean =>
+  stage === 'challenge' && level === 'L3'
+
 /** Returns the help level of a stage. */
 export const levelOfStage = ({ stages }: { stages: Stages }, stage: Stage): Level => stages[stage].level ?? 'L2'

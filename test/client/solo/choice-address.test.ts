@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseSoloChoice, formatSoloChoice } from '#client/solo/choice-url.ts'
+import { parseSoloChoice, formatSoloChoice, presetOfStage } from '#client/solo/choice-url.ts'
 import type { SoloChoice } from '#client/solo/solo-game.ts'
 import { missions } from '#shared/missions/index.ts'
 
@@ -8,6 +8,7 @@ test.each(Object.values(missions).map(mission => [mission.id, mission] as const)
   (_, mission) => {
     const choice: SoloChoice = {
       mission,
+      stage: 'unguided',
       level: 'L1',
       nodes: mission.setup.nodes.min,
       minutes: 5,
@@ -18,6 +19,12 @@ test.each(Object.values(missions).map(mission => [mission.id, mission] as const)
     expect(parseSoloChoice(formatSoloChoice(choice), missions)).toEqual(choice)
   },
 )
+
+test('takes only the seed of a challenge from the URL', () =>
+  expect(parseSoloChoice('?mission=cap&stage=challenge&seed=7&level=L0&minutes=10&chaos=no', missions)).toEqual({
+    ...presetOfStage(missions['cap']!, 'challenge'),
+    seed: 7,
+  }))
 
 test('omits missing and invalid parameters', () => {
   expect(parseSoloChoice('?mission=heartbeat&seed=7', missions)).toEqual({ mission: missions['heartbeat'], seed: 7 })

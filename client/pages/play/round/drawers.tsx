@@ -16,6 +16,7 @@ import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus
 import { texts } from '#text/play'
 import { GlossaryText } from './glossary-text.tsx'
 import { RuleList } from './rule-card.tsx'
+import { briefingOf } from '../../../components/mission-stage/stage-briefing.tsx'
 
 export interface DrawerSpec {
   id: string
@@ -123,8 +124,9 @@ function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) 
 }
 
 /** Explains a mission to a student who is lost or joined late: its rules, who applies them, and its terms. */
-export function RuleGuide({ mission, level }: { mission: Mission; level: Level }) {
-  const { brief, ruleCard, glossary } = mission.lesson
+export function RuleGuide({ mission, level, stage }: Pick<SeatState, 'mission' | 'level' | 'stage'>) {
+  const { ruleCard, glossary } = mission.lesson
+  const { brief } = briefingOf(mission, { stage })
   const cards = useConceptCardLinks()
   return (
     <div class="drawer-columns">

@@ -11,6 +11,8 @@ export interface PlayLayoutProps {
   centre?: ComponentChildren
   /** The buttons at the end of the bar. Give them the class `play-tool`. */
   tools?: ComponentChildren
+  /** A row between the bar and the board. */
+  strip?: ComponentChildren
   /** Fills the middle band. */
   board: ComponentChildren
   /** Positioned absolutely over the board. It never covers the bar or the dock. */
@@ -42,6 +44,7 @@ export function PlayLayout(props: PlayLayoutProps) {
         <div class="play-bar-centre">{props.centre}</div>
         <div class="play-bar-tools">{props.tools}</div>
       </header>
+      {props.strip !== undefined && <aside>{props.strip}</aside>}
       <main class="play-main">
         <div class="play-board">
           <div class="play-board-content">{props.board}</div>

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { RECENT_WINDOW_MS } from '#shared/analysis/recent-metrics.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { MetricsUpdate } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { Button, InlineSlider, SegmentedControl } from '../../../components/controls.tsx'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Icon } from '../../../components/icon.tsx'
@@ -14,6 +14,8 @@ import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { HistoryTable } from './history-table.tsx'
+import { ChallengeGoal } from '../../../components/mission-stage/challenge-goal.tsx'
+import { texts as stageTexts } from '#text/stages'
 
 /** Returns the student's task at help level L3, where the rules run automatically and the student tunes them. */
 function describeTask(mission: Mission, chartData: MetricsUpdate['chart']): { text: string; isMet: boolean } {
@@ -28,18 +30,31 @@ interface PolicyCardProps {
   game: StudentSession
   seat: SeatState
   hasKeys: boolean
-  /** Runs a solo round to its end. It is offered while the goal is met. */
+  /** Whether time has not started, so that the student can set the sliders first. */
+  isWaiting: boolean
+  /** Starts the time of a solo round. */
+  onStart: (() => void) | undefined
+  /** Runs a solo round to its end. It is offered in a challenge, and while the task of a mission's chart is met. */
   onFinish: (() => void) | undefined
 }
 
 /** Takes the card's place at help level L3: sliders for the parameters, and the cluster's metrics. */
-export function PolicyCard({ game, seat, hasKeys, onFinish }: PolicyCardProps) {
+export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }: PolicyCardProps) {
   const { sliders, link, student } = game
   const isDisconnected = link.state.value !== 'live'
   const { mission, self } = seat
   const [peer, setPeer] = useState(self.peers[0] ?? null)
   const dials = buildSliders(mission, self, peer)
-  const task = describeTask(mission, student.chart.value)
+  const isChallenge = seat.stage === 'challenge'
+  const task = isChallenge
+    ? { text: isWaiting ? stageTexts.setFirst : stageTexts.wholeRound, isMet: false }
+    : describeTask(mission, student.chart.value)
+  const standing = student.standing.value
+  const moveOn = (): void => {
+    sliders.flush()
+    if (isWaiting) onStart?.()
+    else onFinish?.()
+  }
   const element = useRef<HTMLElement>(null)
   useShortcutKeys(event => {
     if (hasKeys) element.current?.querySelector<HTMLElement>(`[aria-keyshortcuts="${digitOf(event)}"]`)?.focus()
@@ -66,7 +81,7 @@ export function PolicyCard({ game, seat, hasKeys, onFinish }: PolicyCardProps) {
             const state = sliders.state(dial)
             // A paused node's screen does not update, not even this status.
             const statusText =
-              student.isPaused.value || state === 'still'
+              student.isPaused.value || isWaiting || state === 'still'
                 ? dial.restoreActions?.length === 0
                   ? texts.byRule
                   : null
@@ -102,17 +117,26 @@ export function PolicyCard({ game, seat, hasKeys, onFinish }: PolicyCardProps) {
         </div>
       )}
       <div class="policy-results" tabIndex={0} role="group" aria-label={texts.clusterMetrics}>
-        <MissionMetrics
-          mission={mission}
-          values={student.recentMetrics.value}
-          before={sliders.metricsBeforeChange.value}
-          ids={mission.view.chart?.metricIds}
-        />
-        {onFinish !== undefined && mission.view.chart !== undefined && (
+        {isChallenge ? (
+          <ChallengeGoal mission={mission} outcome={isWaiting ? undefined : standing?.challenge} />
+        ) : (
+          <MissionMetrics
+            mission={mission}
+            values={student.recentMetrics.value}
+            before={sliders.metricsBeforeChange.value}
+            ids={mission.view.chart?.metricIds}
+            violations={standing?.violations}
+          />
+        )}
+        {onFinish !== undefined && (isChallenge || mission.view.chart !== undefined) && (
           <div class="policy-finish">
-            {task.isMet && (
-              <Button kind="primary" icon="step" onClick={onFinish}>
-                {texts.skipToEnd}
+            {(isChallenge || task.isMet) && (
+              <Button
+                kind={isWaiting || task.isMet ? 'primary' : 'plain'}
+                icon={isWaiting ? 'play' : 'step'}
+                onClick={moveOn}
+              >
+                {isWaiting ? stageTexts.run : texts.skipToEnd}
               </Button>
             )}
           </div>
@@ -134,6 +158,8 @@ interface MissionMetricsProps {
   values: MetricsUpdate['values'] | null
   before?: MetricsUpdate['values'] | null
   isFinal?: boolean
+  /** The violations of safety so far, for the first row. */
+  violations?: number | undefined
   /** The metrics to list. Default: all. */
   ids?: readonly string[] | undefined
 }
@@ -142,12 +168,30 @@ interface MissionMetricsProps {
  * Table of the cluster's metrics with their objectives. `before` has the values from when a parameter was last changed.
  * `isFinal` means that the values cover the whole round, so missing ones will never arrive.
  */
-export function MissionMetrics({ mission, values, before = null, isFinal = false, ids }: MissionMetricsProps) {
+export function MissionMetrics({
+  mission,
+  values,
+  before = null,
+  isFinal = false,
+  violations,
+  ids,
+}: MissionMetricsProps) {
   const emptyText = isFinal ? texts.noneAtAll : texts.none
   const metrics = Object.entries(mission.scoring.metrics).filter(([id]) => ids?.includes(id) ?? true)
   return (
     <table class="policy-metrics" aria-label={texts.clusterMetrics}>
       <tbody>
+        {violations !== undefined && (
+          <tr>
+            <th scope="row">{stageTexts.violations}</th>
+            <td class="metric-now">{violations}</td>
+            <td class={violations > 0 ? 'is-missed' : undefined}>
+              <span class="metric-objective">
+                <ObjectiveVerdict objective={{ atMost: 0 }} value={violations} /> {stageTexts.noneAllowed}
+              </span>
+            </td>
+          </tr>
+        )}
         {metrics.map(([id, metric]) => {
           const value = values?.[id] ?? null
           const previous = before?.[id] ?? null

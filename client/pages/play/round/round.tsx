@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
-import { isGuided } from '#shared/sim/model/stages.ts'
+import { isGuided, isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
@@ -38,6 +38,7 @@ import { answerQuestionByDigit, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
 import { SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
+import { ChallengeGoal } from '../../../components/mission-stage/challenge-goal.tsx'
 
 const REFRESH_MS = 200
 /** A situation plays one warning sound when it has less time left than this. */
@@ -117,7 +118,12 @@ function listDrawers(game: StudentSession, seat: SeatState, solo: SoloControls |
     level === 'L3' && mission.view.chart !== undefined
       ? { id: 'history', icon: 'clock', title: texts.history, content: <PastSettings game={game} mission={mission} /> }
       : { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
-    { id: RULES_DRAWER, icon: 'book', title: texts.rules, content: <RuleGuide mission={mission} level={level} /> },
+    {
+      id: RULES_DRAWER,
+      icon: 'book',
+      title: texts.rules,
+      content: <RuleGuide mission={mission} level={level} stage={seat.stage} />,
+    },
   ]
   return solo?.botLogs === undefined ? drawers : [{ id: 'bot-logs', icon: 'bot', ...solo.botLogs }, ...drawers]
 }
@@ -171,6 +177,8 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
 
   // A retry stops time at the decision, so there is no time left to show.
   const isTimeStopped = lobby.speed === 0
+  const isChallenge = seat.stage === 'challenge'
+  const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
   const hasKeys = !isReadOnly && !isQuestionOpen
   const pausedForMs = student.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
@@ -188,7 +196,16 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
   function renderCard() {
     if (isCrashed) return <RestartPredictionCard game={game} seat={lastStep} hasKeys={hasKeys} />
     if (level === 'L3' && card.prompt === null)
-      return <PolicyCard game={game} seat={seat} hasKeys={hasKeys} onFinish={solo?.runToEnd} />
+      return (
+        <PolicyCard
+          game={game}
+          seat={seat}
+          hasKeys={hasKeys}
+          isWaiting={isWaitingForSliders}
+          onStart={pauseItem?.onPress}
+          onFinish={solo?.runToEnd}
+        />
+      )
     return (
       <SituationCard
         game={game}
@@ -206,7 +223,12 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
   return (
     <PlayLayout
       title={missionName(mission)}
-      goal={mission.play.goal}
+      goal={isChallenge ? mission.stages.challenge.title : mission.play.goal}
+      strip={
+        isChallenge && level !== 'L3' ? (
+          <ChallengeGoal mission={mission} outcome={student.standing.value?.challenge} isStrip />
+        ) : undefined
+      }
       isFrozen={isFrozen}
       isCardWide={level === 'L3'}
       centre={
@@ -266,7 +288,7 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
           <div class="play-notices">
             <DisconnectedBanner game={game} />
             <Announcement game={game} />
-            {lobby.paused && question === null && openDrawer === undefined && (
+            {lobby.paused && !isWaitingForSliders && question === null && openDrawer === undefined && (
               <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
             )}
             {!isReadOnly && <StandInNotice game={game} />}

@@ -104,9 +104,9 @@ describe('StudentModel', () => {
   test('freezes recent metrics during a pause but still updates the totals', () => {
     const currentMetrics = () => [student.metrics.value, student.recentMetrics.value]
     student.handlers.self(snapshot())
-    student.handlers.metrics({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
+    student.handlers.metrics({ values: { leaderless: 40 }, recent: { leaderless: 10 }, violations: 0 })
     student.handlers.frozen({ frozen: true })
-    student.handlers.metrics({ values: { leaderless: 45 }, recent: { leaderless: 90 } })
+    student.handlers.metrics({ values: { leaderless: 45 }, recent: { leaderless: 90 }, violations: 0 })
     student.handlers.self(snapshot())
     expect(currentMetrics()).toEqual([{ leaderless: 45 }, { leaderless: 10 }])
     student.handlers.self(snapshot({ round: 2 }))

@@ -1,0 +1,33 @@
+// What the briefings of solo play, a class and the projector view say about a round's stage.
+
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
+import { texts } from '#text/stages'
+import { ChallengeGoal } from './challenge-goal.tsx'
+
+interface BriefedRound {
+  stage?: Stage | undefined
+  position?: string | undefined
+}
+
+/** Returns the title and the brief of a round: those of its challenge, its start position or else its mission. */
+export function briefingOf(mission: Mission, { stage, position }: BriefedRound): { title: string; brief: string } {
+  if (stage === 'challenge') return mission.stages.challenge
+  return findStartPosition(mission, position) ?? { title: mission.title, brief: mission.lesson.brief }
+}
+
+/** Says how much help the stage gives and whether the network is an adversary. For a challenge, lists the goal. */
+export function StageBriefing({ mission, round }: { mission: Mission; round: BriefedRound }) {
+  const { stage, position } = round
+  if (stage === undefined) return null
+  if (stage === 'challenge') return <ChallengeGoal mission={mission} />
+  const steps = findStartPosition(mission, position)?.faultPlan ?? mission.stages[stage].plans.flat()
+  const hasAdversary = steps.some(step => step.do === 'fault' && step.type === 'adversary')
+  if (stage === 'guided' && !hasAdversary) return null
+  return (
+    <p class="stage-note">
+      {stage === 'unguided' && <b>{texts.unguided}</b>} {hasAdversary && texts.adversary}
+    </p>
+  )
+}
