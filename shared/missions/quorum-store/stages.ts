@@ -9,12 +9,14 @@ import { probingClients as clients } from './adversary.ts'
 import { activeRequests, preconditions, replicaCount } from './protocol.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
-/** One node after another is down, for `downMs` of every `periodMs`. */
-const rollingMaintenance = (downMs: number, periodMs: number): MissionStep[] => [
+const DOWN_MS = 30_000
+
+/** One node is down at the end of every period. */
+const rollingMaintenance = (periodMs: number): MissionStep[] => [
   adversaryBetween(0, LAP_MS),
   ...Array.from({ length: LAP_MS / periodMs }, (_, index) => {
     const endMs = (index + 1) * periodMs
-    return faultBetween(endMs - downMs, endMs, 'crash', { nodes: ['students-peer'] })
+    return faultBetween(endMs - DOWN_MS, endMs, 'crash', { nodes: ['students-peer'] })
   }),
 ]
 
@@ -33,7 +35,7 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
       adversaryAround(partitionBetween(75_000, 105_000, 'students-minority')),
       [
         ...adversaryAround(partitionBetween(140_000, 170_000, 'student')),
-        faultBetween(50_000, 90_000, 'crash', { nodes: ['students-peer'] }),
+        faultBetween(50_000, 80_000, 'crash', { nodes: ['students-peer'] }),
       ],
       [
         ...adversaryAround(partitionBetween(125_000, 155_000, 'students-minority')),
@@ -46,8 +48,8 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
     clients,
     level: 'L3',
     minutes: 2,
-    plans: [rollingMaintenance(110_000, 150_000), rollingMaintenance(80_000, 100_000)],
-    goal: { 'write-time': { atMost: 18_000 }, served: { atLeast: 85 } },
+    plans: [rollingMaintenance(30_000), rollingMaintenance(37_500)],
+    goal: { 'write-time': { atMost: 18_000 }, served: { atLeast: 75 } },
     solution: { settings: self => [{ kind: 'set-quorum-sizes', readQuorum: replicaCount(self) - 1, writeQuorum: 2 }] },
   },
   // A read has its quorum, but too few replicas hold the newest value.

@@ -188,6 +188,7 @@ export const probe: Mission<Probe> = {
   stages: EMPTY_STAGES,
   faults: {
     allowsClockFaults: true,
+    adversary: ({ heldMs }) => (heldMs < 1_000 ? 'hold' : 'deliver'),
     plan: [],
     randomLimits: {},
   },

@@ -51,7 +51,7 @@ export function SituationQueue({ mission, queue, onNext, onSkip }: SituationQueu
 }
 
 interface TallyLineProps {
-  name: Exclude<keyof ClientTally, 'complaints'>
+  name: 'served' | 'gaveUp' | 'declined' | 'complained'
   count: number
   labels?: MissionPlay['tallyLabels']
   isAnimated: boolean
@@ -96,7 +96,7 @@ interface ClientTallyProps extends Pick<TallyLineProps, 'labels' | 'isAnimated'>
   tally: ClientTally
 }
 
-/** Counts the node's clients. It does not say whether an answer was right, which the node cannot know. */
+/** Counts the node's clients. The node cannot know that an answer was wrong, unless the client complains. */
 export function ClientTallyView({ tally, labels, isAnimated }: ClientTallyProps) {
   return (
     <section class="client-tally" aria-label={texts.tally.title}>
@@ -106,6 +106,7 @@ export function ClientTallyView({ tally, labels, isAnimated }: ClientTallyProps)
           <ClientGlyph />
         ))}
       </div>
+      {tally.complaints && <TallyLine name="complained" count={tally.complaints.count} isAnimated={false} />}
       <TallyLine name="gaveUp" count={tally.gaveUp} labels={labels} isAnimated={isAnimated}>
         {tally.gaveUp > 0 && <ClientGlyph hasGivenUp />}
       </TallyLine>

@@ -25,6 +25,7 @@ import type { SeatState } from '../../../model/student/student-types.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/play'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from '../paused-overlay.tsx'
+import { ComplaintStrip } from './complaint.tsx'
 import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
 import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
 import type { DrawerSpec } from './drawers.tsx'
@@ -285,6 +286,7 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
         <>
           <p class="sr-only">{texts.youAre({ node: self.id })}</p>
           {isFrozen && question === null && <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} />}
+          <ComplaintStrip seat={seat} complaints={student.tally.value.complaints} isReadOnly={isReadOnly} />
           <div class="play-notices">
             <DisconnectedBanner game={game} />
             <Announcement game={game} />

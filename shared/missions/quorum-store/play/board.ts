@@ -1,11 +1,12 @@
 // The board of `quorum-store`: what the coordinator knows about each replica, its own quorum, and one that the student
-// can move. The replicas that have responded move to the left.
+// can move. Every replica keeps its place, with the student's own on the left.
 
 import type { PlayText } from '#text/missions/quorum-store'
+import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { requestOnCard } from '../../kit/play.ts'
-import { activeRequests, localValue, replicaCount, responseCount } from '../protocol.ts'
+import { activeRequests, localValue, replicaCount } from '../protocol.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
 import { drawQuorums, pitchOf, stackSizeOf } from './quorum-picture.ts'
@@ -21,30 +22,42 @@ export const keyInFocus = (self: Self, active: ActiveRequest | undefined): Key =
 export const sizesInFocus = (self: Self, active: ActiveRequest | undefined): QuorumSizes =>
   active?.request.operation ?? quorumSizes(self.timings)
 
-/**
- * Returns what the node knows of each replica, with the members of its current quorum first, in the order of their
- * responses. Without a request, it knows only its own.
- */
-export function knownReplicas(self: Self, active: ActiveRequest | undefined): Replica[] {
-  if (active === undefined)
-    return [
-      { id: self.id, copy: localValue(self, keyInFocus(self, active)) },
-      ...self.peers.map(id => ({ id, copy: null })),
-    ]
+const columnIds = (self: Self): NodeId[] => [self.id, ...self.peers]
+
+/** Returns what the node knows of each replica. Without a request, it knows only its own. */
+export function knownReplicas(self: Self, active: ActiveRequest | undefined, t: PlayText): Replica[] {
+  const local = localValue(self, keyInFocus(self, active))
+  if (active === undefined) return columnIds(self).map(id => ({ id, copy: id === self.id ? local : null }))
   const { responses, acks, valueToStore } = active.coordination
-  return [...new Set([self.id, ...acks, ...Object.keys(responses), ...self.peers])].map(id => ({
-    id,
-    copy: acks.includes(id) ? valueToStore : (responses[id] ?? null),
-  }))
+  return columnIds(self).map(id => {
+    const copy = acks.includes(id) ? valueToStore : (responses[id] ?? null)
+    // A request counts the node's own replica as it was at the query, even if a newer value has arrived since.
+    const isSuperseded = id === self.id && copy !== null && isNewerVersion(local.version, copy.version)
+    return { id, copy, ...(isSuperseded && { staleLabel: t.board.earlier }) }
+  })
 }
 
 /** Returns the outline around the replicas that have responded in the request's current phase. */
-export function gatheredQuorum({ request, coordination }: ActiveRequest, t: PlayText): Quorum {
-  const { readQuorum, writeQuorum } = request.operation
+export function gatheredQuorum(
+  self: Self,
+  { request, coordination }: ActiveRequest,
+  t: PlayText,
+  isUnguided = false,
+): Quorum {
   const isStoring = coordination.phase === 'store'
-  const count = isStoring ? coordination.acks.length : responseCount(coordination)
-  const label = isStoring ? t.board.stored({ count, size: writeQuorum }) : t.board.replied({ count, size: readQuorum })
-  return { first: 0, count, color: 'accent', label }
+  const members = isStoring ? coordination.acks : Object.keys(coordination.responses)
+  const size = isStoring ? request.operation.writeQuorum : request.operation.readQuorum
+  const ids = columnIds(self)
+  return {
+    first: 0,
+    count: ids.findLastIndex(id => members.includes(id)) + 1,
+    gaps: ids.flatMap((id, column) => (members.includes(id) ? [] : column)),
+    color: 'accent',
+    label: (isUnguided ? t.board.uncounted : t.board)[isStoring ? 'stored' : 'replied']({
+      count: members.length,
+      size,
+    }),
+  }
 }
 
 /** Returns the request on the decision card, or else the oldest. */
@@ -82,8 +95,9 @@ function movableQuorum(self: Self, active: ActiveRequest | undefined, context: C
   const max = replicaCount(self) - count
   const first = Math.min(max, context.explored['first'] ?? max)
   const range = { min: 0, max, step: 1, pxPerStep: pitchOf(context.size, replicaCount(self)) }
-  const members = knownReplicas(self, active).slice(first, first + count)
-  const valueText = members.map(({ id }) => id).join(', ')
+  const valueText = columnIds(self)
+    .slice(first, first + count)
+    .join(', ')
   const handle: Handle = { kind: 'slide', label, valueText, size: [0, 0], name: 'first', value: first, ...range }
   return { first, count, label, color: 'ink', isArbitrary: true, handle }
 }
@@ -91,11 +105,11 @@ function movableQuorum(self: Self, active: ActiveRequest | undefined, context: C
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const active = requestInFocus(self, context.situation)
   const { readQuorum } = sizesInFocus(self, active)
-  const replicas = knownReplicas(self, active)
+  const replicas = knownReplicas(self, active, t)
   const own: Quorum =
     active === undefined
       ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum({ size: readQuorum }) }
-      : gatheredQuorum(active, t)
+      : gatheredQuorum(self, active, t, context.isUnguided)
   const handle: Handle = { kind: 'act', label: t.board.setQuorums, size: [0, 0], action: { kind: 'set-quorum-sizes' } }
   const quorums = [{ ...own, handle }, movableQuorum(self, active, context, t)]
   const newestHandle = active && writeBackHandle(active, replicas, context.size, t)

@@ -39,7 +39,7 @@ interface Review extends Decision {
   subject: VersionedValue
 }
 
-type Panel = Omit<QuorumPicture, 'ownId'> & Pick<DebriefPanel, 'caption'>
+type Panel = Omit<QuorumPicture, 'ownId'> & Omit<DebriefPanel, 'board'>
 
 /** Returns every replica's true content, with the student's side of a partition first, and newer versions first. */
 function trueReplicas({ self, truth }: Decision, key: Key): TrueReplicas {
@@ -108,7 +108,7 @@ const nextReadOf = (replicas: readonly Replica[], count: number, color: Quorum['
 })
 
 function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
-  const replicas = knownReplicas(self, active)
+  const replicas = knownReplicas(self, active, t)
   if (active === undefined)
     return {
       replicas,
@@ -121,10 +121,23 @@ function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
     coordination.phase === 'store'
       ? t.debrief.sawStored({ count: coordination.acks.length, value })
       : t.debrief.saw({ responses: responseCount(coordination), upToDate: upToDateCount(coordination), value })
-  return { replicas, quorums: [gatheredQuorum(active, t)], caption }
+  return { replicas, quorums: [gatheredQuorum(self, active, t)], caption }
+}
+
+/** When R and W are chosen, the replicas may all agree. This shows what those sizes allow after the next write. */
+function missedWritePanel({ actual, sizes, newest }: Review, t: PlayText): Panel {
+  const next: VersionedValue = { value: String(Number(newest.value) + 1), version: [newest.version[0] + 1, ''] }
+  const replicas = actual.replicas.map(({ id }, column) => ({ id, copy: column < sizes.writeQuorum ? next : newest }))
+  return {
+    replicas,
+    quorums: [writeQuorumOf(sizes.writeQuorum, t), nextReadOf(replicas, sizes.readQuorum, 'fault', t)],
+    caption: t.debrief.missedWrite,
+    isHypothetical: true,
+  }
 }
 
 function truthPanel(review: Review, t: PlayText): Panel {
+  if (review.mistake?.code === 'noOverlap') return missedWritePanel(review, t)
   const { actual, sizes, newest, subject } = review
   const { replicas, partitionAfter } = actual
   const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(subject.version, copy.version))
@@ -167,7 +180,7 @@ function advicePanel(review: Review, t: PlayText): Panel {
   const { self, active, sizes } = review
   const safe = safeQuorumSizes(self, sizes)
   const stored = completedValueOf(review)
-  const replicas = knownReplicas(self, active).map(({ id }, column) => ({
+  const replicas = knownReplicas(self, active, t).map(({ id }, column) => ({
     id,
     copy: column < safe.writeQuorum ? stored : null,
   }))
@@ -182,7 +195,8 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const review = reviewOf(decision)
   const { self, action, active, sizes } = review
   const result = active === undefined ? localValue(self, keyInFocus(self, active)) : resultOf(active.coordination)
-  const draw = ({ caption, ...picture }: Panel): DebriefPanel => ({
+  const draw = ({ caption, isHypothetical, ...picture }: Panel): DebriefPanel => ({
+    ...(isHypothetical && { isHypothetical }),
     board: drawQuorums({ ownId: self.id, ...picture }, { size: COMPACT_BOARD, names }, t),
     caption,
   })

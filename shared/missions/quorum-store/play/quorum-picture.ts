@@ -1,5 +1,5 @@
-// Draws one stack per replica, whose height shows its version, and outlines around two quorums. Each quorum is a run of
-// neighbours, so that their overlap is visible. The board, the coach and the debrief all use this picture.
+// Draws one stack per replica, whose height shows its version, and outlines around two quorums with their overlap. The
+// board, the coach and the debrief all use this picture.
 
 import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -28,12 +28,16 @@ import type { Version, VersionedValue } from '../state.ts'
 export interface Replica {
   id: NodeId
   copy: VersionedValue | null
+  /** Replaces the word "stale" above a copy that is not the newest. */
+  staleLabel?: string
 }
 
 /** An outline around `count` neighbouring replicas. */
 export interface Quorum {
   first: number
   count: number
+  /** The columns in that range that are not members. The outline is interrupted there. */
+  gaps?: readonly number[]
   label: string
   color: 'accent' | 'ink' | 'fault'
   /** Set for a quorum that stands for any set of replicas of its size. */
@@ -111,7 +115,7 @@ function stackShapes(
   age: number,
   isOwn: boolean,
   version: string,
-  t: PlayText,
+  staleLabel: string,
 ): Shape[] {
   const { size, radius, layer, top, fontPx } = layout
   const layers = Math.max(1, LAYERS_MAX - age)
@@ -125,7 +129,7 @@ function stackShapes(
       stroke: 'ink-3',
       dash: 'dashed',
     }),
-    text([0, -fullHeight + 1], t.board.stale, { sizePx: size.fontPxMin }),
+    text([0, -fullHeight + 1], staleLabel, { sizePx: size.fontPxMin }),
   ]
   return [
     ...(age > 0 ? staleShapes : []),
@@ -161,10 +165,12 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
     fitVersionLabel(`v${version[0]}${tieLetter(version, versions)}`, layout)
   const firstNewest = picture.replicas.find(({ copy }) => copy !== null && ageOf(copy) === 0)
   return picture.replicas.flatMap((replica, column) => {
-    const { id, copy } = replica
+    const { id, copy, staleLabel = t.board.stale } = replica
     const isOwn = id === picture.ownId
     const shapes =
-      copy === null ? unknownStackShapes(layout) : stackShapes(layout, copy, ageOf(copy), isOwn, labelOf(copy), t)
+      copy === null
+        ? unknownStackShapes(layout)
+        : stackShapes(layout, copy, ageOf(copy), isOwn, labelOf(copy), staleLabel)
     const x = layout.xOf(column)
     const peerState = copy === null ? 'unknown' : 'known'
     return [
@@ -184,13 +190,28 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
 const cornerOf = ({ size }: Layout): number => (size.isCompact ? 26 : 70)
 const textColorOf = ({ color }: Quorum): BoardColor => (color === 'accent' ? 'accent-ink' : color)
 
+const columnsOf = ({ first, count, gaps = [] }: Quorum): number[] =>
+  Array.from({ length: count }, (_, offset) => first + offset).filter(column => !gaps.includes(column))
+
+/** Returns the left edge and the width of each run of neighbours among `columns`, relative to the first column. */
+function runsOf(columns: readonly number[], { pitch }: Layout): { x: number; width: number }[] {
+  const starts = columns.filter(column => !columns.includes(column - 1))
+  const ends = columns.filter(column => !columns.includes(column + 1))
+  return starts.map((start, index) => ({
+    x: (start - Math.min(...columns)) * pitch + 2,
+    width: ((ends[index] ?? start) - start + 1) * pitch - 4,
+  }))
+}
+
 function outlineMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const { size, pitch, xOf, shift, edges } = layout
   const [top, bottom] = edges
   const stroke = { stroke: textColorOf(quorum), strokeWidth: size.isCompact ? 3 : 4 }
   const style = quorum.isArbitrary ? { ...stroke, dash: 'dotted' as const } : stroke
-  const outline = rect([2, 0], quorum.count * pitch - 4, bottom - top, style, cornerOf(layout))
-  return mark(`quorum ${index}`, [xOf(quorum.first) - pitch / 2, top + index * shift], [outline])
+  const outlines = runsOf(columnsOf(quorum), layout).map(({ x, width }) =>
+    rect([x, 0], width, bottom - top, style, cornerOf(layout)),
+  )
+  return mark(`quorum ${index}`, [xOf(quorum.first) - pitch / 2, top + index * shift], outlines)
 }
 
 function labelMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
@@ -200,7 +221,7 @@ function labelMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const slider = handle?.kind === 'slide' ? grip(label, size.isCompact ? 13 : 18, 'ink') : null
   const halfWidth = (slider?.width ?? estimateTextWidth(label, fontPx) + 12) / 2
   // A label that is wider than its outline stands above it, so that it does not hide the corners.
-  const isOverhanging = 2 * halfWidth > count * pitch - cornerOf(layout)
+  const isOverhanging = columnsOf(quorum).length < count || 2 * halfWidth > count * pitch - cornerOf(layout)
   const x = clamp(xOf(first + (count - 1) / 2), halfWidth, size.width - halfWidth)
   return mark(
     `quorum ${index} label`,
@@ -215,12 +236,14 @@ function overlapMarks([a, b]: readonly Quorum[], layout: Layout, t: PlayText): B
   if (a === undefined || b === undefined) return []
   const { size, pitch, xOf, shift, edges } = layout
   const [top, bottom] = edges
-  const first = Math.max(a.first, b.first)
-  const width = (Math.min(a.first + a.count, b.first + b.count) - first) * pitch
-  if (width <= 0) return []
-  const shade = rect([2, 0], width - 4, bottom - top - shift, { fill: 'beat', opacity: 0.16 }, cornerOf(layout))
-  const caption = size.isCompact ? [] : [text([width / 2, 22], t.board.overlap, strong(18, 'ink-2'))]
-  return [mark('overlap', [xOf(first) - pitch / 2, top + shift], [shade, ...caption])]
+  const shared = columnsOf(a).filter(column => columnsOf(b).includes(column))
+  const [first] = shared
+  if (first === undefined) return []
+  const shapes = runsOf(shared, layout).flatMap(({ x, width }) => [
+    rect([x, 0], width, bottom - top - shift, { fill: 'beat', opacity: 0.16 }, cornerOf(layout)),
+    ...(size.isCompact ? [] : [text([x + width / 2, 22], t.board.overlap, strong(18, 'ink-2'))]),
+  ])
+  return [mark('overlap', [xOf(first) - pitch / 2, top + shift], shapes)]
 }
 
 function partitionMarks({ partitionAfter }: QuorumPicture, { xOf, edges: [top, bottom] }: Layout): BoardMark[] {
@@ -236,7 +259,12 @@ function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
         ? t.board.unknownReplica({ node: id })
         : t.board.knownReplica({ node: id, value: copy.value, version: copy.version[0] }),
     ),
-    ...quorums.map(({ first, count, label }) => `${label}: ${ids.slice(first, first + count).join(', ')}.`),
+    ...quorums.map(
+      quorum =>
+        `${quorum.label}: ${columnsOf(quorum)
+          .map(column => ids[column])
+          .join(', ')}.`,
+    ),
   ].join(' ')
 }
 

@@ -6,7 +6,7 @@ import type { FaultDefinition } from './definition.ts'
 import { latency } from './latency.ts'
 import { burstLoss, loss } from './loss.ts'
 import { crash, pause, powerCut, restart } from './crash-pause.ts'
-import { hold, rate, reorder } from './queues.ts'
+import { adversary, hold, rate, reorder } from './queues.ts'
 import { slowNode } from './slow.ts'
 
 /** The reference definition of each fault. Every fault must have one. */
@@ -24,6 +24,7 @@ export const definitions: { readonly [id in FaultId]: FaultDefinition } = {
   corrupt,
   rate,
   hold,
+  adversary,
   crash,
   'power-cut': powerCut,
   restart,

@@ -276,3 +276,30 @@ export const hold: FaultDefinition = {
     },
   },
 }
+
+/** The probe's adversary holds every message for one second. */
+function checkAdversary(registry: FaultRegistry): void {
+  const harness = createHarness({ registry })
+  harness.fault(500, 'f', 'adversary', { from: ['A'], to: ['B'] }, 30_000)
+  for (const to of ['B', 'C']) harness.act(1_000, 0, { kind: 'say', to, text: 'x' })
+  harness.sim.runUntil(40_000)
+  ensureEqual(
+    harness.factsOfKind('delivered').map(({ node, atMs }) => `${node} ${atMs}`),
+    ['C 1100', 'B 2100'],
+    'only the message on its link is delayed',
+  )
+}
+
+export const adversary: FaultDefinition = {
+  sample: hold.sample,
+  scope: linkScope,
+  checks: {
+    'the mission’s strategy decides on the selected links': {
+      verify: checkAdversary,
+      mutants: {
+        'holds messages until it ends': withLinkEffect(() => ({ hold: true })),
+        'takes other links too': withParams(params => ({ ...params, to: ['B', 'C'] })),
+      },
+    },
+  },
+}

@@ -157,6 +157,17 @@ describe.each(Object.entries(sampledMissions))('%s', (id, mission) => {
     expect(wordCount(challenge.explanation)).toBeLessThanOrEqual(40)
   })
 
+  test('every fault of the challenge can start', () => {
+    for (const seed of challenge.plans.keys())
+      runDecisionCards(mission, {
+        seed,
+        stage: 'challenge',
+        seats: [],
+        durationMs: LAP_MS,
+        onFact: fact => fact.kind === 'fault-refused' && expect.unreachable(JSON.stringify(fact)),
+      })
+  })
+
   test('touching nothing misses the goal of the challenge', () => {
     expect(playChallenge(mission, { seed: 1, isSolo: true }, 'untouched')).toMatchObject({ isMet: false })
   })
