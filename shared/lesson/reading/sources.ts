@@ -168,6 +168,11 @@ const all = {
   },
   'saltzer-1984': { authors: 'Saltzer, Reed, Clark', year: 1984, title: 'End-to-end arguments in system design' },
   'shapiro-2011': { authors: 'Shapiro et al.', year: 2011, title: 'Conflict-free replicated data types' },
+  'shapiro-2011b': {
+    authors: 'Shapiro et al.',
+    year: 2011,
+    title: 'A comprehensive study of convergent and commutative replicated data types',
+  },
   'waldo-1994': { authors: 'Waldo et al.', year: 1994, title: 'A note on distributed computing' },
   'wallace-2019': {
     authors: 'Wallace',
