@@ -14,8 +14,8 @@ import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { Blame, RootCause } from '../sim/model/results.ts'
-import type { FactNo, NodeId, SimMs } from '../sim/model/types.ts'
+import type { Blame, Interference, RootCause } from '../sim/model/results.ts'
+import type { FactNo, NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import { VectorClocks } from './causality/vector-clocks.ts'
 import { isLate, isWrongMove } from './decisions/decision-quality.ts'
 import type { NodeDecision } from './decisions/decision-quality.ts'
@@ -67,6 +67,8 @@ export class RootCauseFinder {
   readonly #facts: Fact[] = []
   readonly #clocks: VectorClocks
   readonly #faults: { start: FactOf<'fault-started'>; endMs: SimMs }[] = []
+  /** The fact at which each request last reached a node. */
+  readonly #arrivals = new Map<RequestId | null, FactNo>()
   readonly #untraced: Violation[] = []
   readonly #groups = new Map<string, Traced[]>()
   #causes: readonly RootCause[] = []
@@ -82,6 +84,7 @@ export class RootCauseFinder {
     this.#facts.push(fact)
     this.#clocks.add(fact)
     if (fact.kind === 'violated') this.#untraced.push(fact)
+    if (fact.kind === 'requested') this.#arrivals.set(fact.request, fact.n)
     if (fact.kind === 'fault-started') this.#faults.push({ start: fact, endMs: Infinity })
     if (fact.kind !== 'fault-ended') return
     const ended = this.#faults.findLast(({ start }) => start.fault === fact.fault)
@@ -163,19 +166,31 @@ export class RootCauseFinder {
         traced => timeOf(traced) === atMs && this.#witnessOf(traced.violation).some(({ kind }) => kind === 'replied'),
       ) ?? first
     const violations = group.map(({ violation }) => violation)
-    return [{ atMs, decision: first.blame, fault: this.#findFault(first.blame, effect), effect, violations }]
+    return [{ atMs, decision: first.blame, ...this.#findFault(first.blame, effect), effect, violations }]
+  }
+
+  /** Returns the losses and holds of messages to or from `nodes`, between two facts. */
+  #interferencesWith(nodes: ReadonlySet<NodeId | null>, from: FactNo, to: FactNo): Interference[] {
+    return this.#facts
+      .slice(from, to)
+      .filter(fact => fact.kind === 'lost' || fact.kind === 'held')
+      .filter(fact => nodes.has(fact.from) || nodes.has(fact.to))
   }
 
   /**
-   * Returns the fault that did most to expose a decision: one that the witness cites, or else one that was active
-   * between the decision and its effect and hit a node that is involved. Of several such faults, it prefers the
-   * latest.
+   * Returns the fault that did most to expose a decision. It is the first of these that exists, where a severe fault of
+   * 2 or 3 comes before a mild one, and a later before an earlier:
+   *   1. one that the witness cites;
+   *   2. one that dropped or held the node's messages while it handled the request, even if it has ended since;
+   *   3. one that was active between the decision and its effect, and hit a node that is involved;
+   *   4. one that dropped or held a message of such a node since the witness began.
    */
-  #findFault(blame: Blame, effect: Violation): FactOf<'fault-started'> | null {
+  #findFault(blame: Blame, effect: Violation): Pick<RootCause, 'fault' | 'interference'> {
     const witness = this.#witnessOf(effect)
+    const witnessStart = Math.min(effect.n, ...witness.map(({ n }) => n))
     // A minimal witness omits the power failure that made a node forget what it had done in the first step.
     const lostWrites = this.#facts
-      .slice(Math.min(effect.n, ...witness.map(({ n }) => n)), effect.n)
+      .slice(witnessStart, effect.n)
       .filter(fact => fact.kind === 'crashed' && fact.lostWrite && 'node' in blame && fact.node === blame.node)
     const cited = new Set([...witness, ...lostWrites].flatMap(({ n, because }) => [n, ...because]))
     const fromMs = 'atMs' in blame ? blame.atMs : Math.min(effect.atMs, ...witness.map(({ atMs }) => atMs))
@@ -188,9 +203,26 @@ export class RootCauseFinder {
     )
     const { exposesForMs = 0 } = this.#mission.scoring
     const active = begun.filter(({ start, endMs }) => endMs + exposesForMs >= fromMs && isInvolved(start))
+    const duringRequest =
+      move === undefined
+        ? []
+        : this.#interferencesWith(new Set([move.node]), this.#arrivals.get(move.request) ?? move.n, move.n)
+    const duringWitness = this.#interferencesWith(involved, witnessStart, effect.n)
+    const faultsBehind = (facts: readonly Interference[]) =>
+      begun.filter(({ start }) => facts.some(({ because }) => because.includes(start.n)))
+    const candidates = [...active, ...faultsBehind(duringRequest)]
     // A plan may add a little latency or loss throughout. A crash, a pause or a partition explains more.
-    const severe = active.findLast(({ start }) => this.#isSevere(start))
-    return (begun.findLast(({ start }) => cited.has(start.n)) ?? severe ?? active.at(-1))?.start ?? null
+    const severe = candidates.findLast(({ start }) => this.#isSevere(start))
+    const found =
+      begun.findLast(({ start }) => cited.has(start.n)) ??
+      severe ??
+      candidates.at(-1) ??
+      faultsBehind(duringWitness).at(-1)
+    const fault = found?.start ?? null
+    if (fault?.type !== 'adversary') return { fault }
+    const aimed = [...duringWitness, ...duringRequest].filter(({ because }) => because.includes(fault.n))
+    const interference = aimed.find(({ from, to }) => involved.has(from) && involved.has(to)) ?? aimed[0]
+    return { fault, ...(interference && { interference }) }
   }
 
   /** Returns whether a fault affects a node itself, or blocks a link completely. */

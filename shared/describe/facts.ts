@@ -10,7 +10,7 @@ import { describeFault, describeFaultRefusal, faultTitle } from './faults.ts'
 import { assumptionName } from './invariant-name.ts'
 import { DELAY } from '../sim/model/mistake.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { RootCause } from '../sim/model/results.ts'
+import type { Interference, RootCause } from '../sim/model/results.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { isWait } from '../sim/model/wait.ts'
 import { describeRefusal } from './refusals.ts'
@@ -160,7 +160,10 @@ export function describeFact(fact: Fact, mission: Mission, violation?: FactOf<'v
 }
 
 /** Explains a root cause in three sentences that can be read aloud. */
-export function describeChain({ decision, fault, effect }: Omit<RootCause, 'violations'>, mission: Mission): Chain {
+export function describeChain(
+  { decision, fault, interference, effect }: Omit<RootCause, 'violations'>,
+  mission: Mission,
+): Chain {
   const stepAt = ({ atMs, n }: Fact, sentence: string): ChainStep => ({ atMs, fact: n, sentence })
   const missingStep = (sentence: string): ChainStep => ({ atMs: null, fact: null, sentence })
   const describeDecision = (): ChainStep => {
@@ -181,14 +184,17 @@ export function describeChain({ decision, fault, effect }: Omit<RootCause, 'viol
     }
     return stepAt(decision.move, mission.view.describeMistake(decision.node, decision.mistake).sentence)
   }
+  const describeExposure = (): ChainStep => {
+    if (interference !== undefined) return stepAt(interference, describeInterference(interference))
+    return fault === null ? missingStep(t.chain.noFault) : stepAt(fault, describeFact(fault, mission))
+  }
   const step = describeDecision()
   // A bare "A" at the start of a sentence reads as an article.
   const sentence = step.sentence.replace(/^[A-Z](?=[ ’])/, letter =>
     'node' in decision && letter === decision.node ? t.chain.subject({ node: letter }) : letter,
   )
-  return [
-    { ...step, sentence },
-    fault === null ? missingStep(t.chain.noFault) : stepAt(fault, describeFact(fault, mission)),
-    stepAt(effect, describeViolation(effect, mission)),
-  ]
+  return [{ ...step, sentence }, describeExposure(), stepAt(effect, describeViolation(effect, mission))]
 }
+
+/** Says what the adversary did to a message. */
+export const describeInterference = (fact: Interference): string => t.chain.adversary[fact.kind](fact)

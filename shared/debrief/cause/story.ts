@@ -1,7 +1,7 @@
 // Turns a mission's explanation of a cause into what the projector shows: three moments in time order, and a ballot.
 
 import { texts as t } from '#text/cause-story'
-import { describeFact } from '../../describe/facts.ts'
+import { describeFact, describeInterference } from '../../describe/facts.ts'
 import { faultTitle } from '../../describe/faults.ts'
 import { sidesOf } from '../../sim/model/view/shapes.ts'
 import { fail } from '../../sim/model/assert.ts'
@@ -43,7 +43,16 @@ const FAULT_KINDS: readonly FactKind[] = ['fault-started', 'crashed', 'paused', 
 
 /** Returns the scene of the fault or, if there was none, of the last message that the node sent or received before. */
 function faultSceneOf(cause: TracedCause, mission: Mission): CauseScene {
-  const { fault, facts, node, decision } = cause
+  const { fault, interference, facts, node, decision } = cause
+  if (fault?.type === 'adversary' && interference !== undefined) {
+    const notes = { [interference.from]: [t.sendsTo(interference)] }
+    return {
+      fact: interference,
+      title: t.adversary[interference.kind],
+      sentence: describeInterference(interference),
+      notes,
+    }
+  }
   if (fault !== null) {
     const faultName = faultTitle(fault.type).toLowerCase()
     const title = fault.type === 'partition' ? t.networkSplits : t.faultBegins({ title: faultName })

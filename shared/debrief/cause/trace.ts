@@ -38,7 +38,7 @@ export function traceCause(
   mission: Mission,
   recording: Recording,
   facts: readonly Fact[],
-  { decision, fault, effect }: Pick<RootCause, 'decision' | 'fault' | 'effect'>,
+  { decision, fault, interference, effect }: Pick<RootCause, 'decision' | 'fault' | 'interference' | 'effect'>,
 ): TracedCause | null {
   if (!('node' in decision)) return null
   const states = new Map<FactNo, GlobalState>()
@@ -48,6 +48,7 @@ export function traceCause(
     isLate: decision.kind === 'late',
     mistake: decision.mistake,
     fault,
+    interference,
     violation: effect,
     witness: effect.because.toSorted((a, b) => a - b).flatMap(n => facts[n] ?? []),
     facts,

@@ -62,6 +62,9 @@ export type Blame =
 export const brokenAssumptionOf = ({ values }: Pick<FactOf<'violated'>, 'values'>): string | undefined =>
   typeof values['assumption'] === 'string' ? values['assumption'] : undefined
 
+/** The fact that a fault dropped or held a message. */
+export type Interference = FactOf<'lost' | 'held'>
+
 /**
  * A root cause and its consequences, as plain JSON. `decision`, `fault` and `effect` form the chain that explains it,
  * which `describeChain` in `shared/describe/facts.ts` turns into three sentences.
@@ -70,8 +73,10 @@ export interface RootCause {
   /** The time of the decision, or of the first violation if no decision is to blame. */
   atMs: SimMs
   decision: Blame
-  /** The fault that exposed the decision. Null if none was active. */
+  /** The fault that exposed the decision. Null if none did. */
   fault: FactOf<'fault-started'> | null
+  /** What the fault did to the nodes involved, if it is the adversary, whose start explains nothing. */
+  interference?: Interference | undefined
   /** The first violation by that decision that a client saw, or else the first. */
   effect: FactOf<'violated'>
   /** All violations with this cause, in order. */

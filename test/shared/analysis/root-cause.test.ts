@@ -41,6 +41,9 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     late: (node: string) => decide(node, add(node, { kind: 'timer', name: 'tick' }), 'nothing'),
     fault: (fault: string, node: string, type = 'pause') =>
       add(null, { kind: 'fault-started', fault, type, nodes: [node], links: [] }),
+    request: (node: string, request: string) => add(node, { kind: 'requested', request }),
+    interfere: (kind: 'lost' | 'held', from: string, to: string, fault: FactNo) =>
+      add(null, { kind, from, to, because: [fault] }),
     heal: (fault: string) => add(null, { kind: 'fault-ended', fault }),
     violate: (because: FactNo[], fields: object = {}) =>
       add(null, { kind: 'violated', invariant: 'linearizable', severity: 'severe', values: {}, because, ...fields }),
@@ -184,5 +187,30 @@ describe('the list of causes', () => {
     history.fault('last', 'A', type === 'pause' ? 'clock-bump' : 'pause')
     history.violate([history.wrong('A', kind)])
     expect(history.causes()[0]?.fault?.type).toBe(type)
+  })
+})
+
+describe('a fault that ended before the wrong move', () => {
+  /** Returns the cause of A's wrong reply, after a fault hit one message while A's request was waiting. */
+  function causeAfter(type: string, kind: 'lost' | 'held', from: string) {
+    const history = createHistory()
+    const fault = history.fault('f', 'A', type)
+    history.request('A', 'c0/1')
+    history.interfere(kind, from, 'C', fault)
+    history.heal('f')
+    history.violate([history.wrong('A', 'reply-ok', 'c0/1')])
+    return history.causes()[0]
+  }
+
+  test("is named if it dropped the operation's messages", () => {
+    expect(causeAfter('partition', 'lost', 'A')?.fault?.type).toBe('partition')
+  })
+
+  test('is not named if it dropped only messages of other nodes', () => {
+    expect(causeAfter('partition', 'lost', 'B')?.fault).toBeNull()
+  })
+
+  test('comes with the message that it held, if it is the adversary', () => {
+    expect(causeAfter('adversary', 'held', 'A')?.interference).toMatchObject({ kind: 'held', from: 'A', to: 'C' })
   })
 })

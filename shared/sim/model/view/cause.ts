@@ -16,6 +16,8 @@ export interface TracedCause<S extends MissionTypes = MissionTypes, M extends Mi
   isLate: boolean
   mistake: M
   fault: FactOf<'fault-started'> | null
+  /** As in `RootCause`. */
+  interference?: FactOf<'lost' | 'held'> | undefined
   violation: FactOf<'violated'>
   /** The facts that prove the violation, in order. */
   witness: readonly Fact<S>[]
