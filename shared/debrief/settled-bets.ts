@@ -1,4 +1,4 @@
-import { findBet } from '../seat/bet.ts'
+import { decidingMsOf, findBet } from '../seat/bet.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
@@ -38,7 +38,7 @@ export function watchBets(
       answer: bet.answers[input.answer] ?? '',
       outcome: null,
     }
-    return [{ input, bet, settled, dueMs: Math.max(0, promptedAtMs + (bet.offsetMs?.(input.values) ?? 0)) }]
+    return [{ input, bet, settled, dueMs: decidingMsOf(bet, input) }]
   })
   return {
     extraSampleTimesMs: placed.map(({ dueMs }) => dueMs),
@@ -49,7 +49,7 @@ export function watchBets(
         settled.outcome = {
           isWon: answerIndex === input.answer,
           correctAnswer: bet.answers[answerIndex] ?? '',
-          explanation: actual,
+          explanation: bet.describeActual(actual),
         }
       }
     },

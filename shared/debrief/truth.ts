@@ -25,9 +25,15 @@ export function groundTruthOf(sim: Simulation): GlobalState {
   }
 }
 
+/** Returns a copy of the state of the links that stays valid when the simulation advances. */
+export function snapshotLinks(sim: Simulation): GlobalState['link'] {
+  const { ids } = sim
+  const { link } = groundTruthOf(sim)
+  const links = ids.flatMap(from => ids.map(to => link(from, to)))
+  return (from, to) => links[ids.indexOf(from) * ids.length + ids.indexOf(to)] ?? 'open'
+}
+
 /** Returns a copy of the true state that stays valid when the simulation advances. */
 export function snapshotGroundTruth(sim: Simulation): GlobalState {
-  const { nodes, link } = groundTruthOf(sim)
-  const links = new Map(sim.ids.flatMap(from => sim.ids.map(to => [`${from} ${to}`, link(from, to)] as const)))
-  return { nodes: cloneJson(nodes), link: (from, to) => links.get(`${from} ${to}`) ?? 'open' }
+  return { nodes: cloneJson(groundTruthOf(sim).nodes), link: snapshotLinks(sim) }
 }

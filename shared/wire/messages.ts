@@ -64,10 +64,7 @@ export interface MessagesToServer {
   answer: { seq: number; question: number | null; option: number; confidence: number | null }
   /** A student's answers to the pre- or post-course survey, one option each. Only the first submission counts. */
   survey: { seq: number; time: SurveyTime; choices: readonly number[] }
-  /**
-   * A student's bet, a prediction about the true state. It does not affect the simulation and is settled after the
-   * round.
-   */
+  /** A student's bet, a prediction about the true state. It does not affect the simulation. */
   bet: { seq: number } & PlacedBet
   command: { seq: number; command: InstructorCommand }
   /** A student takes their node back from the stand-in bot. An `act` has the same effect. */

@@ -10,6 +10,7 @@ import { SimClock } from '#shared/classroom/sim-clock.ts'
 import type { RetryScript } from '#shared/debrief/retry.ts'
 import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
 import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
+import { LiveBets } from '#shared/seat/live-bets.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
@@ -96,23 +97,18 @@ export function createLocalConnection(
   const inputs: Input[] = []
   const moveTimesMs: number[] = []
   const leaders = watchLeaders(mission)
-  const sim: Simulation = startSimulation(
-    {
-      mission,
-      faults,
-      sink: fact => {
-        leaders.onFact(fact)
-        view.observe(fact)
-        metrics.onFact(fact)
-        onFact(fact)
-      },
-    },
-    seed,
-    settings,
-  )
+  const bets = new LiveBets(mission, ids)
+  const sink = (fact: Fact): void => {
+    leaders.onFact(fact)
+    bets.onFact(fact)
+    view.observe(fact)
+    metrics.onFact(fact)
+    onFact(fact)
+  }
+  const sim: Simulation = bets.attach(startSimulation({ mission, faults, sink }, seed, settings))
   const metrics = watchMetrics(mission, sim.world)
   let metricsSentAtMs = -Infinity
-  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim }, seat)
+  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim, bets }, seat)
   const page = {
     send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
       on[type]?.(message)

@@ -18,6 +18,9 @@ const RECOVERY_GRACE_MS = 6_000
 /** A bet older than this is dismissed by the next decision. */
 const STALE_MS = 8_000
 
+/** A student who has chosen to wait on every card is asked after this long, however often new cards arrive. */
+const WAITING_MS = 2_000
+
 interface BetPrompt {
   bet: string
   values: readonly number[]
@@ -37,8 +40,11 @@ function refreshPrompt({ debrief: { bets } }: Mission, prompt: BetPrompt, self: 
 }
 
 export interface BetScheduler {
-  /** Call a few times a second, with null for `self` while the node is down. Returns what has newly appeared. */
-  update(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
+  /**
+   * Call a few times a second, with null for `self` while the node is down. `isWaiting`: there are cards, and the
+   * student waits on all of them. Returns what has newly appeared.
+   */
+  update(level: Level, self: Self | null, nowMs: SimMs, isWaiting?: boolean): 'decision' | 'bet' | null
   /** Returns the latest bet. It has no deadline, and remains until another prompt replaces it or the node stops. */
   currentPrompt(): BetPrompt | null
 }
@@ -50,6 +56,8 @@ export function createBetScheduler(mission: Mission, fromMs: SimMs, endMs: () =>
   let openKeys: readonly string[] = []
   let promptTimesMs: SimMs[] = []
   let stoppedMs = -Infinity
+  let lastBetMs = -Infinity
+  let waitingSinceMs = Infinity
   /** Picks a bet, avoiding the previous one if there is another. */
   const nextBet = (self: Self, promptedAtMs: SimMs): BetPrompt | null => {
     const possible = Object.entries(mission.debrief.bets ?? {}).flatMap(([bet, spec]) => {
@@ -62,7 +70,8 @@ export function createBetScheduler(mission: Mission, fromMs: SimMs, endMs: () =>
   }
   return {
     currentPrompt: () => prompt,
-    update(level, self, nowMs) {
+    update(level, self, nowMs, isWaiting = false) {
+      waitingSinceMs = isWaiting ? Math.min(waitingSinceMs, nowMs) : Infinity
       if (self === null || level === 'L3') {
         prompt = null
         stoppedMs = nowMs
@@ -75,11 +84,14 @@ export function createBetScheduler(mission: Mission, fromMs: SimMs, endMs: () =>
       const isBusy = recentMs.length >= BUSY_PROMPT_COUNT || questions.some(({ action }) => action !== null)
       const isQuiet = nowMs - (promptTimesMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_BEFORE_BET_MS)
       openKeys = questions.map(({ key }) => key)
-      const bet = !isNew && isQuiet && nowMs - stoppedMs >= RECOVERY_GRACE_MS ? nextBet(self, nowMs) : null
+      const hasWaited = nowMs - waitingSinceMs >= WAITING_MS && nowMs - lastBetMs >= QUIET_BEFORE_BET_MS
+      const bet =
+        !isNew && (isQuiet || hasWaited) && nowMs - stoppedMs >= RECOVERY_GRACE_MS ? nextBet(self, nowMs) : null
       if (!isNew && bet === null) return null
       promptTimesMs = [...recentMs, nowMs]
       prompt = bet ?? (prompt !== null && nowMs - prompt.promptedAtMs < STALE_MS ? prompt : null)
       lastBet = bet?.bet ?? lastBet
+      lastBetMs = bet?.promptedAtMs ?? lastBetMs
       return isNew ? 'decision' : 'bet'
     },
   }

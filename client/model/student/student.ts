@@ -46,6 +46,7 @@ export function createStudentModel(
   const outcomes = signal<readonly RequestOutcome[]>([])
   const tally = signal(EMPTY_TALLY)
   const isPaused = signal(false)
+  const bets = signal<StudentModel['bets']['value']>([])
   const crash = signal<CrashState | null>(null)
   const recording = signal<{ round: number; mission: string; name: string; id: string } | null>(null)
   const notice = signal<StudentNotice | null>(null)
@@ -155,6 +156,7 @@ export function createStudentModel(
     operations.clear()
     answerLabels.clear()
     packets.clear()
+    bets.value = snapshot.bets ?? []
     outcomes.value = []
     tally.value = snapshot.tally
     onActionOutcome(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
@@ -204,6 +206,7 @@ export function createStudentModel(
       setPaused(false)
       const current = { ...before, self }
       clock.sync(message.clockMs, now())
+      if (message.bets !== undefined) bets.value = message.bets
       for (const item of message.visibleFacts) applyFact(current, item, true)
       if (message.visibleFacts.some(item => item.kind === 'restarted')) crash.value = null
       updateClockSpeeds()
@@ -253,6 +256,7 @@ export function createStudentModel(
     outcomes,
     tally,
     answerLabels,
+    bets,
     isPaused,
     lastResume,
     crash,

@@ -9,6 +9,7 @@ import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
+import { LiveBets } from '#shared/seat/live-bets.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -75,6 +76,7 @@ export class Cluster {
   readonly header: RecordingHeader
   readonly mission: Mission
   readonly sim: Simulation
+  readonly bets: LiveBets
   readonly pace: SimClock
   readonly facts: Fact[] = []
   readonly footprint = new HeapFootprint()
@@ -129,7 +131,10 @@ export class Cluster {
     this.#digests = new LoggedDigests(entries)
     this.#leaders = watchLeaders(mission)
     this.results = watchResult(mission, header, () => this.sim)
-    this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
+    this.bets = new LiveBets(mission, header.nodes)
+    this.sim = this.bets.attach(
+      startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings),
+    )
     const inputs = inputsOf({ entries })
     this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
@@ -243,6 +248,7 @@ export class Cluster {
   #onFact(fact: Fact): void {
     this.facts.push(fact)
     this.footprint.take(fact)
+    this.bets.onFact(fact)
     this.#leaders.onFact(fact)
     this.results.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)

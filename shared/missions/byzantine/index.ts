@@ -7,6 +7,7 @@ import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { SecretRoles } from '../../sim/model/secret-roles.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
@@ -72,7 +73,10 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
     lesson: createLesson(t.lesson),
     view: createView(t),
     play: createPlay(t.play),
-    debrief: { bets: createBets(t.debrief), botLog: (self, action) => describeBotAction(self, action, t.debrief) },
+    debrief: {
+      bets: defineBets(t.debrief, createBets),
+      botLog: (self, action) => describeBotAction(self, action, t.debrief),
+    },
   })
 
 export const byzantine = createMission(texts, kitTexts)

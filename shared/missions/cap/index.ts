@@ -7,6 +7,7 @@ import type { KitText } from '#text/missions/kit'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { LatencyDistribution } from '../../sim/model/types.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
@@ -77,7 +78,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     lesson: createLesson(t.lesson),
     view: createView(t),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief.botLog),
     },
     play: createPlay(t.play),

@@ -5,6 +5,7 @@ import type { CrdtText } from '#text/missions/crdt'
 import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
+import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
@@ -48,7 +49,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     view: createView(t),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
     },
   })

@@ -6,6 +6,7 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
@@ -102,7 +103,7 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
     view: createView(t),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief.botLog),
     },
   })

@@ -12,6 +12,7 @@ import type { KitText } from '#text/missions/kit'
 import type { Mission, RandomFaultLimits } from '../../sim/model/mission.ts'
 import { TURN_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
@@ -130,7 +131,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     view: createView(t),
     play: createPlay(t.play, t.debrief.actual),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief.botLog),
     },
   })

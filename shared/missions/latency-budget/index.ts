@@ -6,6 +6,7 @@ import { texts } from '#text/missions/latency-budget'
 import type { LatencyBudgetText } from '#text/missions/latency-budget'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
@@ -86,7 +87,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     lesson: createLesson(t.lesson),
     view: createView(t),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
     },
     play: createPlay(t.play),

@@ -7,6 +7,7 @@ import type { LeaseText } from '#text/missions/lease'
 import type { LockTracker, Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
@@ -144,7 +145,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     view: createView(t),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief.botLog),
     },
   })

@@ -6,6 +6,7 @@ import { texts } from '#text/missions/logical-clocks'
 import type { LogicalClocksText } from '#text/missions/logical-clocks'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
@@ -68,7 +69,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     view: createView(t),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),
     },
   })

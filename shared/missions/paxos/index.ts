@@ -6,6 +6,7 @@ import { texts } from '#text/missions/paxos'
 import type { PaxosText } from '#text/missions/paxos'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
@@ -66,7 +67,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     view: createView(t),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake, t),
     },
   })

@@ -7,6 +7,7 @@ import type { QuorumStoreText } from '#text/missions/quorum-store'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { majorityOf } from '../../sim/model/types.ts'
+import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -96,7 +97,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     view: createView(t, kit),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
     },
   })

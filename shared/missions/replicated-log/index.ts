@@ -6,6 +6,7 @@ import { texts } from '#text/missions/replicated-log'
 import type { ReplicatedLogText } from '#text/missions/replicated-log'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { FAULT_LIMITS_WITH_CLOCKS, onceLeaderExists } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { invariants } from './invariants.ts'
@@ -83,7 +84,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     view: createView(t, kit),
     play: createPlay(t.play, kit),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t),
     },
   })

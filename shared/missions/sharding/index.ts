@@ -6,6 +6,7 @@ import { texts } from '#text/missions/sharding'
 import type { ShardingText } from '#text/missions/sharding'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause, invariants } from './invariants.ts'
@@ -57,7 +58,7 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     view: createView(t, kit),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => describeBotAction(self, action, mistake !== null, t.debrief),
       counterfactual: {
         question: t.counterfactual.question,

@@ -7,6 +7,7 @@ import type { TruetimeText } from '#text/missions/truetime'
 import type { Mission, RandomFaultLimits, Rng } from '../../sim/model/mission.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { NodeId } from '../../sim/model/types.ts'
+import { defineBets } from '../kit/bets.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { couldCause } from './blame.ts'
@@ -98,7 +99,7 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     view: createView(t),
     play: createPlay(t.play),
     debrief: {
-      bets: createBets(t.debrief),
+      bets: defineBets(t.debrief, createBets),
       botLog: (self, action, mistake) => action && describeBotAction(self, action, mistake !== null, t.debrief),
     },
   })

@@ -3,7 +3,7 @@
 // a node can do and rules say when to do it, so students and bots use the same actions. See
 // docs/contributors/writing-a-mission.md.
 
-import type { NodeBadge, Bet, BotLogLine, Lesson, StudentView, TimedText } from './view/screen.ts'
+import type { NodeBadge, MissionBet, BotLogLine, Lesson, StudentView, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from './adversary.ts'
 import type { Anomaly, Complaint, FinishedRequest } from './clients.ts'
 import type { Stages } from './stages.ts'
@@ -543,7 +543,7 @@ interface MissionDebrief<S extends MissionTypes = MissionTypes> {
    * Questions about the true state of the cluster that an idle student can bet on, the most instructive first. At any
    * time, at least one must apply.
    */
-  bets?: { readonly [id: string]: Bet<S> }
+  bets?: { readonly [id: string]: MissionBet<S> }
   counterfactual?: Counterfactual<Mission>
   /**
    * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read

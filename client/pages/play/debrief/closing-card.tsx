@@ -1,4 +1,6 @@
 import { useState } from 'preact/hooks'
+import { shuffleAnswers } from '#shared/debrief/exam.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
 import type { ClosingCard as Closing } from '#shared/sim/model/view/play.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Icon } from '../../../components/icon.tsx'
@@ -48,7 +50,7 @@ function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: Pick<
 }
 
 /** The last screen of a mission: the algorithm's name, five terms and an exam question. */
-export function ClosingCard({ closing: { algorithm, origin, terms, exam } }: { closing: Closing }) {
+export function ClosingCard({ closing: { algorithm, origin, terms, exam }, seed }: { closing: Closing; seed: Seed }) {
   return (
     <div class="debrief-closing">
       <section>
@@ -69,7 +71,7 @@ export function ClosingCard({ closing: { algorithm, origin, terms, exam } }: { c
           ))}
         </dl>
       </section>
-      <ExamQuestion exam={exam} />
+      <ExamQuestion exam={shuffleAnswers(exam, seed)} />
     </div>
   )
 }

@@ -1,6 +1,5 @@
 import { summarizeCause } from '#shared/analysis/root-cause.ts'
 import type { Debrief } from '#shared/debrief/debrief.ts'
-import type { SettledBet } from '#shared/debrief/settled-bets.ts'
 import { describeChain, describeViolation } from '#shared/describe/facts.ts'
 import { describeBlame } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -9,7 +8,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RootCause } from '#shared/sim/model/results.ts'
 import { CauseChain, Consequences } from '../../../components/cause.tsx'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
-import { Icon } from '../../../components/icon.tsx'
 import { texts } from '#text/student-debrief'
 import { FinalMetricsTable } from './decision-review.tsx'
 
@@ -38,47 +36,17 @@ function CauseList({ causes, mission }: { causes: readonly RootCause[]; mission:
   )
 }
 
-function describeOutcome({ answer, outcome }: SettledBet): string {
-  if (outcome === null) return texts.bets.open
-  const verdict = outcome.isWon
-    ? texts.bets.right({ answer })
-    : texts.bets.wrong({ answer, right: outcome.correctAnswer })
-  return `${verdict} ${outcome.explanation}`
-}
-
-function BetList({ bets }: Pick<Debrief, 'bets'>) {
-  return (
-    <ul class="settled-bets">
-      {bets.map((bet, index) => (
-        <li key={index}>
-          {bet.outcome === null ? <Icon name="help" /> : <Icon name={bet.outcome.isWon ? 'check' : 'cross'} />}
-          <span>
-            <time class="mono">{formatClock(bet.promptedAtMs, 'm:ss')}</time> {bet.question}{' '}
-            <b>{describeOutcome(bet)}</b>
-          </span>
-        </li>
-      ))}
-    </ul>
-  )
-}
-
 interface RoundDetailsProps {
   mission: Mission
   recordings: readonly Recording[]
   debrief: Debrief
 }
 
-/** Lists what the debrief's screens leave out: the bets, all root causes, the metrics and the what-if question. */
+/** Lists what the debrief's screens leave out: all root causes, the metrics and the what-if question. */
 export function RoundDetails({ mission, recordings, debrief }: RoundDetailsProps) {
-  const { bets, causes } = debrief
+  const { causes } = debrief
   return (
     <>
-      {bets.length > 0 && (
-        <section>
-          <h3>{texts.bets.title}</h3>
-          <BetList bets={bets} />
-        </section>
-      )}
       {causes.length > 0 && (
         <section>
           <h3>{texts.details.violations}</h3>

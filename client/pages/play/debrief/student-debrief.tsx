@@ -1,7 +1,7 @@
 // The screens after a round, in a class, in solo practice and in homework. The first reviews one of the student's
-// decisions. The secret roles, the question of a start position and the mission's illustrations follow, if there are
-// any, and then the closing card. There are no keyboard shortcuts, because a student may still be pressing the keys of
-// the round.
+// decisions. The secret roles, the bets, the question of a start position and the mission's illustrations follow, if
+// there are any, and then the closing card. There are no keyboard shortcuts, because a student may still be pressing
+// the keys of the round.
 
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
@@ -20,6 +20,7 @@ import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../../components/position/closing.tsx'
 import { texts as common } from '#text/common'
 import { texts } from '#text/student-debrief'
+import { BetsScreen } from './bets-screen.tsx'
 import { ClosingCard } from './closing-card.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
 import {
@@ -62,14 +63,7 @@ export interface StudentDebriefProps {
   onReplay: (hash: string) => void
 }
 
-type Step = 'review' | 'unmasking' | 'position' | 'illustration' | 'closing'
-
-/** Returns the label of the link to the details, which announces the result of the bets. */
-function describeDetailsLink({ bets }: Debrief): string {
-  const outcomes = bets.flatMap(({ outcome }) => outcome ?? [])
-  if (outcomes.length === 0) return texts.details.link
-  return texts.details.linkWithBets({ won: outcomes.filter(({ isWon }) => isWon).length, total: outcomes.length })
-}
+type Step = 'review' | 'unmasking' | 'bets' | 'position' | 'illustration' | 'closing'
 
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, seat, names } = props
@@ -88,6 +82,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const steps: Step[] = [
     'review',
     ...(play.unmask === undefined ? [] : (['unmasking'] as const)),
+    ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
     ...(position === undefined ? [] : (['position'] as const)),
     ...illustrations.map(() => 'illustration' as const),
     'closing',
@@ -176,7 +171,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         {step === 'position' && position !== undefined && (
           <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
         )}
-        {step === 'closing' && <ClosingCard closing={play.closing} />}
+        {step === 'bets' && <BetsScreen bets={debrief.bets} />}
+        {step === 'closing' && <ClosingCard closing={play.closing} seed={recording.header.seed} />}
         <footer class="debrief-footer">
           <div class="debrief-buttons">
             {canRetry && (
@@ -207,7 +203,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               {texts.replay}
             </button>
             <button type="button" class="debrief-more" aria-haspopup="dialog" onClick={() => setOverlay('details')}>
-              {describeDetailsLink(debrief)}
+              {texts.details.link}
             </button>
           </div>
         </footer>

@@ -9,8 +9,8 @@ import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '#text/play'
 import type { DecisionButton } from './decision-card.tsx'
 
-/** A question that the student answers with a guess, and that is settled after the round. */
-interface OpenBet {
+/** A question that the student answers with a guess. */
+export interface OpenBet {
   key: string
   question: string
   note: string
@@ -18,8 +18,13 @@ interface OpenBet {
   place(optionId: string): void
 }
 
-/** Returns the bet to offer while there is nothing to decide, or null. */
-export function useBet(game: StudentSession, lobby: LobbyView, seat: SeatState, isEnabled: boolean): OpenBet | null {
+/** Returns the bet to offer while there is nothing to decide, or null. `isWaiting` is as in `BetScheduler`. */
+export function useBet(
+  game: StudentSession,
+  lobby: LobbyView,
+  seat: SeatState,
+  { isEnabled, isWaiting }: { isEnabled: boolean; isWaiting: boolean },
+): OpenBet | null {
   const { student, link } = game
   const nowMs = Math.round(elapsedMsAt(lobby, game.now()))
   const scheduler = useMemo(
@@ -28,7 +33,7 @@ export function useBet(game: StudentSession, lobby: LobbyView, seat: SeatState, 
   )
   const [placed, setPlaced] = useState<{ promptedAtMs: SimMs; answer: number } | null>(null)
   const isRunning = isEnabled && !student.isPaused.value && link.state.value === 'live'
-  scheduler.update(seat.level, isRunning ? seat.self : null, nowMs)
+  scheduler.update(seat.level, isRunning ? seat.self : null, nowMs, isWaiting)
   const prompt = scheduler.currentPrompt()
   const bet = seat.mission.debrief.bets?.[prompt?.bet ?? '']
   // A question that no longer applies would contradict the board.

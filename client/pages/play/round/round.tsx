@@ -24,6 +24,8 @@ import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/play'
+import { useBet } from './bet.ts'
+import { BetOffer, BetResults } from './bet-notices.tsx'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from '../paused-overlay.tsx'
 import { ComplaintStrip } from './complaint.tsx'
 import { CrashedOverlay, RestartPredictionCard } from './crashed.tsx'
@@ -145,6 +147,11 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
   const card = cards.update(seat, isCrashed)
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
+  const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
+  const bet = useBet(game, lobby, seat, {
+    isEnabled: !isReadOnly && !isCrashed && solo?.botLogs === undefined,
+    isWaiting,
+  })
 
   const question = student.question.value
   const isQuestionOpen = question?.open === true
@@ -210,11 +217,10 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
     return (
       <SituationCard
         game={game}
-        lobby={lobby}
         seat={seat}
         card={card}
         hasKeys={hasKeys}
-        offersBets={!isReadOnly && solo?.botLogs === undefined}
+        bet={bet}
         idleNote={solo?.botLogs?.latest}
         onSkip={skipAhead}
       />
@@ -294,6 +300,8 @@ export function RoundScreen({ game, lobby, seat: lastStep, solo, isReadOnly = fa
               <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
             )}
             {!isReadOnly && <StandInNotice game={game} />}
+            <BetResults mission={mission} results={student.bets.value} />
+            {isWaiting && bet !== null && <BetOffer bet={bet} hasKeys={hasKeys} />}
           </div>
           <Toast game={game} />
           <QuestionSheet game={game} />

@@ -1,23 +1,21 @@
 import { isGuided } from '#shared/sim/model/stages.ts'
 import { ActionFormView } from './action-form.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import type { DecisionCardView } from '../../../model/student/card-controller.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import type { SeatState } from '../../../model/student/student-types.ts'
 import { texts } from '#text/play'
-import { useBet } from './bet.ts'
+import type { OpenBet } from './bet.ts'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
 
 const SKIP_OPTION = 'skip'
 
 interface SituationCardProps {
   game: StudentSession
-  lobby: LobbyView
   seat: SeatState
   card: DecisionCardView
   hasKeys: boolean
-  offersBets: boolean
+  bet: OpenBet | null
   /** A line to read while there is no decision. It changes too often to be announced. */
   idleNote: string | undefined
   /** Skips to the next decision. Undefined if that is not possible. */
@@ -25,10 +23,9 @@ interface SituationCardProps {
 }
 
 /** Fills the decision card with the current situation or, if there is none, with a bet and a way to skip ahead. */
-export function SituationCard({ game, lobby, seat, card, hasKeys, offersBets, idleNote, onSkip }: SituationCardProps) {
+export function SituationCard({ game, seat, card, hasKeys, bet, idleNote, onSkip }: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
-  const bet = useBet(game, lobby, seat, offersBets)
   if (situation === null && prompt === null) {
     const skip = onSkip === undefined ? [] : [{ id: SKIP_OPTION, label: texts.card.skip }]
     const status = bet === null ? seat.mission.play.idleStatus?.(seat.self) : undefined

@@ -23,6 +23,7 @@ const selfDeclaredHolders = ({ nodes }: Global): GlobalNodeState<LeaseTypes>[] =
 
 export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: string]: Bet<LeaseTypes> } => ({
   awake: {
+    dependsOn: 'peer',
     values(self) {
       const grant = activeGrant(self)
       return grant === null ? null : [NODE_IDS.indexOf(grant.node)]
@@ -36,6 +37,7 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
     },
   },
   newer: {
+    dependsOn: { role: 'lock' },
     values: self => (self.role === 'file' ? [self.disk.fence] : null),
     question: ([token = 0]) => t.newerToken({ token }),
     answers: t.noYes,
@@ -45,6 +47,7 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
     },
   },
   taken: {
+    dependsOn: { role: 'lock' },
     values: self => (self.role === 'worker' && self.memory.lease === null ? [] : null),
     question: () => t.lockHeld,
     answers: t.noYes,

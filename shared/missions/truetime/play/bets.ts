@@ -37,6 +37,7 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   middle: {
+    dependsOn: 'unobservable',
     values: fromInterval(middleOf),
     question: ([middle = 0]) => bets.hasReached({ middle }),
     answers: bets.noYes,

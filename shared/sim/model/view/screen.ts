@@ -119,10 +119,23 @@ export interface Bet<S extends MissionTypes = MissionTypes> {
   question(values: readonly number[]): string
   /** Two or three options. */
   answers: readonly string[]
-  /** Returns the instant that decides the answer, relative to the time of the question. Default: 0. */
+  /**
+   * The nodes from which the student's node must have heard before it gets the result: itself, the peer whose seat is
+   * the first value, or those with a role. An `unobservable` result waits for the debrief. Default: all nodes.
+   */
+  dependsOn?: 'self' | 'peer' | { role: string } | 'unobservable'
+  /**
+   * Returns the instant that decides the answer, relative to the time of the question. Default: 0. Of an instant in the
+   * past, `settle` may read only the links and each node's `state`.
+   */
   offsetMs?(values: readonly number[]): number
   /** Returns the index of the right answer and a description of the true state. `self` may have crashed by then. */
   settle(truth: GlobalState<S>, self: Self<S>, values: readonly number[]): { answerIndex: number; actual: string }
+}
+
+/** A bet as `defineBets` returns it. Its `settle` gives `actual` as a code, which a page words in its own language. */
+export interface MissionBet<S extends MissionTypes = MissionTypes> extends Bet<S> {
+  describeActual(code: string): string
 }
 
 /** An entry of a bot log, in the first person. `isClue` marks an entry that correct rules would never produce. */
