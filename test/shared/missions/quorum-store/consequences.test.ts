@@ -55,7 +55,7 @@ describe('a client', () => {
 })
 
 test('most unsafe moves harm a client', () => {
-  const { trials } = measureConsequences(mission, { seed: 1, stage: 'guided', durationMs: 110_000 }, 12)
+  const { trials } = measureConsequences(mission, { seed: 1, stage: 'guided' }, 12)
   expect(trials.filter(({ isHarmful }) => isHarmful).length).toBeGreaterThan(6)
 })
 
