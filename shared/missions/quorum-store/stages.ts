@@ -30,7 +30,6 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
   },
   unguided: {
     clients,
-    seat: 2,
     plans: [
       adversaryAround(partitionBetween(75_000, 105_000, 'students-minority')),
       [

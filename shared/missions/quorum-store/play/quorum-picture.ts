@@ -216,16 +216,18 @@ function outlineMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
 
 function labelMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const { size, pitch, xOf, shift, edges, fontPx } = layout
-  const { first, count, label, handle } = quorum
+  const { first, gaps = [], label, handle } = quorum
+  // The label of an interrupted outline stands on its first part.
+  const count = Math.min(quorum.count, ...gaps.map(column => column - first))
   const [top, bottom] = edges
   const slider = handle?.kind === 'slide' ? grip(label, size.isCompact ? 13 : 18, 'ink') : null
   const halfWidth = (slider?.width ?? estimateTextWidth(label, fontPx) + 12) / 2
   // A label that is wider than its outline stands above it, so that it does not hide the corners.
-  const isOverhanging = columnsOf(quorum).length < count || 2 * halfWidth > count * pitch - cornerOf(layout)
+  const isOverhanging = 2 * halfWidth > count * pitch - cornerOf(layout)
   const x = clamp(xOf(first + (count - 1) / 2), halfWidth, size.width - halfWidth)
   return mark(
     `quorum ${index} label`,
-    [x, index === 0 ? top - (isOverhanging ? fontPx * 0.7 : 0) : bottom + shift],
+    [x, index === 0 ? top - (isOverhanging ? fontPx * 0.85 : 0) : bottom + shift],
     slider?.shapes ?? tag(label, strong(fontPx, textColorOf(quorum))),
     handle && { ...handle, size: [2 * halfWidth, 44] },
   )
